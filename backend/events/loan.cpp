@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "base/limits.h"
+#include "events/likeness.h"
+#include "events/series.h"
 
 namespace indoubt::events {
 namespace {
@@ -73,6 +75,28 @@ std::vector<Instalment> loan_schedule(const LoanTerms& terms, std::uint32_t mont
         schedule.push_back({interest, repaid, remaining});
     }
     return schedule;
+}
+
+EarnedInterest earned_interest(const Recurrence& series, const std::string& today) {
+    constexpr Day month_days = 30;
+    const auto schedule = loan_schedule(series.loan, series.count);
+    EarnedInterest earned;
+    std::uint32_t number = std::max(series.number, 1U);
+    for (; number <= schedule.size() && date_in_series(series, number) <= today; ++number)
+        earned.due_minor += schedule[number - 1].interest_minor;
+    if (number > schedule.size()) return earned;
+    const Day days = std::clamp(day_of(today).value_or(0) - day_of(date_in_series(series, number - 1)).value_or(0), 0, month_days);
+    earned.days = static_cast<std::uint32_t>(days);
+    earned.accrued_minor = (schedule[number - 1].interest_minor * days + month_days / 2) / month_days;
+    return earned;
+}
+
+Text write_off_text(const Payment& instalment, const std::string& today) {
+    const EarnedInterest earned = earned_interest(*instalment.recurrence, today);
+    const auto amount = [&](std::int64_t minor) { return base::text({minor, instalment.amount.currency}, true); };
+    return msg(
+        "Cancelling the loan writes off %1 of interest (%2 due, %3 accrued). The principal is still owed, but is no longer collected.",
+        amount(earned.total_minor()), amount(earned.due_minor), amount(earned.accrued_minor));
 }
 
 }  // namespace indoubt::events

@@ -21,6 +21,12 @@ inline bool is_loan_account(NodeId node, std::string_view account, AccountKind k
 }
 inline bool is_of_loan(const Payment& payment) { return payment.recurrence && payment.recurrence->is_loan(); }
 
+inline constexpr std::string_view loan_payoff_type = "loan-pay-off";
+// A client may choose any type, but only the service makes an exempt leg.
+inline bool is_payoff(const Payment& payment) {
+    return payment.type == loan_payoff_type && payment.follows.empty() && !payment.legs.empty() && payment.legs.front().exempt;
+}
+
 struct Instalment {
     std::int64_t interest_minor = 0, principal_minor = 0;
     std::int64_t remaining_minor = 0;  // the principal that is owed after it
@@ -31,5 +37,17 @@ struct Instalment {
 base::Result<LoanTerms> annuity_terms(std::int64_t principal_minor, std::uint32_t rate_ppm, std::uint32_t months);
 // The list ends early where an instalment would repay nothing or more than is owed, which annuity_terms() rules out.
 std::vector<Instalment> loan_schedule(const LoanTerms& terms, std::uint32_t months);
+
+// The interest that a loan has earned and not yet collected.
+struct EarnedInterest {
+    std::int64_t due_minor = 0;      // of the instalments whose date has come
+    std::int64_t accrued_minor = 0;  // a thirtieth of the next instalment's interest for each of `days`
+    std::uint32_t days = 0;
+    std::int64_t total_minor() const { return due_minor + accrued_minor; }
+};
+// `series` is that of the first unpaid instalment, and `today` has the form YYYY-MM-DD.
+EarnedInterest earned_interest(const Recurrence& series, const std::string& today);
+// What cancelling this instalment means for the loan.
+Text write_off_text(const Payment& instalment, const std::string& today);
 
 }  // namespace indoubt::events

@@ -16,6 +16,11 @@ inline bool is_instalment(const Payment& payment) {
     return payment.recurrence && payment.recurrence->is_loan() && payment.recurrence->number > 0;
 }
 
+// Any payment of a standing order but the first.
+inline bool is_repetition(const Payment& payment) {
+    return payment.recurrence && !payment.recurrence->is_loan() && payment.recurrence->number > 1;
+}
+
 // The execution date of the payment with this number. It is empty after the year 2200, where every series ends.
 std::string date_in_series(const Recurrence& series, std::uint32_t number);
 

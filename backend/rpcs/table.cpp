@@ -44,6 +44,8 @@ constexpr Policy rpc_table[] = {
     {"GetPositions", Right::look, any_gateway, safe},
 
     {"CompareStore", Right::look, primary, safe},
+    {"PreviewClosing", Right::look, primary, safe},
+    {"QuotePayoff", Right::look, primary, safe},
     {"GetRecovery", Right::look, primary, safe},
     {"ListRules", Right::look, primary, safe},
     {"ListTypes", Right::look, primary, safe},
@@ -61,6 +63,8 @@ constexpr Policy rpc_table[] = {
     {"ClosePayment", Right::resolve, primary, safe, translatable("close payment")},
     {"MarkPayment", Right::act, primary, unsafe, translatable("mark payment")},
     {"OpenAccounts", Right::accounts, primary, safe, translatable("open accounts")},
+    {"CloseAccount", Right::accounts, primary, unsafe, translatable("close account"), "account"},
+    {"PayOffLoan", Right::submit, primary, unsafe, translatable("pay off loan"), "loan"},
     {"SetAccount", Right::accounts, primary, unsafe, translatable("set account"), "account"},
     {"RecordReconciliation", Right::act, primary, unsafe, translatable("reconcile")},
     {"ResolveDifferences", Right::act, primary, unsafe, translatable("resolve differences")},

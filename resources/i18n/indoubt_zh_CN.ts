@@ -5906,6 +5906,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>review the payment</source>
         <translation>审核支付</translation>
     </message>
+    <message>
+        <source>A release applies only to this payment of the standing order. A rejection ends the whole order.</source>
+        <translation>放行只适用于定期付款中的这一笔。拒绝将终止整个定期付款。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::QueueModel</name>
@@ -7157,6 +7161,22 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The payments in the preview will be submitted. A committed payment cannot be cancelled.</source>
         <translation>将发起预览中的支付。已提交的支付无法取消。</translation>
     </message>
+    <message>
+        <source>Ask again</source>
+        <translation>重新询问</translation>
+    </message>
+    <message>
+        <source>Discards your answers about the ignored columns and titles.</source>
+        <translation>清除你对被忽略的列和标题所作的回答。</translation>
+    </message>
+    <message>
+        <source>Also pay rows that name another holder</source>
+        <translation>同时支付户名属于其他账户的行</translation>
+    </message>
+    <message>
+        <source>Rows whose payee differs from the holder of the account: %1</source>
+        <translation>收款方与账户户名不一致的行：%1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::imports::FileQuestion</name>
@@ -7247,6 +7267,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>earlier payment</source>
         <translation>此前的支付</translation>
     </message>
+    <message>
+        <source>name check</source>
+        <translation>户名核对</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::imports::FileRun</name>
@@ -7265,6 +7289,73 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>save the status report</source>
         <translation>保存状态报告</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::IgnoredEditor</name>
+    <message>
+        <source>The import does not use these parts of the file. Your answers are kept for files with the same columns.</source>
+        <translation>导入不会使用文件中的以下内容。你的回答会保留，并用于列相同的文件。</translation>
+    </message>
+    <message>
+        <source>Preview payments</source>
+        <translation>预览支付</translation>
+    </message>
+    <message>
+        <source>Does any of this change what is paid?</source>
+        <translation>以下内容是否影响付款？</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>请选择...</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>Pay only the ticked values</source>
+        <translation>只支付勾选的值</translation>
+    </message>
+    <message>
+        <source>Use as the amount</source>
+        <translation>用作金额</translation>
+    </message>
+    <message>
+        <source>Minor units (1250 = 12.50)</source>
+        <translation>最小单位（1250 = 12.50）</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>(a date)</source>
+        <translation>（日期）</translation>
+    </message>
+    <message>
+        <source>(a past date)</source>
+        <translation>（过去的日期）</translation>
+    </message>
+    <message>
+        <source>Title: %1</source>
+        <translation>标题：%1</translation>
+    </message>
+    <message>
+        <source>Column: %1</source>
+        <translation>列：%1</translation>
+    </message>
+    <message>
+        <source>and more</source>
+        <translation>等</translation>
+    </message>
+    <message>
+        <source>Choose what to do with &quot;%1&quot;.</source>
+        <translation>请选择如何处理“%1”。</translation>
+    </message>
+    <message>
+        <source>Only one column can be the amount.</source>
+        <translation>只能有一列作为金额。</translation>
     </message>
 </context>
 <context>
@@ -12364,6 +12455,33 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::JournalDialog</name>
+    <message>
+        <source>Export the journal</source>
+        <translation>导出日记账</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>期间</translation>
+    </message>
+    <message>
+        <source>Save as...</source>
+        <translation>另存为...</translation>
+    </message>
+    <message>
+        <source>Reading the postings...</source>
+        <translation>正在读取入账记录...</translation>
+    </message>
+    <message>
+        <source>Saved %1. Rows: %2.</source>
+        <translation>已保存 %1。行数：%2。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::KeysSheet</name>
     <message>
         <source>Ctrl+K</source>
@@ -12703,6 +12821,58 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>unknown</source>
         <translation>未知</translation>
+    </message>
+    <message>
+        <source>Pay off...</source>
+        <translation>提前结清...</translation>
+    </message>
+    <message>
+        <source>Select a loan.</source>
+        <translation>请选择一笔贷款。</translation>
+    </message>
+    <message>
+        <source>Calculating the interest...</source>
+        <translation>正在计算利息...</translation>
+    </message>
+    <message>
+        <source>This loan is already repaid.</source>
+        <translation>这笔贷款已还清。</translation>
+    </message>
+    <message>
+        <source>Pay off %1</source>
+        <translation>结清 %1</translation>
+    </message>
+    <message>
+        <source>The total is debited from %1 now, and no further instalment is collected.</source>
+        <translation>总额将立即从 %1 扣除，此后不再收取分期还款。</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>本金</translation>
+    </message>
+    <message>
+        <source>Interest of due instalments</source>
+        <translation>已到期分期的利息</translation>
+    </message>
+    <message>
+        <source>Interest for 1 day</source>
+        <translation>1 天的利息</translation>
+    </message>
+    <message>
+        <source>Interest for %1 days</source>
+        <translation>%1 天的利息</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Pay %1</source>
+        <translation>支付 %1</translation>
+    </message>
+    <message>
+        <source>Paying...</source>
+        <translation>正在支付……</translation>
     </message>
 </context>
 <context>
@@ -13159,6 +13329,30 @@ All views will show that point in time. The history starts at %1.</source>
         <source>No accounts yet. Open or import some from the Books menu.</source>
         <translation>还没有账户。请在“账务”菜单中开立或导入。</translation>
     </message>
+    <message>
+        <source>optional; it is compared with the account&apos;s holder</source>
+        <translation>可选；将与账户户名核对</translation>
+    </message>
+    <message>
+        <source>Payee&apos;s na&amp;me</source>
+        <translation>收款方名称(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Not checked: the account&apos;s holder is unknown.</source>
+        <translation>未核对：账户户名未知。</translation>
+    </message>
+    <message>
+        <source>Match.</source>
+        <translation>一致。</translation>
+    </message>
+    <message>
+        <source>Close match: the account belongs to %1.</source>
+        <translation>相近：该账户属于 %1。</translation>
+    </message>
+    <message>
+        <source>No match: the account belongs to %1.</source>
+        <translation>不一致：该账户属于 %1。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::NotificationList</name>
@@ -13251,6 +13445,17 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The decision for %1 is COMMIT. Some branches have not acknowledged it yet.</source>
         <translation>%1 的决定为 COMMIT，部分分支尚未确认。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::PeriodField</name>
+    <message>
+        <source>First day</source>
+        <translation>起始日</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>截止日</translation>
     </message>
 </context>
 <context>
@@ -14067,10 +14272,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>账户</translation>
     </message>
     <message>
-        <source>Day</source>
-        <translation>日报</translation>
-    </message>
-    <message>
         <source>Save as...</source>
         <translation>另存为...</translation>
     </message>
@@ -14093,6 +14294,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>期间</translation>
     </message>
 </context>
 <context>
@@ -14547,6 +14752,65 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Traffic: %1</source>
         <translation>流量：%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::TrialBalanceDialog</name>
+    <message>
+        <source>Trial balance</source>
+        <translation>试算平衡表</translation>
+    </message>
+    <message>
+        <source>At the end of</source>
+        <translation>截至日终</translation>
+    </message>
+    <message>
+        <source>bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>holder</source>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>debit balance</source>
+        <translation>借方余额</translation>
+    </message>
+    <message>
+        <source>credit balance</source>
+        <translation>贷方余额</translation>
+    </message>
+    <message>
+        <source>Save as CSV...</source>
+        <translation>保存为 CSV...</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>Reading the postings...</source>
+        <translation>正在读取入账记录...</translation>
+    </message>
+    <message>
+        <source>Opening balances</source>
+        <translation>开户余额</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>合计</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
     </message>
 </context>
 <context>
@@ -15118,6 +15382,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>this cluster lacks the demo accounts of the tour</source>
         <translation>此集群没有导览所需的演示账户</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>试算平衡表</translation>
+    </message>
+    <message>
+        <source>Export the journal...</source>
+        <translation>导出日记账...</translation>
     </message>
 </context>
 <context>
@@ -16792,6 +17064,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Saved %1</source>
         <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>Cluster&apos;s time zone</source>
+        <translation>集群时区</translation>
     </message>
 </context>
 <context>

@@ -1228,66 +1228,6 @@
         <translation>网关在处理请求时发生故障；重试前请确认请求是否已生效</translation>
     </message>
     <message>
-        <source>%1 and %2 more</source>
-        <translation>%1，另有 %2 个</translation>
-    </message>
-    <message>
-        <source>this needs the built-in ledger, but %1 is an external account</source>
-        <translation>此功能需要内置账本，但 %1 是外部账户</translation>
-    </message>
-    <message>
-        <source>account '%1' not found</source>
-        <translation>未找到账户“%1”</translation>
-    </message>
-    <message>
-        <source>account %1 is already closed</source>
-        <translation>账户 %1 已销户</translation>
-    </message>
-    <message>
-        <source>%1 is an internal account of the bank and cannot be closed: payments and settlement need it</source>
-        <translation>%1 是银行内部账户，不能销户：支付和结算需要使用它</translation>
-    </message>
-    <message>
-        <source>account %1 is frozen and cannot be closed; unfreeze it first</source>
-        <translation>账户 %1 已冻结，无法销户；请先解冻</translation>
-    </message>
-    <message>
-        <source>account %1 is overdrawn by %2; repay that before closing it</source>
-        <translation>账户 %1 透支 %2；请先还清再销户</translation>
-    </message>
-    <message>
-        <source>account %1 cannot receive its own balance; specify another account</source>
-        <translation>账户 %1 不能接收自己的余额；请指定其他账户</translation>
-    </message>
-    <message>
-        <source>account %1 is in %2, but %3 is in %4</source>
-        <translation>账户 %1 的币种是 %2，而 %3 的币种是 %4</translation>
-    </message>
-    <message>
-        <source>account %1 is %2 and cannot receive payments</source>
-        <translation>账户 %1 状态为“%2”，不能收款</translation>
-    </message>
-    <message>
-        <source>account %1 has a balance of %2; specify an account to transfer it to</source>
-        <translation>账户 %1 尚有余额 %2；请指定转入账户</translation>
-    </message>
-    <message>
-        <source>permission denied: transferring the remaining balance requires the submit permission; the account is unchanged</source>
-        <translation>权限不足：转出剩余余额需要发起权限；账户未作更改</translation>
-    </message>
-    <message>
-        <source>the remaining balance could not be transferred to %1: %2; the account stays in the closing state and accepts no other payments</source>
-        <translation>余额未能转入 %1：%2；账户仍处于销户中，不接受其他支付</translation>
-    </message>
-    <message>
-        <source>account %1 is closing and accepts no new payments. %2. Close it again when those payments have finished</source>
-        <translation>账户 %1 正在销户，不接受新的支付。%2。请在这些支付结束后再次销户</translation>
-    </message>
-    <message>
-        <source>In progress: %1</source>
-        <translation>进行中：%1</translation>
-    </message>
-    <message>
         <source>cannot open the directory %1</source>
         <translation>无法打开目录 %1</translation>
     </message>
@@ -1426,6 +1366,14 @@
     <message>
         <source>this cluster runs an older version that cannot list operator actions; upgrade it</source>
         <translation>此集群版本过旧，无法列出操作记录；请升级</translation>
+    </message>
+    <message>
+        <source>this needs the built-in ledger, but %1 is an external account</source>
+        <translation>此功能需要内置账本，但 %1 是外部账户</translation>
+    </message>
+    <message>
+        <source>account '%1' not found</source>
+        <translation>未找到账户“%1”</translation>
     </message>
     <message>
         <source>account %1 already exists at %2</source>
@@ -1800,6 +1748,58 @@
         <translation>待还</translation>
     </message>
     <message>
+        <source>day: "%1" is not today, yesterday or a date such as 2026-11-20</source>
+        <translation>日期：“%1”不是 today、yesterday 或 2026-11-20 这样的日期</translation>
+    </message>
+    <message>
+        <source>day: %1 is in the future</source>
+        <translation>日期：%1 尚未到来</translation>
+    </message>
+    <message>
+        <source>the books would be incomplete, because %1 is down or unreachable</source>
+        <translation>%1 已宕机或不可达，账簿将不完整</translation>
+    </message>
+    <message>
+        <source>the first day, %1, is after the last day, %2</source>
+        <translation>起始日 %1 晚于截止日 %2</translation>
+    </message>
+    <message>
+        <source>Credits exceed debits by %1.</source>
+        <translation>贷方比借方多 %1。</translation>
+    </message>
+    <message>
+        <source>Debits exceed credits by %1.</source>
+        <translation>借方比贷方多 %1。</translation>
+    </message>
+    <message>
+        <source>Debits equal credits.</source>
+        <translation>借贷平衡。</translation>
+    </message>
+    <message>
+        <source>A payment had not been posted by all of its banks, or had heuristic damage.</source>
+        <translation>当时有付款尚未在所有银行入账，或存在启发式不一致。</translation>
+    </message>
+    <message>
+        <source>External accounts are not included.</source>
+        <translation>不含外部账户。</translation>
+    </message>
+    <message>
+        <source>The day is not over.</source>
+        <translation>当天尚未结束。</translation>
+    </message>
+    <message>
+        <source>Days follow the daemon's local time.</source>
+        <translation>日期以守护进程的本地时间为准。</translation>
+    </message>
+    <message>
+        <source>The time zone is %1.</source>
+        <translation>时区为 %1。</translation>
+    </message>
+    <message>
+        <source>the journal would have more than %1 rows; choose a shorter period</source>
+        <translation>日记账将超过 %1 行；请缩短期间</translation>
+    </message>
+    <message>
         <source>the files together exceed the limit of %1 MiB</source>
         <translation>这些文件的总大小超过 %1 MiB 的上限</translation>
     </message>
@@ -1810,14 +1810,6 @@
     <message>
         <source>the statement has %1 differences, and the limit is %2; nothing was recorded. Check the account, or list them with --dry-run</source>
         <translation>对账单有 %1 处差异，上限为 %2；未记录任何内容。请检查账户，或用 --dry-run 列出差异</translation>
-    </message>
-    <message>
-        <source>day: "%1" is not today, yesterday or a date such as 2026-11-20</source>
-        <translation>日期：“%1”不是 today、yesterday 或 2026-11-20 这样的日期</translation>
-    </message>
-    <message>
-        <source>day: %1 is in the future</source>
-        <translation>日期：%1 尚未到来</translation>
     </message>
     <message>
         <source>day: the account was not opened until %1</source>
@@ -1916,6 +1908,10 @@
         <translation>文件中有多家银行的账户使用此账号（%1）；请在此处也指定银行</translation>
     </message>
     <message>
+        <source>it may mean the alias %1; write the phone number with + and its country code</source>
+        <translation>它可能是别名 %1；请在电话号码前写上 + 和国家代码</translation>
+    </message>
+    <message>
         <source>%1: %2: %3</source>
         <translation>%1：%2：%3</translation>
     </message>
@@ -1966,6 +1962,14 @@
     <message>
         <source>the execution time %1 may be in the future, and payments can be scheduled only by date; import the file again after that time, or remove the time to pay now</source>
         <translation>执行时间 %1 可能尚未到，而支付只能按日期预约；请在该时间之后重新导入，或删除时间以立即支付</translation>
+    </message>
+    <message>
+        <source>the same row of the same file, imported with another column mapping</source>
+        <translation>同一文件的同一行，曾以另一种列映射导入</translation>
+    </message>
+    <message>
+        <source>suspected duplicate: %1</source>
+        <translation>疑似重复：%1</translation>
     </message>
     <message>
         <source>an identical payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2</source>
@@ -2048,6 +2052,14 @@
         <translation>“%1”不是有效的 BIC（8 或 11 个字符）</translation>
     </message>
     <message>
+        <source>the account belongs to %1 (%2)</source>
+        <translation>该账户属于 %1（%2）</translation>
+    </message>
+    <message>
+        <source>the account belongs to %1, and %2 holds another account</source>
+        <translation>该账户属于 %1，而 %2 持有另一个账户</translation>
+    </message>
+    <message>
         <source>line %1: %2</source>
         <translation>第 %1 行：%2</translation>
     </message>
@@ -2090,6 +2102,14 @@
     <message>
         <source>a complete account number</source>
         <translation>完整的账号</translation>
+    </message>
+    <message>
+        <source>no mapping covers the title "%1"</source>
+        <translation>没有映射涵盖标题“%1”</translation>
+    </message>
+    <message>
+        <source>no mapping covers the column "%1"</source>
+        <translation>没有映射涵盖列“%1”</translation>
     </message>
     <message>
         <source>paused: %1 payments are undecided; traffic resumes when one of them is decided</source>
@@ -2450,10 +2470,6 @@
     <message>
         <source>Open statement differences: %1.</source>
         <translation>未处理的对账差异：%1 项。</translation>
-    </message>
-    <message>
-        <source>The day is not over.</source>
-        <translation>当天尚未结束。</translation>
     </message>
     <message>
         <source>There are no payments from a week earlier to compare with.</source>
@@ -5032,6 +5048,10 @@
         <translation>账户 %1 已销户；请开立新账户</translation>
     </message>
     <message>
+        <source>account %1 is frozen and cannot be closed; unfreeze it first</source>
+        <translation>账户 %1 已冻结，无法销户；请先解冻</translation>
+    </message>
+    <message>
         <source>account %1 is overdrawn by %2; repay the overdraft before closing it</source>
         <translation>账户 %1 已透支 %2；请先还清再销户</translation>
     </message>
@@ -5086,6 +5106,14 @@
     <message>
         <source>the loan of account %1 is already repaid</source>
         <translation>账户 %1 的贷款已还清</translation>
+    </message>
+    <message>
+        <source>another payment is repaying the loan of account %1; try again</source>
+        <translation>另一笔付款正在偿还账户 %1 的贷款；请重试</translation>
+    </message>
+    <message>
+        <source>account %1 is no longer being closed</source>
+        <translation>账户 %1 已不在销户中</translation>
     </message>
     <message>
         <source>account %1 is frozen for outgoing payments</source>
@@ -6090,6 +6118,14 @@
     <message>
         <source>after rounding, this amount cannot be spread over %1 instalments at this rate; choose a shorter term</source>
         <translation>舍入后，该金额无法按此利率分为 %1 期；请缩短期限</translation>
+    </message>
+    <message>
+        <source>Cancelling the loan writes off %1 of interest (%2 due, %3 accrued). The principal is still owed, but is no longer collected.</source>
+        <translation>取消贷款将核销利息 %1（已到期 %2，应计 %3）。本金仍须偿还，但不再自动收取。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1，另有 %2 个</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -8952,6 +8988,10 @@
         <translation>未知设置“%1”；可用设置为 units、header-line、sheet、currency、dates 和 decimal，各列应写在 [columns] 行之后</translation>
     </message>
     <message>
+        <source>expected NAME = VALUE, found "%1"</source>
+        <translation>应为 NAME = VALUE，实际为“%1”</translation>
+    </message>
+    <message>
         <source>the mapping is not valid UTF-8</source>
         <translation>映射不是有效的 UTF-8 文本</translation>
     </message>
@@ -8960,8 +9000,8 @@
         <translation>应为 COLUMN=FIELD，实际为“%1”</translation>
     </message>
     <message>
-        <source>expected NAME = VALUE, found "%1"</source>
-        <translation>应为 NAME = VALUE，实际为“%1”</translation>
+        <source>unknown section %1; the sections are [columns], [harmless], [ignore], [pay] and [skip]</source>
+        <translation>未知的节 %1；可用的节为 [columns]、[harmless]、[ignore]、[pay] 和 [skip]</translation>
     </message>
     <message>
         <source>%1 is set twice</source>
@@ -8974,6 +9014,22 @@
     <message>
         <source>the file has no payments below its header</source>
         <translation>文件的表头下没有支付</translation>
+    </message>
+    <message>
+        <source>a file can contain at most %1 payments; split it</source>
+        <translation>单个文件最多包含 %1 笔支付；请拆分文件</translation>
+    </message>
+    <message>
+        <source>the mapping names the column "%1", which the file does not have</source>
+        <translation>文件中没有映射所指定的列“%1”</translation>
+    </message>
+    <message>
+        <source>its amount is the sum of the rows above it; check that it is not a total</source>
+        <translation>其金额等于上方各行之和；请确认它不是合计行</translation>
+    </message>
+    <message>
+        <source>these lines are read as payments, although each is the sum of the rows above it: %1</source>
+        <translation>以下各行虽等于其上方各行之和，仍按付款读取：%1</translation>
     </message>
     <message>
         <source>the amount %1 contains a comma and must be quoted</source>
@@ -8990,10 +9046,6 @@
     <message>
         <source>"%1" is not an account</source>
         <translation>“%1”不是账户</translation>
-    </message>
-    <message>
-        <source>a file can contain at most %1 payments; split it</source>
-        <translation>单个文件最多包含 %1 笔支付；请拆分文件</translation>
     </message>
     <message>
         <source>the number of fields is %1, but line %2 has %3</source>
@@ -9236,8 +9288,36 @@
         <translation>否则请用 --map 映射各列</translation>
     </message>
     <message>
-        <source>the mapping names the column "%1", which the file does not have</source>
-        <translation>文件中没有映射所指定的列“%1”</translation>
+        <source>"%1" gives the amounts another unit</source>
+        <translation>“%1”为金额指定了其他单位</translation>
+    </message>
+    <message>
+        <source>"%1" indicates that this list is not to be paid</source>
+        <translation>“%1”表明此清单不应支付</translation>
+    </message>
+    <message>
+        <source>"%1" is %2, but "%3" is %4 and may be the amount to pay</source>
+        <translation>“%1”为 %2，但“%3”为 %4，后者可能才是应付金额</translation>
+    </message>
+    <message>
+        <source>"%1" is %2 while other rows have no date, so this row may have been paid</source>
+        <translation>“%1”为 %2，而其他行没有日期，因此此行可能已支付</translation>
+    </message>
+    <message>
+        <source>"%1" is "%2", which is not known to mean that the row is to be paid</source>
+        <translation>“%1”为“%2”，无法确定此行是否应支付</translation>
+    </message>
+    <message>
+        <source>"%1" is "%2", which the mapping does not pay</source>
+        <translation>“%1”为“%2”，按映射不予支付</translation>
+    </message>
+    <message>
+        <source>"%1" has the new value "%2"</source>
+        <translation>“%1”出现了新值“%2”</translation>
+    </message>
+    <message>
+        <source>"%1" is empty, while other rows are approved</source>
+        <translation>“%1”为空，而其他行已批准</translation>
     </message>
     <message>
         <source>several columns are named "%1"; map them by position</source>
@@ -9684,6 +9764,22 @@
         <translation>规则 %1 共有 %2 条警告</translation>
     </message>
     <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>match</source>
+        <translation>一致</translation>
+    </message>
+    <message>
+        <source>close match</source>
+        <translation>相近</translation>
+    </message>
+    <message>
+        <source>no match</source>
+        <translation>不一致</translation>
+    </message>
+    <message>
         <source>only in statement</source>
         <translation>仅对账单有</translation>
     </message>
@@ -10056,6 +10152,14 @@
         <translation>标记支付</translation>
     </message>
     <message>
+        <source>close account</source>
+        <translation>销户</translation>
+    </message>
+    <message>
+        <source>pay off loan</source>
+        <translation>结清贷款</translation>
+    </message>
+    <message>
         <source>reconcile</source>
         <translation>对账</translation>
     </message>
@@ -10268,10 +10372,6 @@
         <translation>开始销户</translation>
     </message>
     <message>
-        <source>close account</source>
-        <translation>销户</translation>
-    </message>
-    <message>
         <source>bank: "%1" is not a valid BIC (8 or 11 characters)</source>
         <translation>bank：“%1”不是有效的 BIC（8 或 11 个字符）</translation>
     </message>
@@ -10376,8 +10476,8 @@
         <translation>该预授权已过期，只能解除</translation>
     </message>
     <message>
-        <source>%1 is repaid by instalments; to repay it early, first cancel the scheduled payment %2</source>
-        <translation>%1 正在分期还款；如需提前还款，请先取消预约支付 %2</translation>
+        <source>%1 is repaid by instalments; to repay it early, use `indoubtctl loan payoff %2`</source>
+        <translation>%1 按分期偿还；如需提前还款，请使用 `indoubtctl loan payoff %2`</translation>
     </message>
     <message>
         <source>%1 is the account of a loan; only an overpayment can be transferred from it</source>
@@ -10490,6 +10590,70 @@
     <message>
         <source>reason: required for this account change</source>
         <translation>reason：此账户变更必须填写原因</translation>
+    </message>
+    <message>
+        <source>the transfer of the balance to %2 is held for review, so account %1 stays in the closing state. Close it again after the release, or unfreeze it to cancel the transfer</source>
+        <translation>转往 %2 的余额正在等待审核，因此账户 %1 仍处于销户中。请在放行后再次销户，或解冻账户以取消转出</translation>
+    </message>
+    <message>
+        <source>account %1 is already closed</source>
+        <translation>账户 %1 已销户</translation>
+    </message>
+    <message>
+        <source>account %1 is overdrawn by %2; repay that before closing it</source>
+        <translation>账户 %1 透支 %2；请先还清再销户</translation>
+    </message>
+    <message>
+        <source>account %1 has a minimum balance of %2; set that to 0 before closing it</source>
+        <translation>账户 %1 的最低余额为 %2；销户前请先将其设为 0</translation>
+    </message>
+    <message>
+        <source>the bank does not permit the transfer of the balance to %1</source>
+        <translation>银行不允许将余额转入 %1</translation>
+    </message>
+    <message>
+        <source>account %1 cannot receive its own balance; specify another account</source>
+        <translation>账户 %1 不能接收自己的余额；请指定其他账户</translation>
+    </message>
+    <message>
+        <source>account %1 is in %2, but %3 is in %4</source>
+        <translation>账户 %1 的币种是 %2，而 %3 的币种是 %4</translation>
+    </message>
+    <message>
+        <source>account %1 is %2 and cannot receive payments</source>
+        <translation>账户 %1 状态为“%2”，不能收款</translation>
+    </message>
+    <message>
+        <source>account %1 would exceed its maximum balance of %2</source>
+        <translation>账户 %1 将超过其余额上限 %2</translation>
+    </message>
+    <message>
+        <source>account %1 has a balance of %2; specify an account to transfer it to</source>
+        <translation>账户 %1 尚有余额 %2；请指定转入账户</translation>
+    </message>
+    <message>
+        <source>permission denied: transferring the remaining balance requires the submit permission</source>
+        <translation>权限不足：转出剩余余额需要 submit 权限</translation>
+    </message>
+    <message>
+        <source>the remaining balance could not be transferred to %1: %2; the account stays in the closing state and accepts no other payments</source>
+        <translation>余额未能转入 %1：%2；账户仍处于销户中，不接受其他支付</translation>
+    </message>
+    <message>
+        <source>account %1 is closing and accepts no new payments. %2. Close it again when those payments have finished</source>
+        <translation>账户 %1 正在销户，不接受新的支付。%2。请在这些支付结束后再次销户</translation>
+    </message>
+    <message>
+        <source>In progress: %1</source>
+        <translation>进行中：%1</translation>
+    </message>
+    <message>
+        <source>the closing of the account was abandoned</source>
+        <translation>已放弃销户</translation>
+    </message>
+    <message>
+        <source>The transfer of its balance has not finished</source>
+        <translation>其余额转出尚未完成</translation>
     </message>
     <message>
         <source>%1 has already chosen to %2</source>
@@ -10832,6 +10996,34 @@
         <translation>token：须为新的随机数，由 64 位小写十六进制数字组成</translation>
     </message>
     <message>
+        <source>no loan "%1" has been paid out; `indoubtctl loan list` shows all loans</source>
+        <translation>没有已发放的贷款“%1”；`indoubtctl loan list` 可列出所有贷款</translation>
+    </message>
+    <message>
+        <source>the balance of %1 differs from the loan's schedule. If an instalment is being paid, try again; if one was forced, cancel the loan first</source>
+        <translation>%1 的余额与还款计划不符。如有分期正在支付，请重试；如有分期被强制处理，请先取消贷款</translation>
+    </message>
+    <message>
+        <source>the loan was not paid off: %1</source>
+        <translation>贷款未结清：%1</translation>
+    </message>
+    <message>
+        <source>it is not known yet whether the loan was paid off; it is safe to try again</source>
+        <translation>尚不知道贷款是否已结清；可以安全地重试</translation>
+    </message>
+    <message>
+        <source>the loan was paid off</source>
+        <translation>贷款已结清</translation>
+    </message>
+    <message>
+        <source>paying off the loan now costs %1; nothing was paid</source>
+        <translation>现在结清贷款需要 %1；未支付任何款项</translation>
+    </message>
+    <message>
+        <source>account %1 still owes %2 on the loan %3; pay the loan off first</source>
+        <translation>账户 %1 在贷款 %3 上仍欠 %2；请先结清贷款</translation>
+    </message>
+    <message>
         <source>faults cannot be injected in the environment '%1'; use a sandbox or drill environment</source>
         <translation>在“%1”环境中不能注入故障；请使用沙箱或演练环境</translation>
     </message>
@@ -11168,12 +11360,16 @@
         <translation>其尝试 %1 有被强制的结果；请先结案。若要阻止新的尝试，请在结案或启动协调者之前冻结付款方账户</translation>
     </message>
     <message>
-        <source>the action was accepted but has not completed yet; check the result before retrying</source>
-        <translation>操作已受理但尚未完成；重试前请先查看结果</translation>
-    </message>
-    <message>
         <source>the owner cannot review a payment that was submitted with the owner's token; ask %1</source>
         <translation>所有者不能审核用所有者令牌提交的支付；请联系 %1</translation>
+    </message>
+    <message>
+        <source>write off the interest of the loan %1</source>
+        <translation>核销贷款 %1 的利息</translation>
+    </message>
+    <message>
+        <source>the action was accepted but has not completed yet; check the result before retrying</source>
+        <translation>操作已受理但尚未完成；重试前请先查看结果</translation>
     </message>
     <message>
         <source>reason: required to cancel a scheduled payment</source>
@@ -12228,10 +12424,6 @@
         <translation>疑似与 %2 支付的 %1 重复（来自 %3）：%4</translation>
     </message>
     <message>
-        <source>the same row of the same file, imported with another column mapping</source>
-        <translation>同一文件的同一行，曾以另一种列映射导入</translation>
-    </message>
-    <message>
         <source>payment.legs: %1; nothing was paid</source>
         <translation>payment.legs：%1；未支付任何款项</translation>
     </message>
@@ -12290,6 +12482,18 @@
     <message>
         <source>payments are held because the risk rules lack history: %1 (payments: %2)</source>
         <translation>风控规则缺少历史，支付被转为待审核：%1（支付笔数：%2）</translation>
+    </message>
+    <message>
+        <source>reject the payment %1 of a standing order</source>
+        <translation>拒绝定期付款中的 %1</translation>
+    </message>
+    <message>
+        <source>its score is %1: %2</source>
+        <translation>其评分为 %1：%2</translation>
+    </message>
+    <message>
+        <source>the risk rule %1 names this account as %2, and would no longer apply to it; first replace that name with %3 in the rules</source>
+        <translation>风控规则 %1 以 %2 指代此账户，更改后将不再适用；请先在规则中把该名称改为 %3</translation>
     </message>
     <message>
         <source>reason: required to change the risk rules</source>
@@ -17590,6 +17794,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>%1 is repaid by instalments; to repay it early, first cancel the scheduled payment %2</source>
+        <translation type="vanished">%1 正在分期还款；如需提前还款，请先取消预约支付 %2</translation>
     </message>
     <message>
         <source>Your card payment was authorised. You will be charged when the merchant delivers.</source>

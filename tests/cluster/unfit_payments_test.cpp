@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
 // What a bank's own accounts, the kinds of accounts and the rest of a payment do not allow, on a live cluster; and what they do.
-#include "client/api/close_account.h"
+#include "client/api/closing_calls.h"
+#include "client/api/named_account.h"
 #include "client/api/settlement_calls.h"
 #include "client/api/type_calls.h"
 #include "events/likeness.h"
@@ -70,10 +71,7 @@ class UnfitPaymentsTest : public QObject {
         settings.state = state;
         return set(account, settings);
     }
-    QString close(const char* account) {
-        const auto plan = client::plan_to_close(m_live->client(), account, std::nullopt, kestrel);
-        return plan ? error(client::close_account(m_live->client(), *plan, {"", std::nullopt, {}, "ana", "moved", "", ""})) : error(plan);
-    }
+    QString close(const char* account) { return error(client::close_account(m_live->client(), {account, "", kestrel, "ana", "moved"})); }
     QString load(const std::string& text) {
         return error(client::load_types(m_live->client(), text, {"ana", "a reason", "load-" + std::to_string(++m_count)}));
     }

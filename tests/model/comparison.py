@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Gives commands to the service and to the model, and compares their answers and their state."""
+import csv
+import itertools
 import shlex
 import time
 from collections import Counter
 from dataclasses import dataclass
+from decimal import Decimal
 
 from ledger import CONTINUES, Ledger, Request, Verdict
 from service import Failure
@@ -41,6 +44,7 @@ class Comparison:
         self.transcript = []
         self.seen = Counter()
         self.submitted = []  # commands with a key, which can be repeated
+        self.day_ends = {}  # the balances of the model at the end of each past day
 
     def date(self, request):
         return None if request.day is None else self.service.date(request.day)
@@ -110,6 +114,28 @@ class Comparison:
 
         scheduled = {each.reference: each for each in self.model.payments if each.was_scheduled}
         self.eventually(check)
+
+    def balances(self):
+        return {name: account.balance for name, account in self.model.accounts.items() if account.balance}
+
+    def check_books(self):
+        """Each trial balance equals the model, and the journal of every period adds up to the change between two of them."""
+        def trial_balance(day):
+            reply = self.run_command("books", "trial-balance", "--day", self.service.date(day))
+            return {row["account"]: row["balance_minor"] for row in reply.json["accounts"] if row["balance_minor"]}
+
+        # The real daemon passes days by changing its time zone, which moves all postings to the current day.
+        ends = {-1: {}} | (self.day_ends if self.service.keeps_dates else {}) | {self.model.today: self.balances()}
+        for day, balances in ends.items():
+            expect(f"trial balance of day {day}", trial_balance(day), balances)
+        periods = list(itertools.combinations(ends, 2))
+        for before, last in periods[::1 + len(periods) // 30]:
+            self.query("books", "journal", "--since", self.service.date(before + 1), "--until", self.service.date(last), "--output", "journal.csv")
+            totals = Counter(ends[before])
+            with (self.service.directory / "journal.csv").open(encoding="utf-8-sig", newline="") as file:
+                for row in csv.DictReader(file):
+                    totals[row["account"]] += int(100 * (Decimal(row["credit"] or 0) - Decimal(row["debit"] or 0)))
+            expect(f"journal after day {before} until day {last}", {name: minor for name, minor in totals.items() if name and minor}, ends[last])
 
     def check_remainder(self, payment):
         def check():

@@ -208,13 +208,7 @@ class Ledger:
             if to is None or self.account(to) is account:
                 raise Rejected("no account for the balance")
             legs = [Leg(account.name, -account.balance, limited=False), Leg(self.account(to).name, account.balance)]
-            try:
-                self._vote(legs[1:], account.currency)
-            except Rejected as rejected:
-                if rejected.reason != "above maximum balance":
-                    raise
-                # Closing has begun when the other bank votes against the last payment.
-                return Verdict(rejected.reason, accepted=False, apply=lambda: setattr(account, "state", "closing"))
+            self._vote(legs[1:], account.currency)
 
         def apply():
             self._book(legs)

@@ -99,6 +99,7 @@ class Sequence(Comparison):
 
     def check_at_end(self):
         self.check_schedule()
+        self.check_books()
 
     def execute_rarest(self, draw):
         """Draws several commands and runs the one whose outcome has been seen least, or at times just an accepted one."""
@@ -633,6 +634,7 @@ class Sequence(Comparison):
         while racing := [each for each in self.model.racing(days) if each.request.day > self.model.today]:
             self.execute(self.cancel_command(racing[-1]))
         self.service.stop(kill=self.chance(0.5))
+        self.day_ends[self.model.today] = self.balances()
         self.model.pass_days(days)
         self.service.start_day(self.model.today, midnight)
         self.note("day: midnight while running" if midnight else "day: began while stopped")

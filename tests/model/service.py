@@ -23,6 +23,7 @@ class Failure(Exception):
 
 
 class Service(Daemon):
+    keeps_dates = False
     actor, fixed_options, connects_explicitly = "model", ("--prepare-timeout-ms", PATIENCE_S * 1000), True
 
     def __init__(self, programs, directory, log):

@@ -15,6 +15,8 @@ SECOND_NS = 10**9
 
 
 class SimulatedService(Service):
+    keeps_dates = True
+
     def __init__(self, programs, directory, log, seed):
         super().__init__(programs, directory, log)
         self.data.mkdir(mode=0o700)

@@ -97,6 +97,13 @@ base::Result<std::string> answer(ErrorCode code, const std::string& text = {}) {
 
 }  // namespace
 
+static base::Result<> change_account(operators::Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply) {
+    operators::PaymentAdmission admission(host);
+    auto changed = operators::set_account(host, admission, request, reply);
+    admission.stop();
+    return changed;
+}
+
 class ActsTest : public QObject {
     Q_OBJECT
   private slots:
@@ -176,7 +183,7 @@ class ActsTest : public QObject {
                 request.set_alone(true);
                 request.set_reason(field == "reason" ? text : "because");
                 request.set_ticket(field == "ticket" ? text : "CASE-1");
-                return status_of(operators::set_account(host, request, reply));
+                return status_of(change_account(host, request, reply));
             }
             if (act == "fault") {
                 v1::AddFaultRequest request;
@@ -221,7 +228,7 @@ class ActsTest : public QObject {
             request.set_account(account);
             request.set_node(node);
             request.set_alone(true);
-            return status_of(operators::set_account(host, request, reply));
+            return status_of(change_account(host, request, reply));
         };
         QVERIFY(set("ONE", "").ok());
         QCOMPARE(reply.account().node(), std::string("A"));
@@ -233,7 +240,7 @@ class ActsTest : public QObject {
         v1::SetAccountRequest nothing;
         nothing.set_actor("Ana");
         nothing.set_account("ONE");
-        QCOMPARE(status_of(operators::set_account(host, nothing, reply)).error_code(), StatusCode::INVALID_ARGUMENT);
+        QCOMPARE(status_of(change_account(host, nothing, reply)).error_code(), StatusCode::INVALID_ARGUMENT);
     }
 
     void an_iban_is_opened_at_one_participant_only() {

@@ -5,7 +5,8 @@
 #include "cli/accounts/accounts.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "client/api/close_account.h"
+#include "client/api/closing_calls.h"
+#include "client/api/named_account.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/accounts/account_line.h"
 
@@ -16,7 +17,7 @@ namespace {
 struct ChangeOptions {
     std::string account, node, alone, bank, floor, ceiling, day_limit, to, reason, ticket;
     std::vector<std::string> aliases;
-    bool outgoing = false;
+    bool outgoing = false, dry_run = false;
 };
 
 std::optional<client::AccountOrder> order_of(Context& context, const ChangeOptions& options) {
@@ -80,35 +81,47 @@ void change_state(Context& context, const ChangeOptions& options, events::Accoun
     if (auto* client = context.client()) carry_out(context, *client, *order);
 }
 
-Json plan_json(const client::ClosePlan& plan) {
-    return {{"account", plan.account.account},
-            {"to", plan.to ? Json(plan.to->account) : Json()},
-            {"under_way", plan.under_way},
-            {"parked", plan.scheduled}};
+void print_closing(const view::AccountRow& row, const rpcs::AccountClosing& closing, bool dry_run) {
+    const std::string amount = money(closing.moved_minor, row.currency);
+    std::string result = dry_run ? "can be closed; " : "closed; ";
+    if (closing.moved_minor == 0)
+        result += dry_run ? "the balance is zero" : "the balance was zero";
+    else if (closing.to.empty())
+        result += "--to must name the account that receives " + amount;
+    else
+        result += amount + (dry_run ? " would be transferred to " : " transferred to ") + closing.to;
+    say("{}  {}  at {}: {}\n", view::full_name(row), row.holder, row.node.name(), result);
+    if (dry_run && !closing.in_progress.empty()) say("These payments must finish first: {}\n", join(closing.in_progress, ", "));
 }
 
 void close(Context& context, const ChangeOptions& options) {
-    auto order = order_of(context, options);
+    if (!options.dry_run && options.reason.empty()) return context.fail(base::invalid_argument("--reason is required"));
+    const auto order = order_of(context, options);
     if (!order) return;
     auto* client = context.client();
     if (!client) return;
-    auto plan = client::plan_to_close(*client, order->account, order->node, options.to);
-    if (!context.take(plan)) return;
-    for (const auto& reference : plan->scheduled)
-        context.message(reference + " is scheduled for this account and will fail on its execution date.");
-    auto closed = client::close_account(*client, *plan, *order);
-    if (!context.take(closed)) return;
-    if (context.json) {
-        Json json = to_json(closed->account);
-        json["plan"] = plan_json(*plan);
-        json["moved_minor"] = closed->moved_minor;
-        json["xid"] = nullable(closed->xid);
-        return context.print(json);
+    auto row = client::one_account(*client, order->account, order->node);
+    if (!context.take(row)) return;
+    const auto closing =
+        options.dry_run
+            ? client::preview_closing(*client, {row->account, row->node.name(), options.to})
+            : client::close_account(*client, {row->account, row->node.name(), options.to, context.actor, options.reason, options.ticket});
+    if (!context.take(closing)) return;
+    if (!options.dry_run) {
+        row->state = events::AccountState::closed;
+        row->posted_minor = row->held_minor = 0;
     }
-    say("{}  {}  at {}: closed{}\n", view::full_name(closed->account), closed->account.holder, closed->account.node.name(),
-        closed->moved_minor == 0
-            ? "; the balance was zero"
-            : "; " + money(closed->moved_minor, closed->account.currency) + " transferred to " + view::full_name(*plan->to));
+    for (const auto& reference : closing->scheduled)
+        context.message(reference + " is scheduled for this account and will fail on its execution date.");
+    if (!context.json) return print_closing(*row, *closing, options.dry_run);
+    Json json = to_json(*row);
+    json["plan"] = {{"account", closing->account},
+                    {"to", closing->to.empty() ? Json() : Json(closing->to)},
+                    {"under_way", closing->in_progress},
+                    {"parked", closing->scheduled}};
+    json["moved_minor"] = closing->moved_minor;
+    json["xid"] = nullable(closing->xid);
+    context.print(json);
 }
 
 }  // namespace
@@ -171,11 +184,12 @@ void add_account_changes(CLI::App& account, Context& context) {
                      "the bank of an account that has neither a bank nor an IBAN; imported payments that name another bank do not match it")
         ->type_name("BIC");
     freeze->add_flag("--outgoing", options->outgoing, "block debits only");
+    shut->add_flag("--dry-run", options->dry_run, "show what would happen; otherwise, --reason is required");
     shut->add_option("--to", options->to, "the account that receives the remaining balance")->type_name("ACCOUNT");
     for (auto* command : {change, freeze, unfreeze, shut}) {
         command->add_option("--node", options->node, "the participant, if several have an account with this number")->type_name("NODE");
         auto* reason = command->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
-        if (command != change) reason->required();
+        if (command != change && command != shut) reason->required();
         command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log")->type_name("TEXT");
     }
     change->callback([&context, options, aliases] { set(context, *options, aliases->count() > 0); });

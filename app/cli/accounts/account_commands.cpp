@@ -22,6 +22,7 @@
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/tables/balance_at.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/written_time.h"
 
 namespace indoubt::cli {
 
@@ -115,6 +116,13 @@ void print_sums(const Sums& sums, bool external) {
     }
 }
 
+// A date alone is easily mistaken for the end of that day.
+bool is_whole_day(const std::string& at) {
+    constexpr std::int64_t day_ns = 86'400'000'000'000;
+    const auto time = view::read_time(at);
+    return time && time->covers.to - time->covers.from == day_ns - 1;
+}
+
 void list(Context& context, const AccountOptions& options) {
     auto at = time_given("--at", options.at);
     if (!context.take(at)) return;
@@ -123,6 +131,8 @@ void list(Context& context, const AccountOptions& options) {
     auto found = client->accounts(options.filter, options.limit, *at);
     if (!context.take(found)) return;
     if (*at != 0) context.message(balances_at(*client, *at, *found));
+    if (is_whole_day(options.at))
+        context.message("These are the balances at the start of that day in your time zone. For its end, use `indoubtctl books trial-balance --day`.");
     const auto info = client->info();
     if (!info) return context.fail(info.error());
     const std::vector<Text> locations = view::external_locations(info->shape);
@@ -144,7 +154,7 @@ void list(Context& context, const AccountOptions& options) {
     const bool special = *at == 0 && std::any_of(found->accounts.begin(), found->accounts.end(), [](const auto& row) { return !settings_text(row).empty(); });
     std::vector<Table::Column> columns{{"NODE"}, {"ACCOUNT"}, {"HOLDER"}};
     if (*at != 0) {
-        columns.push_back({"BALANCE AT " + options.at, Align::right});
+        columns.push_back({(is_whole_day(options.at) ? "BALANCE AT THE START OF " : "BALANCE AT ") + options.at, Align::right});
     } else {
         for (const char* title : {"BALANCE", "ON HOLD", "AVAILABLE"}) columns.push_back({title, Align::right});
     }
@@ -189,7 +199,7 @@ void print_history(Context& context, const AccountOptions& options, const client
                    (row.limit_minor < 0 ? "" : ", limit " + money(row.limit_minor, row.currency) + " per payment") +
                        (settings_text(row).empty() ? "" : "; " + settings_text(row)));
     else
-        say("balance at {}: {}\n", options.at, at_minor ? money(*at_minor, row.currency) : why_not_known(row, at_minor));
+        say("balance at {}{}: {}\n", is_whole_day(options.at) ? "the start of " : "", options.at, at_minor ? money(*at_minor, row.currency) : why_not_known(row, at_minor));
     if (only_head) return context.message(missing_coverage(found.coverage));
     Table table({{"TIME"}, {"PAYMENT"}, {"AMOUNT", Align::right}, {"BALANCE", Align::right}});
     const auto cells = [&](const view::Posting& posting) -> std::vector<Coloured> {

@@ -13,14 +13,15 @@ namespace indoubt::cli {
 namespace {
 
 struct StatementOptions {
-    std::string account, node, day = "today", output, format;
+    std::string account, node, output, format;
+    books::Period period;
 };
 
 void export_statement(Context& context, client::OperatorClient& client, const StatementOptions& options) {
     const bool csv = options.format.empty() ? base::spelled(options.output).ends_with(".csv") : options.format == "csv";
     auto file = ReportFile::open(options.output == "-" ? "" : options.output, "--output", csv ? OutputFormat::csv : OutputFormat::xml);
     if (!context.take(file) || !context.use_cluster_time_zone()) return;
-    const auto statement = books::statement_of_day(client, {options.account, options.node}, options.day);
+    const auto statement = books::statement_of(client, {options.account, options.node}, options.period);
     if (!context.take(statement)) return;
     const int version = options.format.empty() ? 8 : options.format.back() - '0';
     const auto content = csv ? camt::statement_csv(*statement) : camt::statement_xml(*statement, version, now_ns());
@@ -30,6 +31,7 @@ void export_statement(Context& context, client::OperatorClient& client, const St
         return context.print({{"account", statement->account},
                               {"node", statement->node.name()},
                               {"day", statement->last_day},
+                              {"first_day", statement->first_day},
                               {"provisional", provisional},
                               {"currency", statement->currency.code()},
                               {"opening_minor", statement->opening_minor},
@@ -47,10 +49,9 @@ void export_statement(Context& context, client::OperatorClient& client, const St
 
 void add_account_statement(CLI::App& account, Context& context) {
     auto options = std::make_shared<StatementOptions>();
-    auto* command = account.add_subcommand("statement", "export the statement of one day as camt.053 or CSV");
+    auto* command = account.add_subcommand("statement", "export the statement of a day or a period as camt.053 or CSV");
     command->add_option("account", options->account, "the account number")->required()->type_name("NUMBER");
-    command->add_option("--day", options->day, "today (the default), yesterday or YYYY-MM-DD, in the cluster's time zone")
-        ->type_name("DAY");
+    add_period_options(*command, options->period);
     command->add_option("--output", options->output, "the file to write (default: standard output)")->type_name("FILE");
     command->add_option("--format", options->format, "the format (default: csv for a .csv file, otherwise camt.053.001.08)")
         ->type_name("FORMAT")

@@ -4,11 +4,14 @@
 #include <span>
 
 #include "cli/common/context.h"
+#include "client/books/period.h"
 #include "payments/statements/statement.h"
 
 namespace indoubt::cli {
 
 void add_account_statement(CLI::App& account, Context& context);
+void add_books_commands(CLI::App& app, Context& context);
+void add_period_options(CLI::App& command, books::Period& period);
 void add_reconcile_command(CLI::App& app, Context& context);
 void add_difference_commands(CLI::App& app, Context& context);
 

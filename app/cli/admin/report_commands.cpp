@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // report: writes the report of a payment, an incident, a shift or a day.
 #include "base/duration_text.h"
+#include "base/time_zone.h"
 #include "cli/admin/day_list.h"
 #include "cli/common/render.h"
 #include "client/report/day_document.h"
@@ -24,7 +25,7 @@ namespace indoubt::cli {
 namespace {
 
 struct ReportOptions {
-    std::string payment, output, since, until, list, day = "today";
+    std::string payment, output, since, until, list, day = "today", zone = "local";
     double hours = 8;
     bool html = false, csv = false;
 
@@ -109,7 +110,12 @@ void report_day(Context& context, const ReportOptions& options) {
     if (!context.take(file)) return;
     auto* client = context.client();
     if (!client) return;
-    auto day = report::read_day(*client, options.day, reader_of(context, *client));
+    report::Reader reader = reader_of(context, *client);
+    if (options.zone == "cluster") {
+        if (!context.use_cluster_time_zone()) return;
+        reader.zone = base::business_offset;
+    }
+    auto day = report::read_day(*client, options.day, reader);
     if (!context.take(day)) return;
     if (!options.list.empty()) return list_day_row(context, *client, *day, options.list);
     const std::string text = csv ? report::day_csv(*day) : rendered_report(report::day_document(*day), options);
@@ -223,9 +229,11 @@ void add_report_commands(CLI::App& app, Context& context) {
 
     auto* day =
         report->add_subcommand("day", "report on a day against last week: volume, value, failures, latency, settlement and risk rules");
-    day->add_option("--day", options->day, "today, yesterday or a date such as 2026-11-20, in your time zone")
+    day->add_option("--day", options->day, "today, yesterday or a date such as 2026-11-20")->capture_default_str()->type_name("DAY");
+    day->add_option("--zone", options->zone, "whose time zone defines the day: yours or the cluster's")
+        ->type_name("ZONE")
         ->capture_default_str()
-        ->type_name("DAY");
+        ->check(CLI::IsMember({"local", "cluster"}));
     add_form(day, options);
     day->add_flag("--csv", options->csv, "write CSV; an --output name ending in .csv also selects it")->excludes("--html");
     day->add_option("--list", options->list, "list the payments of one row on risk, such as rejected or large-amount/released")

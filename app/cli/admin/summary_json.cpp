@@ -88,6 +88,7 @@ Json day_json(const report::DayReport& report) {
     Json all{{"day", report.day.date()},
              {"from", instant_or_null(report.day.span().from_hlc)},
              {"until", instant_or_null(report.day.span().until_hlc)},
+             {"time_zone", report.zone},
              {"in_progress", report.in_progress},
              {"latency", day_latency_json(figures.latency)},
              {"last_week", {{"day", report.day.week_before().date()}, {"latency", day_latency_json(report.last_week.latency)}}},

@@ -8,6 +8,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
+#include "client/api/closing_calls.h"
 #include "client/api/payment_calls.h"
 #include "client/books/loans.h"
 #include "events/likeness.h"
@@ -19,7 +20,7 @@ namespace indoubt::cli {
 namespace {
 
 struct LoanOptions {
-    std::string name, account, amount, currency, rate, date;
+    std::string name, account, amount, currency, rate, date, reason;
     std::uint32_t months = 0;
     bool check = false, overdue = false;
 };
@@ -207,6 +208,40 @@ void open_loan(Context& context, client::OperatorClient& client, const LoanOptio
     show_loan(context, client, options);
 }
 
+base::Result<rpcs::Payoff> payoff_of(const Context& context, client::OperatorClient& client, const LoanOptions& options) {
+    auto quote = client::quote_payoff(client, {options.name});
+    if (!quote || options.check) return quote;
+    const auto agreed = options.amount.empty() ? base::Amount{} : base::typed_amount(options.amount, quote->currency);
+    if (!agreed) return base::invalid_argument("--amount: " + agreed.error().message);
+    if (!options.amount.empty() && agreed->minor == 0) return base::invalid_argument("--amount: must be greater than zero");
+    return client::pay_off_loan(client, {options.name, agreed->minor, context.actor, options.reason});
+}
+
+void pay_off(Context& context, client::OperatorClient& client, const LoanOptions& options) {
+    const auto payoff = payoff_of(context, client, options);
+    if (!context.take(payoff)) return;
+    if (context.json)
+        return context.print({{"name", options.name},
+                              {"account", payoff->account},
+                              {"currency", payoff->currency.code()},
+                              {"day", payoff->day},
+                              {"principal_minor", payoff->principal_minor},
+                              {"due_interest_minor", payoff->due_interest_minor},
+                              {"accrued_interest_minor", payoff->accrued_interest_minor},
+                              {"accrued_days", payoff->accrued_days},
+                              {"total_minor", payoff->total_minor()},
+                              {"xid", nullable(payoff->xid)}});
+    if (payoff->total_minor() == 0) return say("{} is already repaid; nothing was paid.\n", options.name);
+    Table table({{"PAYOFF ON " + payoff->day}, {"AMOUNT", Align::right}});
+    table.row({"Principal", money(payoff->principal_minor, payoff->currency)});
+    table.row({"Interest of due instalments", money(payoff->due_interest_minor, payoff->currency)});
+    table.row({"Interest for " + counted(payoff->accrued_days, "day"), money(payoff->accrued_interest_minor, payoff->currency)});
+    table.row({"Total", money(payoff->total_minor(), payoff->currency)});
+    table.print();
+    if (options.check) return say("Nothing was paid. The total would be debited from {}.\n", payoff->account);
+    say("{} was paid off from {} as {}.\n", options.name, payoff->account, payoff->xid.short_text());
+}
+
 }  // namespace
 
 void add_loan_commands(CLI::App& app, Context& context) {
@@ -229,6 +264,13 @@ void add_loan_commands(CLI::App& app, Context& context) {
         ->type_name("DATE");
     open->add_flag("--dry-run", options->check, "print the schedule without opening the loan");
     open->callback([&context, options] { context.connected(open_loan, *options); });
+
+    auto* payoff = loan->add_subcommand("payoff", "repay a loan today from the borrower's account, with the interest that it has earned");
+    payoff->add_option("name", options->name, "the name of the loan")->required();
+    payoff->add_flag("--dry-run", options->check, "print the quote without paying");
+    payoff->add_option("--amount", options->amount, "pay only if this is the total")->type_name("DECIMAL");
+    payoff->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    payoff->callback([&context, options] { context.connected(pay_off, *options); });
 
     auto* list = loan->add_subcommand("list", "list loans with their outstanding principal and their arrears");
     list->add_flag("--overdue", options->overdue, "list only the loans in arrears, and those whose state is unknown");

@@ -56,7 +56,7 @@ void list_held(Context& context, client::OperatorClient& client, const ReviewOpt
         for (const events::RuleHit& hit : assessment.unknown)
             if (!hit.shadow) rules += fmt::format("{}{} unknown ({:+})", rules.empty() ? "" : ", ", hit.rule, hit.points);
         std::string amount = money(payment.amount.minor, payment.amount.currency);
-        if (const auto& series = payment.recurrence)
+        if (const auto& series = payment.recurrence; series && series->number == 1)
             amount += fmt::format(" every {}, {}", events::word(series->every),
                                   series->count == 0 ? "until cancelled" : fmt::format("{} in all", series->count));
         table.row({events::best_reference(payment), amount, party_name(payment.debtor), party_name(payment.creditor), payment.by,
@@ -78,7 +78,7 @@ void decide_held(Context& context, client::OperatorClient& client, const ReviewO
     if (context.json) return context.print(to_json(payment));
     if (release) say("Released.\n");
     print_scheduled(payment);
-    if (!release) say("The risk rules now count it as fraud.\n");
+    if (!release) say("The risk rules now count it as fraud.{}\n", payment.payment->recurrence ? " Its standing order has ended." : "");
 }
 
 }  // namespace

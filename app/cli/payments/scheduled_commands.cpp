@@ -8,7 +8,9 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
+#include "client/books/loans.h"
 #include "events/likeness.h"
+#include "events/loan.h"
 #include "events/references.h"
 #include "events/series.h"
 
@@ -105,8 +107,15 @@ void withdraw(Context& context, client::OperatorClient& client, const ScheduledO
     client::Coverages coverage;
     auto scheduled = client.withdraw_scheduled({options.payment, context.actor, options.reason, options.ticket, {}}, &coverage);
     if (!context.take(scheduled)) return;
-    if (context.json) return context.print(with_coverage(to_json(*scheduled), coverage));
-    print_scheduled(*scheduled);
+    Json document = with_coverage(to_json(*scheduled), coverage);
+    const events::Payment& payment = *scheduled->payment;
+    const auto loan = events::is_instalment(payment) ? books::read_loan(client, payment.refs.reference) : base::not_found({});
+    if (events::is_instalment(payment) && !(loan && loan->state == view::LoanState::repaid) && context.use_cluster_time_zone(true)) {
+        const std::string day = events::date_text(events::day_of_ns(scheduled->over_ns != 0 ? scheduled->over_ns : now_ns()));
+        document["written_off_minor"] = events::earned_interest(*payment.recurrence, day).total_minor();
+        context.message(events::write_off_text(payment, day));
+    }
+    context.json ? context.print(document) : print_scheduled(*scheduled);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "feed/actions/reports.h"
 #include "feed/text/wording.h"
 #include "places/desk/together.h"
+#include "shell/books/books_dialogs.h"
 #include "shell/books/loans_dialog.h"
 #include "shell/books/statement_dialogs.h"
 #include "shell/dialogs/keys_sheet.h"
@@ -110,6 +111,8 @@ void WindowCommands::addApplicationCommands(FileOpener* files, Language language
     }, true);
     add("statement.export", tr("Export a statement..."), "", [=, this] { (new StatementDialog(m_context, cluster(), window))->open(); }, true);
     add("statement.reconcile", tr("Reconcile a statement..."), "", [=, this] { (new ReconcileDialog(m_context, cluster(), {}, window))->open(); }, true);
+    add("books.trial", tr("Trial balance"), "", [=, this] { (new TrialBalanceDialog(m_context, cluster(), window))->open(); }, true);
+    add("books.journal", tr("Export the journal..."), "", [=, this] { (new JournalDialog(m_context, cluster(), window))->open(); }, true);
     add("money.loans", tr("Loans and their schedules"), "", [=, this] { (new LoansDialog(m_context, cluster(), window))->open(); }, true);
     add("app.preferences", tr("Preferences..."), "", [=, this] { (new PreferencesDialog(m_context, language, window))->open(); });
     add("help.manual", tr("Manual"), "F1", [=, this] { ManualWindow::open(window, m_cluster.live() ? m_workspace.places()->current() : QString()); });

@@ -23,4 +23,20 @@ Result<base::AccountName> meant_name(OperatorClient& client, const std::string& 
     return name;
 }
 
+Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node) {
+    const auto name = meant_name(client, text, node.value_or(NodeId()));
+    if (!name) return name.error();
+    const auto& [number, bank] = *name;
+    if (const auto info = client.info();
+        info && (node ? info->shape.has_external_accounts(*node) : view::external_bank(info->shape, bank) != nullptr))
+        return base::failed_precondition(msg("this needs the built-in ledger, but %1 is an external account", text));
+    auto found = client.accounts_of({number});
+    if (!found) return found.error();
+    std::erase_if(found->accounts, [&](const view::AccountRow& row) { return node && row.node != *node; });
+    auto chosen = view::choose_account(found->accounts, bank);
+    if (!chosen.unclear.empty()) return base::invalid_argument(chosen.unclear);
+    if (!chosen.row) return base::not_found(msg("account '%1' not found", text));
+    return std::move(*chosen.row);
+}
+
 }  // namespace indoubt::client

@@ -9,4 +9,7 @@ namespace indoubt::client {
 // The cluster is asked only if the text has several readings. `node` and `bank` are those that were given beside the text, if any.
 Result<base::AccountName> meant_name(OperatorClient& client, const std::string& written, NodeId node = {}, const std::string& bank = {});
 
+// The account that a person means by this number, alias or NUMBER@BANK. Errors: NOT_FOUND; INVALID_ARGUMENT if several fit.
+Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node);
+
 }  // namespace indoubt::client

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <iterator>
 
+#include "base/wide_sum.h"
 #include "client/api/channel.h"
 #include "payments/statements/fields.h"
 #include "wire/by_fields.h"
@@ -27,30 +28,40 @@ Result<Page> statement_page_from(const Result<Reply>& reply) {
 
 }  // namespace
 
-Result<statements::LedgerStatement> StatementCalls::statement(const statements::StatementQuery& query) const {
+Result<statements::LedgerStatement> StatementCalls::scan(const statements::StatementQuery& query, const TakeEntry& take) const {
     if (!m_target) return no_statements();
     v1::GetStatementRequest request;
     request.set_account(query.account);
     request.set_node(query.node);
     request.set_first_day(query.first_day);
     request.set_last_day(query.last_day);
-    for (std::vector<statements::Entry> entries;;) {
+    for (base::WideSum moved = 0;;) {
         auto page = statement_page_from<statements::LedgerStatement>(m_target->ask(&Stub::GetStatement, request, statement_call_timeout));
         if (!page) return page;
-        std::ranges::move(page->entries, std::back_inserter(entries));
-        if (entries.size() > statements::entries_max)
-            return base::failed_precondition(
-                msg("the account has more than %1 postings on these days, which is the limit of a statement", statements::entries_max));
+        for (statements::Entry& entry : std::exchange(page->entries, {})) {
+            moved += entry.minor;
+            if (auto taken = take(std::move(entry)); !taken) return taken.error();
+        }
         request.set_page_token(page->next_page_token);
         if (!page->next_page_token.empty()) continue;
-        std::ranges::reverse(entries);
         page->first_day = query.first_day;
         page->last_day = query.last_day;
-        page->closing_minor = page->opening_minor;
-        for (const auto& entry : entries) page->closing_minor += entry.minor;
-        page->entries = std::move(entries);
+        page->closing_minor = static_cast<std::int64_t>(page->opening_minor + moved);
         return page;
     }
+}
+
+Result<statements::LedgerStatement> StatementCalls::statement(const statements::StatementQuery& query) const {
+    std::vector<statements::Entry> entries;
+    auto whole = scan(query, [&](statements::Entry&& entry) -> Result<> {
+        entries.push_back(std::move(entry));
+        if (entries.size() <= statements::entries_max) return base::Ok{};
+        return base::failed_precondition(
+            msg("the account has more than %1 postings on these days, which is the limit of a statement", statements::entries_max));
+    });
+    std::ranges::reverse(entries);
+    if (whole) whole->entries = std::move(entries);
+    return whole;
 }
 
 Result<statements::DifferenceList> StatementCalls::differences(const statements::DifferenceQuery& query) const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The calls for statements and differences. They block, and are thread-safe.
 #pragma once
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -16,6 +17,9 @@ class StatementCalls {
   public:
     explicit StatementCalls(std::shared_ptr<Target> target) : m_target(std::move(target)) {}
 
+    // Passes the entries to `take`, newest first, and returns the statement without them.
+    using TakeEntry = std::function<Result<>(statements::Entry&&)>;
+    Result<statements::LedgerStatement> scan(const statements::StatementQuery& query, const TakeEntry& take) const;
     // These two read all pages. Entries and differences are oldest first.
     Result<statements::LedgerStatement> statement(const statements::StatementQuery& query) const;
     Result<statements::DifferenceList> differences(const statements::DifferenceQuery& query) const;

@@ -5,11 +5,9 @@
 
 #include "base/account_number.h"
 #include "base/bounded_read.h"
-#include "base/spelling.h"
 #include "client/api/operator_client.h"
 #include "client/api/statement_calls.h"
 #include "events/clearing_leg.h"
-#include "events/likeness.h"
 #include "payments/camt/statement_writer.h"
 #include "payments/statements/difference_book.h"
 
@@ -93,18 +91,13 @@ base::Result<statements::LedgerStatement> statement_account(client::OperatorClie
     return client.statement_calls().statement({choice.account, choice.node, distant_day, distant_day});
 }
 
-base::Result<statements::LedgerStatement> statement_of_day(client::OperatorClient& client, const AccountChoice& choice,
-                                                           const std::string& day) {
+base::Result<statements::LedgerStatement> statement_of(client::OperatorClient& client, const AccountChoice& choice, const Period& period) {
     auto account = statement_account(client, choice);
     if (!account) return account;
-    const events::Day today = events::day_of(account->today).value_or(0);
-    const std::string word = base::spelled(day);
-    const auto wanted = word == "today" ? today : word == "yesterday" ? today - 1 : events::day_of(word);
-    if (!wanted) return base::invalid_argument(msg("day: \"%1\" is not today, yesterday or a date such as 2026-11-20", day));
-    const std::string date = events::date_text(*wanted);
-    if (*wanted > today) return base::invalid_argument(msg("day: %1 is in the future", date));
-    auto statement = client.statement_calls().statement({account->account, account->node.name(), date, date});
-    if (statement && statement->opened_on > date)
+    const auto days = with_dates(period, account->today);
+    if (!days) return days.error();
+    auto statement = client.statement_calls().statement({account->account, account->node.name(), days->first, days->last});
+    if (statement && statement->opened_on > days->last)
         return base::invalid_argument(msg("day: the account was not opened until %1", statement->opened_on));
     return statement;
 }

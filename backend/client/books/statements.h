@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "client/api/replies.h"
+#include "client/books/period.h"
 #include "payments/camt/statement_reader.h"
 #include "payments/statements/compare.h"
 
@@ -17,9 +18,7 @@ struct AccountChoice {
 
 // The account's details and the cluster's current day, without its postings.
 base::Result<statements::LedgerStatement> statement_account(client::OperatorClient& client, const AccountChoice& choice);
-// `day` is "today", "yesterday" or a date, in the cluster's time zone.
-base::Result<statements::LedgerStatement> statement_of_day(client::OperatorClient& client, const AccountChoice& choice,
-                                                           const std::string& day);
+base::Result<statements::LedgerStatement> statement_of(client::OperatorClient& client, const AccountChoice& choice, const Period& period);
 
 struct ReconcileRequest {
     std::vector<std::string> files;

@@ -3,6 +3,7 @@
 
 #include <string_view>
 
+#include "base/time_zone.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::report {
@@ -13,6 +14,10 @@ constexpr std::int64_t clock_hour_ns = 3'600'000'000'000, clock_day_ns = 24 * cl
 constexpr std::int64_t year_2000_ns = 10'957 * clock_day_ns;
 
 std::string minute_text(std::int64_t ns) { return view::utc_text(ns).substr(0, std::string_view("2026-11-20T09:15").size()); }
+
+std::string utc_filter(std::int64_t from_ns, std::int64_t before_ns) {
+    return "at:" + minute_text(from_ns) + "Z.." + minute_text(before_ns - 1) + "Z";
+}
 
 }  // namespace
 
@@ -50,9 +55,11 @@ std::int64_t CalendarDay::same_clock_time(std::int64_t hlc) const {
     return view::first_shown(m_midnight + view::shown_ns(hlc, m_zone) % clock_day_ns, m_zone);
 }
 
+std::string CalendarDay::filter() const { return m_zone == base::business_offset ? utc_filter(start(0), start(hours)) : "at:" + date(); }
+
 std::string CalendarDay::filter(std::size_t hour) const {
-    if (has_clock_change() && start(hour) < start(hour + 1))
-        return "at:" + minute_text(start(hour)) + "Z.." + minute_text(start(hour + 1) - 1) + "Z";
+    if ((has_clock_change() || m_zone == base::business_offset) && start(hour) < start(hour + 1))
+        return utc_filter(start(hour), start(hour + 1));
     const std::int64_t shown = m_midnight + static_cast<std::int64_t>(hour) * clock_hour_ns;
     return "at:" + minute_text(shown) + ".." + minute_text(shown + clock_hour_ns - 1);
 }

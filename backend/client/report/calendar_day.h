@@ -29,8 +29,8 @@ class CalendarDay {
     CalendarDay week_before() const;
     std::int64_t same_clock_time(std::int64_t hlc) const;  // when the clock shows on this day what it shows at `hlc`
 
-    // Filter terms for the payments that began then, for a reader in the same zone.
-    std::string filter() const { return "at:" + date(); }
+    // Filter terms for the payments that began then, for a reader in the same zone. Those of the cluster's day hold in every zone.
+    std::string filter() const;
     std::string filter(std::size_t hour) const;
 
   private:

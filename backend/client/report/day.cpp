@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/time_zone.h"
 #include "client/api/statement_calls.h"
 #include "client/report/day_sections.h"
+#include "view/export/csv_tables.h"
 #include "view/fold/xa.h"
 #include "view/summary/breaks.h"
 
@@ -39,6 +41,9 @@ base::Result<DayReport> read_day(client::OperatorClient& client, const std::stri
     DayReport report;
     report.day = *parsed;
     report.reader = reader;
+    report.zone = !reader.zone ? "UTC" : reader.zone == base::business_offset ? info->time_zone : base::machine_time_zone();
+    if (const std::string start = view::iso_time(parsed->start(0), reader.zone); report.zone.empty())
+        report.zone = "UTC" + start.substr(start.find_last_of("+-"));
     report.nodes = summary::Cluster(info->shape, {}).nodes;
     const Span span = report.day.span();
     report.in_progress = reader.now_hlc < span.until_hlc;

@@ -41,6 +41,7 @@ struct DaySection {
 struct DayReport {
     CalendarDay day;
     Reader reader;
+    std::string zone;  // "Europe/Berlin", or "UTC+01:00" if it has no name
     view::View nodes;
     bool in_progress = false;  // last week's figures then end at the same clock time
     summary::DaySummary figures, last_week;

@@ -150,6 +150,7 @@ std::vector<Text> day_headlines(const DayReport& report) {
         if (day.has_clock_change())
             sentences.push_back(msg("%1 lasts %2 because of a clock change.", day.date(),
                                     base::exact_duration_text(day.start(CalendarDay::hours) - day.start(0))));
+    sentences.push_back(msg("The time zone is %1.", report.zone));
     return sentences;
 }
 

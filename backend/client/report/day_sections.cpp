@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <string>
@@ -11,6 +12,7 @@
 
 #include "base/duration_text.h"
 #include "events/clearing_leg.h"
+#include "payments/types/words.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/text_match.h"
@@ -76,11 +78,23 @@ DayRow risk_row(RiskResult result, const std::string& filter) {
     return {"unknown", msg("unknown"), {}};
 }
 
+// Such payments move the banks' own money, but `is:clearing` does not select them.
+bool funds_settlement(const Group& group) {
+    return group.clearing() && group.type != events::window_type && group.type != events::settlement_type;
+}
+
+std::string without_settlement(const std::vector<Group>& groups) {
+    std::set<std::string> terms;
+    for (const Group& group : groups)
+        if (group.clearing()) terms.insert(funds_settlement(group) ? day_term("-type", group.type) : " -is:clearing");
+    return std::accumulate(terms.begin(), terms.end(), std::string());
+}
+
 class DaySections {
   public:
     explicit DaySections(const DayReport& report)
         : m_report(report),
-          m_no_clearing(std::ranges::any_of(report.figures.groups, &Group::clearing) ? " -is:clearing" : ""),
+          m_no_clearing(without_settlement(report.figures.groups)),
           m_all(report.day.filter() + m_no_clearing),
           m_committed(m_all + outcome_terms(report, events::Outcome::commit)) {
         for (const Group& group : report.figures.groups) m_types.insert(group.type);
@@ -231,9 +245,11 @@ class DaySections {
     DaySection settlement() const {
         const auto row_of = [&](const Group& group) -> std::optional<DayRow> {
             if (!group.clearing()) return std::nullopt;
-            const DayRow row = outcome_row(group.outcome, m_report.day.filter() + " is:clearing" + day_term("type", group.type));
-            const Text label =
-                group.type == events::window_type ? msg("closing of a window: %1", row.label) : msg("settlement: %1", row.label);
+            const DayRow row = outcome_row(
+                group.outcome, m_report.day.filter() + (funds_settlement(group) ? "" : " is:clearing") + day_term("type", group.type));
+            const Text label = funds_settlement(group)             ? msg("%1: %2", types::title(group.type), row.label)
+                               : group.type == events::window_type ? msg("closing of a window: %1", row.label)
+                                                                   : msg("settlement: %1", row.label);
             return DayRow{group.type + "/" + row.key, label, row.filter};
         };
         DaySection section =

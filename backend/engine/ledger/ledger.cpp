@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "events/clearing_leg.h"
+#include "events/closing_transfer.h"
 #include "events/loan.h"
 #include "events/series.h"
 #include "engine/ledger/wording.h"
@@ -49,6 +50,13 @@ std::int64_t withheld_from(const Payment& branch, const Leg& debit, const Accoun
 // A payout that is not posted yet is still on hold.
 bool collects_repaid_loan(const Payment& branch, const Leg& leg, const Account& account) {
     return events::is_instalment(branch) && events::is_loan_account(leg.node, leg.account, account.kind) && account.posted_minor >= account.held_minor;
+}
+
+// A payoff must repay exactly what is owed, so it and an instalment must not both be prepared.
+bool conflicts_with_payoff(const Payment& branch, const Leg& leg, const Account& account) {
+    if (!events::is_loan_account(leg.node, leg.account, account.kind)) return false;
+    if (events::is_payoff(branch)) return account.held_minor != 0 || account.expected_minor != 0 || leg.amount.minor != -account.posted_minor;
+    return events::is_instalment(branch) && account.posted_minor + account.expected_minor >= account.held_minor;
 }
 
 std::int64_t usable_minor(const Account& account, std::int64_t withheld_minor) {
@@ -208,6 +216,8 @@ Verdict Ledger::refusal(const Payment& branch, const std::vector<Want>& wants, b
         }
         if (account->currency != leg.amount.currency) return wording::wrong_currency(name, account->currency, leg.amount.currency);
         if (limited && collects_repaid_loan(branch, leg, *account)) return wording::loan_repaid(name);
+        if (limited && conflicts_with_payoff(branch, leg, *account)) return wording::loan_changing(name);
+        if (limited && account->state == AccountState::open && events::is_closing_debit(branch, leg)) return wording::closing_abandoned(name);
         const auto want = std::find_if(wants.begin(), wants.end(), [&](const Want& one) { return one.name == name; });
         const bool restricted = limited && !(leg.exempt && credits(leg));
         if (account->state != AccountState::open && takes_lock(leg))

@@ -72,6 +72,10 @@ Verdict account_closed(const std::string& account, bool closing) {
 
 Verdict loan_repaid(const std::string& account) { return no(Refusal::account_closed, msg("the loan of account %1 is already repaid", account)); }
 
+Verdict loan_changing(const std::string& account) { return no(Refusal::lock_timeout, msg("another payment is repaying the loan of account %1; try again", account)); }
+
+Verdict closing_abandoned(const std::string& account) { return no(Refusal::operator_order, msg("account %1 is no longer being closed", tail(account))); }
+
 Verdict account_frozen(const std::string& account, bool only_out) {
     return no(Refusal::account_frozen, only_out ? msg("account %1 is frozen for outgoing payments", tail(account)) : msg("account %1 is frozen", tail(account)));
 }

@@ -17,6 +17,8 @@ Verdict over_limit(const std::string& account, std::int64_t limit_minor, std::in
 Verdict insufficient_funds(const std::string& account, std::int64_t available_minor, std::int64_t asked_minor, Currency currency);
 Verdict account_closed(const std::string& account, bool closing);
 Verdict loan_repaid(const std::string& account);  // final, like a closed account
+Verdict loan_changing(const std::string& account);  // a retry may succeed
+Verdict closing_abandoned(const std::string& account);
 Verdict account_frozen(const std::string& account, bool only_out);
 Verdict over_ceiling(const std::string& account, std::int64_t ceiling_minor, std::int64_t there_minor, std::int64_t asked_minor, Currency currency);
 Verdict over_cap(const std::string& account, std::int64_t cap_minor, std::int64_t owed_minor, std::int64_t asked_minor, Currency currency);

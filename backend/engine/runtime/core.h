@@ -260,6 +260,7 @@ class Core {
     base::Result<> decide_review(const WithdrawParked& decision, std::uint64_t token, Outputs& outputs);
     bool answer_stored(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     bool is_unpayable(const ScheduledPayments::Entry& entry) const;
+    bool hold_for_review(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs);
     bool end_unpayable(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs);
     void make_group();
     static void keep_record(Instance& instance, const events::RecordPtr& record);

@@ -35,7 +35,8 @@ enum class ForcedOutcomes : std::uint8_t {
 struct Screening {
     BlockLists lists = BlockLists::passed;
     ForcedOutcomes forced = ForcedOutcomes::none;
-    Xid attempt = {};  // if `forced` is `booked`
+    Xid attempt = {};                                            // if `forced` is `booked`
+    std::shared_ptr<const events::Assessment> review = nullptr;  // the sum rules hold this payment of a standing order
 };
 struct Submit {                 // coordinator
     std::uint64_t request = 0;  // who asked; the answer names it

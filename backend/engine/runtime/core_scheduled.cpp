@@ -45,7 +45,9 @@ events::ParkingReason parking_reason(const events::Payment& payment) {
 // A standing order skips a payment that fails, unless the next would fail too. A loan skips none.
 bool series_continues(const events::Payment& payment, const events::Record& over) {
     using enum events::Refusal;
-    if (!payment.recurrence || over.parking->reason != events::ParkingReason::dated) return false;
+    if (!payment.recurrence) return false;
+    if (over.parking->reason != events::ParkingReason::dated)
+        return events::is_repetition(payment) && over.parking->end == ParkedEnd::expired;
     if (over.parking->end == ParkedEnd::started) return true;
     if (over.parking->end == ParkedEnd::withdrawn || payment.recurrence->is_loan()) return false;
     return over.refusal != account_closed && over.refusal != unknown_account && over.refusal != wrong_currency;

@@ -129,6 +129,27 @@ bool Core::end_unpayable(const base::Digest128& key, const Screening& screening,
     return true;
 }
 
+// A held payment can end unpaid, so one that an earlier attempt may have booked is postponed instead. The key must be unused.
+bool Core::hold_for_review(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs) {
+    const auto* entry = m_scheduled.find(key);
+    if (!screening.review || !entry || screening.forced != ForcedOutcomes::none || may_be_paid(key)) return false;
+    auto payment = std::make_shared<events::Payment>(*entry->scheduled->payment);
+    payment->assessment = screening.review;
+    auto held = std::make_shared<events::Record>(*entry->scheduled);
+    held->forced = true;
+    held->low_water = held->proof_lsn = 0;
+    held->payment = std::move(payment);
+    held->order = nullptr;
+    constexpr auto review = events::ParkingReason::review;
+    held->parking = std::make_shared<const events::Parking>(
+        events::Parking{std::string(events::word(review)), events::date_text(m_today), events::ParkedEnd::none, {}, review, m_now_ns});
+    m_scheduled.set_step(key, ScheduledPayments::Step::ends);  // until the new record replaces the entry
+    m_due.forget(key);
+    write_scheduled(std::move(held), std::nullopt, token, outputs);
+    begin_scheduled(token, outputs);
+    return true;
+}
+
 // The service has checked who the reviewer is. The name is compared again because the key may have been submitted anew since then.
 base::Result<> Core::decide_review(const WithdrawParked& decision, std::uint64_t token, Outputs& outputs) {
     const auto key = key_digest(decision.idempotency_key);

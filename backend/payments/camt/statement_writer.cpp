@@ -65,8 +65,9 @@ class StatementWriter {
 
     void write(xml_node message, const std::string& now) const {
         const std::string& day = m_statement.last_day;
-        const std::string id =
-            fmt::format("{}-{:08x}", day, base::Hasher().add(m_statement.node.name()).add(m_statement.account).value() >> 32);
+        base::Hasher hasher = base::Hasher().add(m_statement.node.name()).add(m_statement.account);
+        if (m_statement.first_day != day) hasher.add(m_statement.first_day);
+        const std::string id = fmt::format("{}-{:08x}", day, hasher.value() >> 32);
         const xml_node header = message.append_child("GrpHdr");
         put(header, {"MsgId"}, fmt::format("{}-{}", id, m_statement.entries.size()));
         put(header, {"CreDtTm"}, now);

@@ -247,6 +247,9 @@ Measure History::sum(const Side& side, const Observation& payment, std::int64_t 
     const auto days = static_cast<events::Day>(std::max<std::int64_t>(window_ns / day_ns, 1));
     const events::Day today = events::day_of_ns(payment.at_ns), day = std::max(today, payment.due);
     const auto own = own_flight(side.scheduled, payment);
+    // Otherwise, a few seconds would decide whether a daily order counts yesterday's payment. Whole hours keep the windows few.
+    if (payment.repetition && window_ns >= day_ns)
+        for (int hour = 1; hour < 24 && events::day_of_ns(payment.at_ns + hour * hour_ns) == today; ++hour) window_ns -= hour_ns;
     const auto past_ns = [&](events::Day last) { return window_ns - std::min(last - today, days) * day_ns; };
     const auto due_after = [&](events::Day after) { return side.due.upper_bound({currency, after}); };
     const auto sum_until = [&](events::Day last) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/wide_sum.h"
+#include "events/loan.h"
 #include "events/series.h"
 #include "payments/types/bank_books.h"
 #include "payments/types/type.h"
@@ -74,7 +75,8 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
                      .payee = first.payee,
                      .amount = first.amount,
                      .type = name_hash(payment.type.empty() ? std::string_view("transfer") : payment.type),
-                     .at_ns = at_ns};
+                     .at_ns = at_ns,
+                     .repetition = events::is_repetition(payment)};
     if (const auto day = events::day_of(payment.execution_date); day && *day > events::day_of_ns(at_ns)) seen.due = *day;
     each_leg(payment, [&](const Leg& leg) {
         if (const std::uint64_t id = account_id(leg); id != seen.payer.id && id != seen.payee.id) seen.others.push_back(account_of(leg));
@@ -127,7 +129,7 @@ Observation in_currency(Observation payment, const CurrencyPart& part) {
 }
 
 std::optional<Observation> observe(const events::Payment& payment, std::int64_t at_ns) {
-    if (!payment.follows.empty() || (payment.recurrence && payment.recurrence->is_loan())) return std::nullopt;
+    if (!payment.follows.empty() || events::is_of_loan(payment) || events::is_payoff(payment)) return std::nullopt;
     return from_legs(payment, payment.idempotency_key, at_ns);
 }
 
@@ -173,7 +175,8 @@ std::optional<Observation> observe(const view::ScheduledRow& row) {
 // Money that goes back is never stopped, unless a refund pays it to a blocked account. A compensation is not a new payment at all.
 std::optional<Observation> observe_for_block_lists(const events::Payment& payment, std::int64_t at_ns) {
     const bool follows = !payment.follows.empty();
-    if (types::is_settlement_type(payment.type) || events::is_instalment(payment) || (follows && payment.type == types::return_type))
+    if (types::is_settlement_type(payment.type) || events::is_instalment(payment) || events::is_payoff(payment) ||
+        (follows && payment.type == types::return_type))
         return std::nullopt;
     Observation seen{.at_ns = at_ns};
     for (const Leg& leg : payment.legs) {

@@ -44,8 +44,9 @@ struct Observation {
     bool counted = true;           // false: a backtest uses it only as history
     std::vector<CurrencyPart> other_currencies = {};
     std::optional<std::int64_t> aborted_ns = {};
-    bool started = false;  // it became a transaction at `at_ns`, without waiting for a review
-    events::Day due = 0;   // its execution date; 0: it was not in the future at `at_ns`
+    bool started = false;     // it became a transaction at `at_ns`, without waiting for a review
+    events::Day due = 0;      // its execution date; 0: it was not in the future at `at_ns`
+    bool repetition = false;  // It is a later payment of a standing order, whose sums cover calendar days.
 };
 
 // The same payment as the rules see it in one of its other currencies.

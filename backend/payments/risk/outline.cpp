@@ -106,6 +106,7 @@ Outline outline_of(std::string_view filter) {
             if (is_party) outline.parties.push_back(value->text);
             if (field == "type") outline.types.push_back(value->text);
         }
+        outline.has_sum = outline.has_sum || field.find(".sum-") != std::string_view::npos;
         if (is_account || values.size() > probed_values_max) continue;
         const bool is_name = field == "type" || field == "currency";
         if (!(is_name ? some_name_fits(root, field, values) : some_number_fits(root, field, values))) outline.impossible_field = field;

@@ -12,6 +12,7 @@ struct Outline {
     std::vector<std::string> parties = {};   // those of them that must be the payer or the payee
     std::vector<std::string> types = {};
     std::string impossible_field = {};  // no value of this field satisfies the filter; empty: none was found
+    bool has_sum = false;
 };
 
 // parse_condition() must have accepted the filter.

@@ -161,6 +161,12 @@ RuleSet RuleSet::block_lists() const {
     return lists;
 }
 
+RuleSet RuleSet::sum_rules() const {
+    RuleSet sums = *this;
+    std::erase_if(sums.rules, [](const Rule& rule) { return !rule.outline.has_sum; });
+    return sums;
+}
+
 bool RuleSet::names_accounts() const {
     return std::ranges::any_of(rules, [](const Rule& rule) { return !rule.outline.accounts.empty(); });
 }

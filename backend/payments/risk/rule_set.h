@@ -37,6 +37,7 @@ struct RuleSet {
 
     events::Assessment assess(const Observation& payment, const History& history) const;
     RuleSet block_lists() const;  // the same set without its scoring rules
+    RuleSet sum_rules() const;    // only the rules that use a sum
     bool names_accounts() const;  // If it does, call add_names() before assess().
 };
 

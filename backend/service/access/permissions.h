@@ -11,7 +11,7 @@ namespace indoubt::operators {
 
 struct Requirement {
     unsigned rights = Right::administer;  // any one of them is sufficient
-    bool loan = false;                    // the call opens or cancels a loan, which also requires the permission to manage accounts
+    bool loan = false;  // the call opens, pays off or cancels a loan, which also requires the permission to manage accounts
 };
 
 // For an operator action on a payment. `pays_file` marks the note with which a user submits a payment file.

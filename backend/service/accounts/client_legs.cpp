@@ -14,7 +14,7 @@ static Result<> check_loan_leg(Host& host, const std::string& name, const events
     for (const view::ScheduledRow& row : host.hub().snapshot().scheduled())
         if (!row.over && events::series_key(row.key()) == key)
             return base::invalid_argument(
-                msg("%1 is repaid by instalments; to repay it early, first cancel the scheduled payment %2", leg.account, key));
+                msg("%1 is repaid by instalments; to repay it early, use `indoubtctl loan payoff %2`", leg.account, name));
     return base::Ok{};
 }
 

@@ -10,6 +10,7 @@
 #include "events/clearing_leg.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/aliases.h"
+#include "service/actions/account_closing.h"
 #include "service/host/barrier.h"
 #include "service/host/safeguard_logs.h"
 #include "service/payments/account_resolver.h"
@@ -137,8 +138,8 @@ Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node
     return std::uint64_t{std::strtoull(opened->english().c_str(), nullptr, 10)};
 }
 
-Result<view::AccountRow> set_account(Host& host, const Requester& by, const std::string& account, const std::string& node,
-                                     const events::AccountSettings& settings, std::int64_t from_ns) {
+Result<view::AccountRow> set_account(Host& host, PaymentAdmission& admission, const Requester& by, const std::string& account,
+                                     const std::string& node, const events::AccountSettings& settings) {
     if (settings == events::AccountSettings{})
         return base::invalid_argument(
             msg("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: specify at least one setting"));
@@ -154,12 +155,16 @@ Result<view::AccountRow> set_account(Host& host, const Requester& by, const std:
     if (auto fits = fit_together(events::with_settings(view::line_of(*row), settings)); !fits) return fits.error();
     if (auto fits = fits_its_kind(*row, settings); !fits) return fits.error();
     if (auto heard = require_reachable(host, row->node); !heard) return heard.error();
-    if (closes(settings) && row->unopened)
-        return base::failed_precondition(msg("the opening balance of account %1 was lost; open the account again first", row->account));
     if (closes(settings))
-        if (auto none = has_nothing_authorised(host, *row, from_ns); !none) return none.error();
+        if (auto none = has_no_obligations(host, admission, *row); !none) return none.error();
+    if (auto covered = admission.risk().check_renaming(*row, settings); !covered) return covered.error();
     if (auto free = host.hub().with_view([&](const view::View& view) { return check_new_identity(view, *row, settings); }); !free)
         return free.error();
+    // A transfer that still waits must not serve a later closing. A freeze does not wait for the coordinator.
+    const bool reopens = settings.state == events::AccountState::open && row->state != events::AccountState::open;
+    const bool begins_closing = settings.state == events::AccountState::closing && row->state != events::AccountState::closing;
+    if (reopens || begins_closing)
+        if (auto cancelled = cancel_closing_transfers(host, by.actor, *row); !cancelled) return cancelled.error();
     auto first = first_answer();
     if (auto sent = host.set_account(row->node, row->account, settings, *note, std::move(first.callback)); !sent) return sent.error();
     if (auto done = await_answer(first.future, row->node, order_answer_most); !done) return done.error();

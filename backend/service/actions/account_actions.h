@@ -6,6 +6,7 @@
 
 #include "events/account_settings.h"
 #include "service/host/act_parts.h"
+#include "service/payments/admission.h"
 
 namespace indoubt::operators {
 
@@ -19,8 +20,8 @@ struct RequestedAccount {
 // but for a balance of zero only with `restores_zero`.
 Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts,
                                     bool restores_zero = false);
-// Returns the changed account. `node` may be empty if only one participant has the account. `from_ns` is the start time of this process.
-Result<view::AccountRow> set_account(Host& host, const Requester& by, const std::string& account, const std::string& node,
-                                     const events::AccountSettings& settings, std::int64_t from_ns);
+// Returns the changed account. `node` may be empty if only one participant has the account.
+Result<view::AccountRow> set_account(Host& host, PaymentAdmission& admission, const Requester& by, const std::string& account,
+                                     const std::string& node, const events::AccountSettings& settings);
 
 }  // namespace indoubt::operators

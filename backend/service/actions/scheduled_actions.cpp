@@ -6,11 +6,13 @@
 
 #include "base/reason_code.h"
 #include "base/text.h"
+#include "events/loan.h"
 #include "events/references.h"
 #include "events/series.h"
 #include "service/access/permissions.h"
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
+#include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/outcomes/booked_result.h"
@@ -88,6 +90,27 @@ Result<view::ScheduledRow> find_unpaid(Host& host, const std::string& name) {
     return row;
 }
 
+// The owner's token can give any name. It counts as one person as soon as a user exists who could review instead.
+Result<> check_reviewer(const Users& users, const Caller& caller, const std::string& reviewer, const events::Payment& payment) {
+    if (same_person(reviewer, payment.by))
+        return base::Error{base::ErrorCode::permission_denied, msg("a payment cannot be reviewed by its submitter")};
+    const Text approvers = users.who_may(Right::approve);
+    if (!caller.owner || users.practises() || approvers.empty() || payment.by_authenticated) return base::Ok{};
+    return base::Error{base::ErrorCode::permission_denied,
+                       msg("the owner cannot review a payment that was submitted with the owner's token; ask %1", approvers)};
+}
+
+void audit_write_off(Host& host, const view::View& view, const events::Payment& instalment, events::OperatorNote note) {
+    const auto lent = view.account(instalment.legs.at(1).node, instalment.creditor.account);
+    if (lent && lent->posted_minor >= lent->held_minor) return;
+    note.action = msg("write off the interest of the loan %1", instalment.refs.reference);
+    note.reason = events::write_off_text(instalment, events::date_text(host.today()));
+    note.idempotency_key.clear();
+    (void)write_down(host, {}, nullptr, std::move(note));
+}
+
+}  // namespace
+
 Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, const events::OperatorNote& note) {
     const auto until = host.clock().now() + order_answer_most;
     for (;;) {
@@ -109,18 +132,6 @@ Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, 
     return DecidedPayment{now ? *now : row, row.node};
 }
 
-// The owner's token can give any name. It counts as one person as soon as a user exists who could review instead.
-Result<> check_reviewer(const Users& users, const Caller& caller, const std::string& reviewer, const events::Payment& payment) {
-    if (same_person(reviewer, payment.by))
-        return base::Error{base::ErrorCode::permission_denied, msg("a payment cannot be reviewed by its submitter")};
-    const Text approvers = users.who_may(Right::approve);
-    if (!caller.owner || users.practises() || approvers.empty() || payment.by_authenticated) return base::Ok{};
-    return base::Error{base::ErrorCode::permission_denied,
-                       msg("the owner cannot review a payment that was submitted with the owner's token; ask %1", approvers)};
-}
-
-}  // namespace
-
 Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const Requester& by,
                                           const std::string& name) {
     if (by.actor.empty()) return actor_missing();
@@ -138,7 +149,9 @@ Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const 
             return paid_already(begun->xid);
         return base::failed_precondition(msg("the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it"));
     }
-    return send_decision(host, *row, *note);
+    auto cancelled = send_decision(host, *row, *note);
+    if (cancelled && !row->over && events::is_instalment(*row->payment())) audit_write_off(host, payments, *row->payment(), *note);
+    return cancelled;
 }
 
 Result<DecidedPayment> decide_review(Host& host, const Users& users, const Caller& caller, const Requester& by, const std::string& name,

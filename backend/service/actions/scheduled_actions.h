@@ -13,6 +13,9 @@ struct DecidedPayment {
     NodeId node;             // the node that held the payment
 };
 
+// Sends the decision without any check. A note without an action kind cancels the payment.
+Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, const events::OperatorNote& note);
+
 // `name` is the payment's idempotency key or one of its references.
 Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const Requester& by,
                                           const std::string& name);

@@ -62,7 +62,7 @@ Requirement requirement_of(const Message& request) {
         return {Right::administer};
     // A subscription has one reader at a time, so reading it affects its publisher.
     if (const auto* feed = request_as<v1::ReadFeedRequest>(request); feed && !feed->subscription().empty()) return {Right::publish};
-    return {policy->permission, opens_loan(request)};
+    return {policy->permission, opens_loan(request) || policy->method == "PayOffLoan"};
 }
 
 Attempt attempt_of(const Message& request) {

@@ -80,10 +80,10 @@ Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::O
     return base::Ok{};
 }
 
-Result<> set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply, std::int64_t from_ns) {
+Result<> set_account(Host& host, PaymentAdmission& admission, const v1::SetAccountRequest& request, v1::SetAccountReply& reply) {
     const auto settings = settings_from(request);
     if (!settings) return settings.error();
-    const auto row = set_account(host, requester_of(request), request.account(), request.node(), *settings, from_ns);
+    const auto row = set_account(host, admission, requester_of(request), request.account(), request.node(), *settings);
     if (!row) return row.error();
     to_message(*row, *reply.mutable_account());
     cover(host, row->node, *reply.mutable_coverage());

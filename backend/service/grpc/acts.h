@@ -5,13 +5,14 @@
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
 #include "service/actions/action_pipeline.h"
+#include "service/payments/admission.h"
 
 namespace indoubt::operators {
 
 Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply);
 Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply);
 // `from_ns`: when this process began.
-Result<> set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply, std::int64_t from_ns = 0);
+Result<> set_account(Host& host, PaymentAdmission& admission, const v1::SetAccountRequest& request, v1::SetAccountReply& reply);
 Result<> control_node(Host& host, const v1::ControlNodeRequest& request, v1::ControlNodeReply& reply);
 Result<> add_fault(Host& host, const v1::AddFaultRequest& request, v1::AddFaultReply& reply);
 Result<> clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::ClearFaultsReply& reply);

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The worker and the handler of each unary RPC.
+#include "events/fields.h"
+#include "indoubt/v1/closing.pb.h"
+#include "service/actions/account_closing.h"
 #include "service/actions/invitations.h"
+#include "service/actions/loan_payoff.h"
 #include "service/convert/attempts.h"
 #include "service/grpc/acts.h"
 #include "service/grpc/enqueue.h"
@@ -165,9 +169,8 @@ void add_account_routes(UnaryCalls& calls, Components& c) {
     });
     calls.add_change<v1::OpenAccountsRequest, v1::OpenAccountsReply>(
         c.accounts, [&c](const auto& request, auto& reply, const Call&) { return open_accounts(c.host, request, reply); });
-    calls.add_change<v1::SetAccountRequest, v1::SetAccountReply>(c.orders, [&c](const auto& request, auto& reply, const Call&) {
-        return set_account(c.host, request, reply, c.admission->types().started_ns());
-    });
+    calls.add_change<v1::SetAccountRequest, v1::SetAccountReply>(
+        c.orders, [&c](const auto& request, auto& reply, const Call&) { return set_account(c.host, *c.admission, request, reply); });
     calls.add<v1::CompareStoreRequest, v1::StoreReply>(c.differences, [&c](const auto& request, auto& reply, const Call&) {
         const auto compared = compare_store(c.host, request, reply);
         return compared ? grpc::Status::OK : to_status(compared.error());
@@ -186,6 +189,30 @@ void add_account_routes(UnaryCalls& calls, Components& c) {
         c.queries, [&c](const auto& request, auto& reply, const Call&) { return get_positions(c.host, request, reply); });
     calls.add_change<v1::SettleRequest, v1::SettleReply>(c.settling, [&c](const auto& request, auto& reply, const Call&) {
         return order_settlement(c.host, *c.settlement, request, reply);
+    });
+}
+
+template <class Answer, class Reply>
+Result<> answer_with(const Result<Answer>& answer, Reply& reply) {
+    if (!answer) return answer.error();
+    wire::to_generated(*answer, reply);
+    return base::Ok{};
+}
+
+void add_closing_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::PreviewClosingRequest, v1::AccountClosing>(c.payments, [&c](const auto& request, auto& reply, const Call&) {
+        return answer_with(preview_closing(c.host, *c.admission, {request.account(), request.node(), request.to()}), reply);
+    });
+    calls.add_change<v1::CloseAccountRequest, v1::AccountClosing>(c.settling, [&c](const auto& request, auto& reply, const Call& call) {
+        const rpcs::ClosingQuery query{request.account(), request.node(), request.to()};
+        return answer_with(close_account(c.host, *c.admission, call.caller, requester_of(request), query), reply);
+    });
+    calls.add<v1::QuotePayoffRequest, v1::Payoff>(c.payments, [&c](const auto& request, auto& reply, const Call&) {
+        return answer_with(quote_payoff(c.host, request.loan()), reply);
+    });
+    calls.add_change<v1::PayOffLoanRequest, v1::Payoff>(c.settling, [&c](const auto& request, auto& reply, const Call& call) {
+        return answer_with(pay_off_loan(c.host, *c.admission, call.caller, requester_of(request), request.loan(), request.total_minor()),
+                           reply);
     });
 }
 
@@ -239,6 +266,7 @@ void add_routes(UnaryCalls& calls, Components& components) {
     add_payment_routes(calls, components);
     add_history_routes(calls, components);
     add_account_routes(calls, components);
+    add_closing_routes(calls, components);
     add_risk_routes(calls, components);
     add_alert_routes(calls, components);
     add_subscription_routes(calls, components);

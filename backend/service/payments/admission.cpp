@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/admission.h"
 
+#include <condition_variable>
 #include <utility>
 
 #include "base/account_number.h"
@@ -127,6 +128,27 @@ Result<> validate_and_sign(PaymentRequest& request) {
     payment.by_authenticated = request.user.has_value();
     if (request.user) payment.by = std::move(*request.user);
     return start_series(payment);
+}
+
+Progress await_payment(const std::function<Result<>(ProgressCallback)>& submit, std::chrono::nanoseconds timeout) {
+    struct Shared {
+        std::mutex mutex;
+        std::condition_variable changed;
+        Progress last;
+        bool over = false;
+    };
+    const auto shared = std::make_shared<Shared>();
+    const auto sent = submit([shared](const Progress& progress) {
+        const std::lock_guard lock(shared->mutex);
+        if (shared->over) return;
+        shared->last = progress;
+        shared->over = progress.stage == Progress::Stage::applied || progress.stage == Progress::Stage::failed;
+        shared->changed.notify_all();
+    });
+    if (!sent) return failed_with(sent.error());
+    std::unique_lock lock(shared->mutex);
+    shared->changed.wait_for(lock, timeout, [&] { return shared->over; });
+    return shared->last;
 }
 
 PaymentAdmission::PaymentAdmission(Host& host) : PaymentAdmission(host, [&host] { return host.history().overloaded(); }) {}

@@ -36,6 +36,9 @@ struct PaymentRequest {
 // The first step of admission. It checks what needs no state, and sets the fields that only the service may set.
 Result<> validate_and_sign(PaymentRequest& request);
 
+// Calls `submit`, and waits for the final answer. After the timeout, it returns the latest answer, which may be empty.
+Progress await_payment(const std::function<Result<>(ProgressCallback)>& submit, std::chrono::nanoseconds timeout);
+
 class PaymentAdmission {
   public:
     class Session;

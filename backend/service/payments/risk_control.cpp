@@ -16,12 +16,14 @@
 #include "service/host/operator_notes.h"
 #include "service/payments/risk_history.h"
 #include "storage/disk/directory_files.h"
+#include "view/fold/accounts/account_identity.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::operators {
 
 struct RiskControl::Loaded {
     std::string text = {};
-    risk::RuleSet rules = {}, block_lists = {};
+    risk::RuleSet rules = {}, block_lists = {}, sum_rules = {};
     std::shared_ptr<RiskHistory> history = nullptr;  // null if there are no rules
     std::optional<base::Error> damage = {};          // the file is unreadable, so payments are rejected instead of passing unchecked
 };
@@ -68,6 +70,7 @@ std::shared_ptr<const RiskControl::Loaded> RiskControl::loaded() {
 
 void RiskControl::activate(Loaded next) {
     next.block_lists = next.rules.block_lists();
+    next.sum_rules = next.rules.sum_rules();
     const auto previous = loaded()->history;
     if (next.rules.rules.empty()) {
         if (previous) previous->stop();
@@ -174,6 +177,13 @@ void RiskControl::assess_held() {
     m_held = held;
 }
 
+static Text rule_names(const events::Assessment& assessment) {
+    std::vector<Text> rules;
+    rules.reserve(assessment.hits.size());
+    for (const events::RuleHit& hit : assessment.hits) rules.push_back(base::verbatim(hit.rule));
+    return base::join(rules);
+}
+
 // A payment that the rules now reject is cancelled, because a reviewer's rejection would label it as fraud.
 bool RiskControl::assess_again(const Loaded& current, const view::ScheduledRow& row) {
     const events::Assessment& earlier = *row.payment()->assessment;
@@ -182,14 +192,12 @@ bool RiskControl::assess_again(const Loaded& current, const view::ScheduledRow& 
     if (current.history->hides(*seen)) return false;
     const bool may_release = current.rules.thresholds.verdict(earlier.score) == events::RiskVerdict::accept;
     ProgressCallback answers;
-    const auto again =
-        current.history->assess(current.rules, with_names(*seen, *row.payment(), current.rules), may_release ? &answers : nullptr, true);
+    const risk::RuleSet& applied = seen->repetition ? current.sum_rules : current.rules;
+    const auto again = current.history->assess(applied, with_names(*seen, *row.payment(), applied), may_release ? &answers : nullptr, true);
     const bool release = may_release && again.verdict == events::RiskVerdict::accept;
-    if (!release && again.verdict != events::RiskVerdict::reject) {
-        std::vector<Text> rules;
-        for (const events::RuleHit& hit : again.hits) rules.push_back(base::verbatim(hit.rule));
+    if (!release && (again.verdict != events::RiskVerdict::reject || seen->repetition)) {  // Cancelling would end the standing order.
         const Text why =
-            cut_to(msg("it needs a review, with the score %1: %2", again.score, base::join(rules)), base::limits::reason_bytes_max);
+            cut_to(msg("it needs a review, with the score %1: %2", again.score, rule_names(again)), base::limits::reason_bytes_max);
         return write_down(m_host, {}, nullptr,
                           daemon_note(cut_to(msg("assess the held payment %1 again", row.key()), base::limits::text_bytes_max), why))
             .ok();
@@ -215,8 +223,10 @@ Text RiskControl::holding() {
 void RiskControl::screen_waiting() {
     for (const ScreeningRequest& request : m_host.screening().waiting_after(0)) {
         runtime::Screening result = screen_forced_outcomes(m_host, *request.payment);
-        if (result.forced == runtime::ForcedOutcomes::none || result.forced == runtime::ForcedOutcomes::unknown)
+        if (result.forced == runtime::ForcedOutcomes::none || result.forced == runtime::ForcedOutcomes::unknown) {
             result.lists = screen(*request.payment);
+            if (result.lists == runtime::BlockLists::passed) count_in_sums(*request.payment, result);
+        }
         m_host.screening().answer({request.number, result});
     }
 }
@@ -238,8 +248,64 @@ runtime::BlockLists RiskControl::screen(const events::Payment& payment) {
         if (lists.assess(with_names(std::move(*seen), payment, lists), risk::History()).verdict == events::RiskVerdict::reject)
             return runtime::BlockLists::blocked;
     }
-    if (current->history) current->history->start_stored(payment);
     return runtime::BlockLists::passed;
+}
+
+// Only the first payment of a standing order is submitted, so the sum rules assess each later one when it is due.
+void RiskControl::count_in_sums(const events::Payment& payment, runtime::Screening& result) {
+    const auto current = loaded();
+    if (!current->history) return;
+    const risk::RuleSet& rules = current->sum_rules;
+    const auto seen = risk::observe(payment, m_host.now_ns());
+    const bool needs_score = seen && seen->repetition && !payment.assessment && !rules.rules.empty();
+    if (needs_score && m_queued != 0) current->history->await_loaded();
+    current->history->start_stored(payment);  // first, so that a concurrent submission counts it
+    if (!needs_score) return;
+    const auto scored = current->history->assess(rules, with_names(*seen, payment, rules), nullptr);
+    if (scored.verdict == events::RiskVerdict::accept) return;
+    current->history->stop_stored(payment);
+    if (scored.verdict == events::RiskVerdict::review) {
+        result.review = std::make_shared<const events::Assessment>(scored);
+        return;
+    }
+    result.lists = runtime::BlockLists::blocked;
+    const Text action = cut_to(msg("reject the payment %1 of a standing order", payment.idempotency_key), base::limits::text_bytes_max);
+    const Text why = cut_to(msg("its score is %1: %2", scored.score, rule_names(scored)), base::limits::reason_bytes_max);
+    (void)write_down(m_host, {}, nullptr, daemon_note(action, why));
+}
+
+Result<> RiskControl::check_renaming(const view::AccountRow& row, const events::AccountSettings& settings) {
+    const auto names = m_host.hub().with_view([&](const view::View& view) {
+        return view::names_of(view, m_host.facts().shape, {row.node, row.account});
+    });
+    const auto before = view::aliases_of(row.aliases), after = settings.aliases ? view::aliases_of(*settings.aliases) : before;
+    const auto banks = view::banks_of(row);
+    risk::Names lost, kept;
+    for (const base::AccountName& name : names) {
+        const bool loses_alias = std::ranges::count(before, name.number) > 0 && std::ranges::count(after, name.number) == 0;
+        const bool loses_bank = settings.bank && *settings.bank != name.bank && std::ranges::count(banks, name.bank) > 0;
+        (loses_alias || loses_bank ? lost : kept).insert(risk::name_hash(events::account_name(name.number, name.bank)));
+    }
+    if (lost.empty() || row.state == events::AccountState::closed) return base::Ok{};
+    if (auto valid = m_host.settings().check(storage::risk_file); !valid) return valid;
+    const auto current = loaded();
+    if (current->damage) return *current->damage;
+    const auto is_among = [](const risk::Names& some) {
+        return [&some](const std::string& written) {
+            risk::Names meant;
+            return risk::add_account(meant, written) && std::ranges::any_of(meant, [&](std::uint64_t name) { return some.contains(name); });
+        };
+    };
+    for (const risk::Rule& rule : current->rules.rules) {
+        const auto& listed = rule.outline.accounts;
+        const auto named = std::ranges::find_if(listed, is_among(lost));
+        const bool stays_blocked = rule.filter.empty() && std::ranges::any_of(listed, is_among(kept));
+        if (named != listed.end() && !stays_blocked && !rule.hit.shadow)
+            return base::failed_precondition(msg(
+                "the risk rule %1 names this account as %2, and would no longer apply to it; first replace that name with %3 in the rules",
+                rule.hit.rule, *named, base::parts_of(row.account).number));
+    }
+    return base::Ok{};
 }
 
 void RiskControl::preview(const view::View& view, const std::vector<PreviewedRow>& rows,

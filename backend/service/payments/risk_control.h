@@ -32,6 +32,9 @@ class RiskControl {
     void preview(const view::View& view, const std::vector<PreviewedRow>& rows,
                  const std::function<events::PaymentPtr(const events::PaymentPtr&)>& admitted);
 
+    // Fails if the account would lose a name, such as an alias, by which a rule applies to it.
+    Result<> check_renaming(const view::AccountRow& row, const events::AccountSettings& settings);
+
     struct Status {
         std::string text;  // of the rule file
         Text incomplete;
@@ -57,6 +60,7 @@ class RiskControl {
     void assess_held();
     bool assess_again(const Loaded& current, const view::ScheduledRow& row);  // false: try again later
     runtime::BlockLists screen(const events::Payment& payment);
+    void count_in_sums(const events::Payment& payment, runtime::Screening& result);
     void screen_waiting();
     Result<> assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 

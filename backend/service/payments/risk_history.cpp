@@ -65,9 +65,12 @@ Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_n
     return complete_after_ns;
 }
 
-std::optional<risk::Observation> observe_accepted(const events::Payment& payment) {
-    const auto& assessed = payment.assessment;
-    return assessed && assessed->verdict == events::RiskVerdict::accept ? risk::observe(payment, assessed->at_ns) : std::nullopt;
+// A scheduled payment that the rules have accepted or a reviewer has released.
+std::optional<risk::Observation> observe_accepted(const events::Record& scheduled) {
+    const auto& assessed = scheduled.payment->assessment;
+    const bool released = scheduled.order && scheduled.order->facts.action_kind == events::ActionKind::release_review;
+    return assessed && (released || assessed->verdict == events::RiskVerdict::accept) ? risk::observe(*scheduled.payment, assessed->at_ns)
+                                                                                      : std::nullopt;
 }
 
 Text risk_limit_text(std::int64_t complete_after_ns) {
@@ -138,7 +141,7 @@ void RiskHistory::resume_flights() {
         }
         for (const view::ScheduledRow& row : view.scheduled()) {
             if (row.over) continue;
-            resume(observe_accepted(*row.payment()));
+            resume(observe_accepted(*row.scheduled));
             await_history(*row.scheduled, row.scheduled_hlc);
         }
     });
@@ -191,7 +194,7 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
         // After a crash, Raft writes the latest scheduled payments again only once it has a leader.
         const auto row = view.scheduled(record.idempotency_key);
         const std::lock_guard lock(m_mutex);
-        if (!row || !row->over) resume(observe_accepted(*record.payment));
+        if (!row || !row->over) resume(observe_accepted(record));
         await_history(record, event.hlc);
     } else if (record.kind == events::RecordKind::scheduled_over) {
         const std::uint64_t key = risk::key_hash(record.idempotency_key);
@@ -272,6 +275,11 @@ void RiskHistory::start_stored(const events::Payment& payment) {
         m_history.finish(seen->key, risk::before_all_ns, risk::after_all_ns);
         m_history.start(*seen);
     });
+}
+
+void RiskHistory::stop_stored(const events::Payment& payment) {
+    const std::lock_guard lock(m_mutex);
+    m_history.finish(risk::key_hash(payment.idempotency_key), risk::before_all_ns, risk::after_all_ns);
 }
 
 risk::History RiskHistory::excerpt(std::span<const risk::Observation> payments) {

@@ -29,6 +29,7 @@ class RiskHistory {
     events::Assessment assess(const risk::RuleSet& rules, risk::Observation payment, ProgressCallback* answers, bool again = false);
     // A stored payment starts now.
     void start_stored(const events::Payment& payment);
+    void stop_stored(const events::Payment& payment);
     risk::History excerpt(std::span<const risk::Observation> payments);
     void add(const std::optional<risk::Observation>& payment);
     // Waits until the past payments have been read, for a few seconds at most.

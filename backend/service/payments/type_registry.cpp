@@ -11,6 +11,7 @@
 #include "base/nearest.h"
 #include "base/text.h"
 #include "events/likeness.h"
+#include "events/loan.h"
 #include "events/references.h"
 #include "net/security/files.h"
 #include "payments/types/bank_books.h"
@@ -400,7 +401,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
     if (!*before) return base::not_found(msg("follows: no payment has the idempotency key \"%1\"", payment.follows));
-    if (const auto& original = (*before)->payment; original && original->recurrence && original->recurrence->is_loan())
+    if (const auto& original = (*before)->payment; original && (events::is_of_loan(*original) || events::is_payoff(*original)))
         return base::failed_precondition(
             msg("a payment of a loan cannot have a follow-up, because the schedule would no longer repay the loan"));
     if (auto known = require_follow_ups_known(**before, number); !known) return known;

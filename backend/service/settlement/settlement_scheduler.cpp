@@ -128,28 +128,14 @@ Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNot
 }
 
 Progress SettlementScheduler::pay(events::Payment payment, const std::string& actor) {
-    struct Shared {
-        std::mutex mutex;
-        std::condition_variable changed;
-        Progress last;
-        bool over = false;
-    };
-    auto shared = std::make_shared<Shared>();
     payment.by = actor;
-    const auto sent =
-        m_admission.submit_internal(std::make_shared<const events::Payment>(std::move(payment)), {}, [shared](const Progress& progress) {
-            std::lock_guard lock(shared->mutex);
-            if (shared->over) return;
-            shared->last = progress;
-            shared->over = progress.stage == Progress::Stage::applied || progress.stage == Progress::Stage::failed;
-            shared->changed.notify_all();
-        });
-    if (!sent) return failed_with(sent.error());
-    std::unique_lock lock(shared->mutex);
-    if (!shared->changed.wait_for(lock, m_payment_timeout, [&] { return shared->over; }) && shared->last.xid.empty())
+    const auto made = std::make_shared<const events::Payment>(std::move(payment));
+    Progress last = await_payment([&](ProgressCallback progress) { return m_admission.submit_internal(made, {}, std::move(progress)); },
+                                  m_payment_timeout);
+    if (last.stage == Progress::Stage::accepted && last.xid.empty())
         return failed_with(
             base::unavailable(msg("the coordinator did not respond, so it is unknown whether the settlement payment was made")));
-    return shared->last;
+    return last;
 }
 
 Result<> SettlementScheduler::close(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made) {

@@ -53,7 +53,7 @@ class AccountLifecycles : public std::enable_shared_from_this<AccountLifecycles>
         if (m_world.set_account(node, account, settings)) ++m_coverage.faults[counted];
     }
 
-    // Follows client/api/close_account.h, but without checking whether each step succeeded: the ledger must enforce that.
+    // Follows account_closing.h, but without checking whether each step succeeded: the ledger must enforce that.
     void close(NodeId node, const events::AccountLine& line) {
         set(node, line.name(), {.state = AccountState::closing}, "account closing");
         const std::int64_t now = m_world.now_ns();

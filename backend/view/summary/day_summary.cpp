@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "events/clearing_leg.h"
+#include "payments/types/bank_books.h"
 
 namespace indoubt::summary {
 
@@ -58,7 +58,7 @@ Figure figure_of(const Volumes& volumes) {
     return figure;
 }
 
-bool Group::clearing() const { return type == events::window_type || type == events::settlement_type; }
+bool Group::clearing() const { return types::is_settlement_type(type); }
 
 void add(std::vector<Group>& groups, const Group& added) {
     merge_entry(groups, added,

@@ -27,7 +27,7 @@ struct Group {
     events::Refusal refusal = events::Refusal::none;
     Volumes volumes = {};
 
-    bool clearing() const;  // these payments close or settle clearing windows
+    bool clearing() const;  // these payments fund, close or settle clearing windows
 };
 void add(std::vector<Group>& groups, const Group& added);
 

@@ -5,8 +5,8 @@
 #include <limits>
 #include <utility>
 
-#include "events/clearing_leg.h"
 #include "events/order_record.h"
+#include "payments/types/bank_books.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/queries/party_nodes.h"
 #include "view/queries/payment_status.h"
@@ -105,7 +105,7 @@ void add_submitter(std::vector<Submitter>& submitters, const Submitter& added) {
 
 void Tally::add(const view::Transaction& payment) {
     using events::Outcome;
-    if (!view::is_superseded(payment) && !(payment.payment && events::is_of_clearing(*payment.payment)))
+    if (!view::is_superseded(payment) && !(payment.payment && types::is_settlement_type(payment.payment->type)))
         summary::add(payments, {view::status_of(payment, 0), {volume_of(payment)}});
     if (payment.stored) return;
     const Outcome kept = view::kept_outcome(payment);

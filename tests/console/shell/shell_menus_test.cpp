@@ -266,6 +266,28 @@ class ShellMenusTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(
             m_console->row("loans.schedule", "1 |").endsWith("87.92 EUR | 8.33 EUR | 79.59 EUR | 920.41 EUR | planned"), patienceMs);
         QCOMPARE(m_console->find<QTableView>("loans.schedule")->model()->rowCount(), 12);
+        m_console->find<console::widgets::DialogFrame>("loans")->actButton()->click();
+        QVERIFY(tests::appears(*m_console, "payoff"));
+        auto* pay = m_console->find<console::widgets::DialogFrame>("payoff")->actButton();
+        QVERIFY(pay->text().startsWith("Pay 1,000."));
+        pay->click();
+        QTRY_VERIFY(m_console->row("loans.list", "CAR-7").endsWith("0.00 EUR | 0.00 EUR | repaid"));
+    }
+
+    void the_trial_balance_has_the_balances() {
+        const auto mara = m_console->client().history(tests::maras_account).value().account;
+        QVERIFY(tests::chooseFromMenu(*m_console, Qt::Key_B, {"Trial balance"}) && tests::appears(*m_console, "trialBalance"));
+        QTRY_VERIFY(
+            m_console->row("trialBalance.table", base::text({mara.posted_minor, mara.currency}, true).c_str()).contains("Mara Lindholm"));
+    }
+
+    void a_new_payment_checks_the_name() {
+        QVERIFY(run("payment.new", "newPayment"));
+        for (const auto& [name, result] :
+             {std::pair{"velo atelier", "Match"}, {"Velo Atelie", "Close match"}, {"Omar Haddad", "No match"}}) {
+            m_console->find<QLineEdit>("newPayment.payeeName")->setText(name);
+            QVERIFY2(m_console->find<QLabel>("newPayment.nameCheck")->text().startsWith(result), name);
+        }
     }
 
     void every_dialog_fits_a_small_screen_in_both_languages() {
@@ -273,6 +295,7 @@ class ShellMenusTest : public QObject {
             m_console->window().speak(language);
             for (const auto& [command, name] : {std::pair{"cluster.new", "newCluster"},
                                                 {"cluster.connect", "connect"},
+                                                {"books.journal", "journal"},
                                                 {"backup.make", "backup"},
                                                 {"backup.restore", "restore"},
                                                 {"statement.export", "statement"},

@@ -73,6 +73,33 @@ class BoundsTest : public QObject {
         QCOMPARE(m_granted.at(1).verdict.refusal, Refusal::insufficient_funds);
         QCOMPARE(ledger.hold_owed(xid(9), branch(LegKind::debit, 1000, loan.account)).vote, Vote::yes);  // a compensation
     }
+    void a_payoff_excludes_other_repayments() {
+        AccountLine loan = line(-1000);
+        loan.account = "A/loan-CAR";
+        loan.kind = AccountKind::loan;
+        Ledger ledger = with(line(5000));
+        ledger.restore_accounts({loan});
+        const auto repay = [&](std::int64_t minor, bool payoff) {
+            auto payment = std::make_shared<Payment>(*branch(LegKind::debit, minor));
+            payment->legs.push_back(branch(LegKind::credit, minor, loan.account)->legs[0]);
+            payment->legs[0].exempt = payoff;
+            if (payoff)
+                payment->type = "loan-pay-off";
+            else
+                payment->recurrence = std::make_shared<indoubt::events::Recurrence>(
+                    indoubt::events::Recurrence{.number = 1, .loan = {.principal_minor = 1000}});
+            return ledger.prepare(xid(++m_next), payment, m_touched);
+        };
+        QCOMPARE(repay(1000, true).vote, Vote::yes);
+        QCOMPARE(repay(1000, true).vote, Vote::no);
+        QCOMPARE(repay(100, false).refusal, Refusal::lock_timeout);  // The schedule retries it.
+        ledger.undo(xid(1), m_granted);
+        QCOMPARE(repay(100, false).vote, Vote::yes);
+        QCOMPARE(repay(1000, true).vote, Vote::no);
+        commit(ledger, 4);
+        QCOMPARE(repay(1000, true).vote, Vote::no);
+        QCOMPARE(repay(900, true).vote, Vote::yes);
+    }
     void an_instalment_counts_only_if_an_earlier_version_prepared_it() {
         AccountLine limited = line(1000);
         limited.day_limit_minor = limited.limit_minor = 100;

@@ -6,7 +6,7 @@ A payment can also be in the states held and expired. A payment that is in fligh
 import datetime
 from dataclasses import dataclass, replace
 
-from controls.rules import REJECT, REVIEW, WINDOW_HOURS, RuleFile
+from controls.rules import REJECT, REVIEW, WINDOW_HOURS, RuleFile, is_repetition
 from ledger import CAPTURES, NO_FUNDS, Account, Ledger, Leg, Payment, Rejected, Request, Verdict, command
 from payments.series.bank import annuity, months_after
 
@@ -60,6 +60,7 @@ class ControlledLedger(Ledger):
         self.file = RuleFile()
         self.history = {}  # payment that risk rules count: the hour in which it was accepted, or later started
         self.stored = {}  # payment: the day on which it is due
+        self.submitted = {}  # stored payment: the hour
         self.scores = {}  # of held payments
         self.successors = {}  # payment: the next one of its standing order or loan
         self.loans = []
@@ -69,13 +70,15 @@ class ControlledLedger(Ledger):
         counted = (each for each in recent if each.state in ("committed", "scheduled"))
         return sum(each.amount for each in counted if getattr(each, side) == account)
 
-    def fullest_window(self, day, side, account, window):
+    def fullest_window(self, day, side, account, window, by_calendar=False):
         """The most that the account moves in a window that contains the day. A scheduled payment counts on its execution date."""
         day, days = max(day or 0, self.today), max(1, WINDOW_HOURS[window] // 24)
 
         def counts(payment, last):
             if payment.state == "scheduled":
                 return last - days < self.stored[payment] <= last
+            if by_calendar:
+                return payment.state == "committed" and self.history[payment] // 24 > last - days
             return payment.state == "committed" and first_hour(self.today) + 24 * (last - self.today) - self.history[payment] < WINDOW_HOURS[window]
 
         own = [each for each in self.history if getattr(each, side) == account]
@@ -110,6 +113,7 @@ class ControlledLedger(Ledger):
     def _store(self, payment, state="scheduled"):
         payment.state = state
         self.payments.append(payment)
+        self.submitted[payment] = first_hour(self.today)
         self.stored[payment] = self.today if payment.request.day is None else payment.request.day
 
     def _link(self, series, first_number):
@@ -152,6 +156,8 @@ class ControlledLedger(Ledger):
         payment.state = "scheduled" if verb == "release" else "failed"
         if verb == "release":
             self.stored[payment] = max(self.stored[payment], self.today)
+            if self.stored[payment] > self.today:
+                self.history[payment] = self.submitted[payment]
 
     def open_loan(self, name, borrower, principal, percent, months, day):
         """Returns None if the borrower is blocked."""
@@ -188,6 +194,12 @@ class ControlledLedger(Ledger):
             return "expired"
         try:
             self._check_block_lists(payment)
+            score = self.file.sum_rules().score(payment, self) if is_repetition(payment) and payment not in self.scores else 0
+            if score >= REJECT:
+                raise Rejected(BY_SCORE)
+            if score >= REVIEW:
+                payment.state, self.scores[payment], self.stored[payment] = "held", score, self.today
+                return "held"
             self._vote(payment.legs[1:] if payment.type == "payout" else payment.legs, payment.currency)
         except Rejected as rejected:
             if payment.type != "instalment" and (rejected.reason != NO_FUNDS or payment.request.day != self.today):
@@ -203,8 +215,10 @@ class ControlledLedger(Ledger):
             if payment.state == "held" and self.today > self.stored[payment] + 1:
                 payment.state = "expired"
                 labels.append("review: expired")
+                if is_repetition(payment) and payment in self.successors:
+                    self._store(self.successors[payment])
             elif payment.state == "scheduled" and self.stored[payment] <= self.today:
                 labels.append(f"{kind_of(payment)}: {self._start(payment)}")
-                if payment in self.successors and (payment.state == "committed" if payment.type == "payout" else payment.state != "scheduled"):
+                if payment in self.successors and (payment.state == "committed" if payment.type == "payout" else payment.state not in ("scheduled", "held")):
                     self._store(self.successors[payment])
         return labels

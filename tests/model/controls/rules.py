@@ -10,6 +10,10 @@ WINDOW_HOURS = {"1h": 1, "24h": 24, "7d": 7 * 24, "30d": 30 * 24}
 REVIEW, REJECT = 50, 100
 
 
+def is_repetition(payment):
+    return payment.type != "instalment" and "/from-" in (payment.key or "")
+
+
 @dataclass(frozen=True)
 class Named:
     """An account in a rule or on a block list. A number without a bank stands for that number at every bank, and case is ignored."""
@@ -51,7 +55,7 @@ class Sum:
 
     def matches(self, payment, model):
         account = getattr(payment, self.side)
-        others = model.fullest_window(payment.request.day, self.side, account, self.window)
+        others = model.fullest_window(payment.request.day, self.side, account, self.window, is_repetition(payment))
         return "/" not in account and others + payment.amount > self.limit
 
 
@@ -88,6 +92,9 @@ class RuleFile:
         lines = [f"{'shadow ' * rule.shadow}rule {rule.name} {rule.points} {' '.join(map(str, rule.terms))}" for rule in self.rules]
         lines += [f"block mules {entry.spelling}" for entry in self.blocked]
         return lines + [f"shadow block watched {entry.spelling}" for entry in self.watched]
+
+    def sum_rules(self):
+        return RuleFile(tuple(rule for rule in self.rules if any(isinstance(term, Sum) for term in rule.terms)))
 
     def blocks(self, names):
         return any(entry.covers(name) for name in names for entry in self.blocked)

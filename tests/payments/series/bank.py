@@ -37,10 +37,10 @@ def annuity(principal, percent, months):
 class Bank(Daemon):
     actor, fixed_options, starts_on_entry = "ana", ("--no-story-accounts",), False
 
-    def restart(self, date=None):
+    def restart(self, date=None, time="06:00"):
         """Kills the daemon and starts it again, in the morning of `date` if one is given. The client has the same clock."""
         if date:
-            self.environment |= fake_clock(seconds_until(f"{date}T06:00+00:00"))
+            self.environment |= fake_clock(seconds_until(f"{date}T{time}+00:00"))
         super().restart()
 
     __call__ = Daemon.json

@@ -19,10 +19,11 @@ METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
         ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions CompareStore ReadFeed ListSubscriptions
-        GetRecovery GetSharing""",
+        GetRecovery GetSharing PreviewClosing QuotePayoff""",
     "act|resolve": "Order ResolvePayment ClosePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
-    "act|accounts": "OpenAccounts SetAccount",
+    "act|accounts": "OpenAccounts SetAccount CloseAccount",
+    "act|submit,accounts": "PayOffLoan",
     "act|publish": "AckFeed",
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
         ResolveDifferences RepairStore Settle SetSubscription""",

@@ -101,7 +101,7 @@ class StandbyTest : public QObject {
         const auto forwarded =
             QString(
                 "CompareStore RepairStore Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts "
-                "SetAccount DownloadBackup "
+                "SetAccount PreviewClosing CloseAccount QuotePayoff PayOffLoan DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "GetRiskRules LoadRiskRules MarkPayment GetRecovery AcceptRecovery "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "

@@ -5,7 +5,10 @@
 #include <QLineEdit>
 
 #include "client/api/operator_client.h"
+#include "events/loan.h"
+#include "events/series.h"
 #include "feed/text/days.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/dialog_frame.h"
 
@@ -43,6 +46,8 @@ void askToCancel(const Context& context, const events::Payment& payment, const s
             "The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.")
             .arg(amountText(payment.amount.minor, payment.amount.currency), name(payment.debtor), name(payment.creditor), dayText(due)));
     if (payment.recurrence) dialog->addWords(CancelScheduled::tr("All later payments of this standing order or loan are cancelled too."));
+    if (events::is_instalment(payment))
+        dialog->addWords(localized(events::write_off_text(payment, businessToday().toString(Qt::ISODate).toStdString())));
     dialog->beginRow();
     auto* reason = dialog->addField(CancelScheduled::tr("Reason"));
     auto* ticket = dialog->addField(CancelScheduled::tr("Ticket"), false);

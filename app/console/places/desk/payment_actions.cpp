@@ -9,6 +9,7 @@
 
 #include "client/api/operator_client.h"
 #include "client/api/risk_calls.h"
+#include "events/loan.h"
 #include "feed/actions/cancel_scheduled.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/series_words.h"
@@ -62,7 +63,7 @@ bool PaymentActions::applies(Action action) const {
     // A reviewer's rejection counts as fraud, and a later label is not part of the request.
     if (row->stored) return action == MarkGood && status == view::PaymentStatus::rejected && row->stored->ended_by;
     const events::Payment& content = *row->payment;
-    if (row->open() || !content.follows.empty() || (content.recurrence && content.recurrence->is_loan())) return false;
+    if (row->open() || !content.follows.empty() || events::is_of_loan(content) || events::is_payoff(content)) return false;
     return (action == MarkGood) == (row->label == events::FraudLabel::fraud);
 }
 
@@ -117,7 +118,9 @@ void PaymentActions::confirm(Action action) {
         tr("%1 from %2 to %3.")
             .arg(feed::amountText(content.amount.minor, content.amount.currency), party(content.debtor), party(content.creditor)));
     const bool reviews = action == Release || action == Reject;
-    if (reviews && content.recurrence)
+    if (reviews && content.recurrence && content.recurrence->number > 1)
+        dialog->addWords(tr("A release applies only to this payment of the standing order. A rejection ends the whole order."));
+    else if (reviews && content.recurrence)
         dialog->addWords(tr("Your decision applies to the whole standing order (%1).").arg(feed::seriesText(*content.recurrence)));
     dialog->addWords(effectOf(action));
     dialog->beginRow();

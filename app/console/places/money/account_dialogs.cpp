@@ -8,7 +8,7 @@
 #include <algorithm>
 
 #include "base/written_amount.h"
-#include "client/api/close_account.h"
+#include "client/api/closing_calls.h"
 #include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -221,12 +221,14 @@ CloseAccountDialog::CloseAccountDialog(const feed::Context& context, const view:
 }
 
 void CloseAccountDialog::foresee() {
-    const auto look = [row = m_row](client::OperatorClient& c) { return client::plan_to_close(c, row.account, row.node, {}); };
-    m_context.executor->run(this, windowTitle(), look, [this](const base::Result<client::ClosePlan>& plan) {
+    const rpcs::ClosingQuery query{m_row.account, m_row.node.name(), receiver()};
+    const auto look = [query](client::OperatorClient& c) { return client::preview_closing(c, query); };
+    m_context.executor->run(this, {}, look, [this, query](const base::Result<rpcs::AccountClosing>& plan) {
+        if (query.to != receiver()) return;
         if (!plan.ok()) return setBlockedWhy(feed::errorText(plan.error()));
         QStringList words;
-        if (!plan->under_way.empty())
-            words << tr("These payments in progress will finish first: %1.").arg(listedReferences(plan->under_way));
+        if (!plan->in_progress.empty())
+            words << tr("These payments in progress will finish first: %1.").arg(listedReferences(plan->in_progress));
         if (!plan->scheduled.empty())
             words << tr("These scheduled payments will be rejected on their execution date: %1.").arg(listedReferences(plan->scheduled));
         m_underWay->setText(words.join(u' '));
@@ -236,19 +238,20 @@ void CloseAccountDialog::foresee() {
 void CloseAccountDialog::review() {
     const bool named = !m_to || (!m_to->unfinished() && m_to->currentData().toInt() >= 0);
     setBlockedWhy(named ? QString() : tr("Select the account that receives the balance"), named ? nullptr : m_to);
+    if (m_to && named) foresee();
+}
+
+std::string CloseAccountDialog::receiver() const {
+    const int chosen = m_to && !m_to->unfinished() ? m_to->currentData().toInt() : -1;
+    return chosen < 0 ? std::string() : m_others[static_cast<std::size_t>(chosen)].account;
 }
 
 void CloseAccountDialog::carryOut() {
-    const int chosen = m_to ? m_to->currentData().toInt() : -1;
-    const std::string to = chosen < 0 ? std::string() : m_others[static_cast<std::size_t>(chosen)].account;
-    client::AccountOrder order;
+    rpcs::ClosingRequest order{m_row.account, m_row.node.name(), receiver()};
     m_context.session->sign(order, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
     setBusy(true, tr("Closing..."));
-    const auto close = [order, row = m_row, to](client::OperatorClient& c) -> base::Result<client::ClosedAccount> {
-        const auto plan = client::plan_to_close(c, row.account, row.node, to);
-        return plan ? client::close_account(c, *plan, order) : base::Result<client::ClosedAccount>(plan.error());
-    };
-    m_context.executor->run(this, windowTitle(), close, [this](const base::Result<client::ClosedAccount>& closed) {
+    const auto close = [order](client::OperatorClient& c) { return client::close_account(c, order); };
+    m_context.executor->run(this, windowTitle(), close, [this](const base::Result<rpcs::AccountClosing>& closed) {
         setBusy(false);
         if (!closed.ok()) return setBlockedWhy(feed::errorText(closed.error()));
         m_context.navigator->say(closed->moved_minor == 0

@@ -41,6 +41,7 @@ class CloseAccountDialog : public widgets::DialogFrame {
     CloseAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
 
   private:
+    std::string receiver() const;
     void foresee();  // shows the payments in progress and the scheduled ones
     void review();
     void carryOut();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/day_page.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDateEdit>
 #include <QDir>
@@ -12,6 +13,7 @@
 #include <initializer_list>
 #include <set>
 
+#include "base/time_zone.h"
 #include "client/report/day_document.h"
 #include "feed/actions/report_page.h"
 #include "feed/actions/reports.h"
@@ -90,6 +92,10 @@ QWidget* DayPage::makeToolbar() {
     m_measure->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     connect(m_measure, &QComboBox::activated, this, &DayPage::showCharts);
     row->addWidget(m_measure);
+    m_clusterZone = new QCheckBox(tr("Cluster's time zone"), bar);
+    m_clusterZone->setObjectName(QStringLiteral("dayZone"));
+    connect(m_clusterZone, &QCheckBox::toggled, this, &DayPage::refresh);
+    row->addWidget(m_clusterZone);
     add(widgets::secondaryButton(tr("Refresh"), bar), "dayRefresh", [this] { refresh(); });
     row->addStretch();
     m_saveButtons = {
@@ -128,6 +134,7 @@ void DayPage::refresh() {
     m_stop.request_stop();
     m_stop = std::stop_source();
     report::Reader reader = feed::readerOf(m_context);
+    if (m_clusterZone->isChecked()) reader.zone = base::business_offset;
     reader.now_hlc = m_context.feed->liveHlc();
     if (reader.now_hlc == 0) reader.now_hlc = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
     {

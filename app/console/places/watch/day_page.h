@@ -9,6 +9,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 
+class QCheckBox;
 class QComboBox;
 class QDateEdit;
 class QScrollArea;
@@ -43,6 +44,7 @@ class DayPage : public widgets::Surface {
     std::stop_source m_stop;
     QDateEdit* m_date = nullptr;
     QPushButton* m_next = nullptr;
+    QCheckBox* m_clusterZone = nullptr;
     QComboBox* m_measure = nullptr;
     widgets::TextLabel* m_headline = nullptr;
     QScrollArea* m_scroll = nullptr;

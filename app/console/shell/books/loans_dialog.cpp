@@ -3,10 +3,12 @@
 
 #include <QFormLayout>
 
+#include "client/api/closing_calls.h"
 #include "client/books/loans.h"
 #include "events/loan.h"
 #include "events/series.h"
 #include "feed/actions/customer_links.h"
+#include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
@@ -15,8 +17,9 @@
 
 namespace indoubt::console::shell {
 
-LoansDialog::LoansDialog(const feed::Context& context, const client::Connection& cluster, QWidget* parent)
+LoansDialog::LoansDialog(const feed::Context& context, client::Connection cluster, QWidget* parent)
     : JobDialog(context, "loans", tr("Loans"), Scope::OpenCluster, parent),
+      m_cluster(std::move(cluster)),
       m_loanRows(new widgets::CellsModel({{"name", tr("loan"), 130, Qt::AlignLeft, widgets::Tone::Reference},
                                           {"borrower", tr("borrower"), -1},
                                           {"principal", tr("principal"), 130, Qt::AlignRight},
@@ -44,8 +47,49 @@ LoansDialog::LoansDialog(const feed::Context& context, const client::Connection&
                              [this](int row) { return feed::Parties{m_loans.at(static_cast<std::size_t>(row)).borrower()}; });
     setSafeButton(tr("Close"));
     connect(m_loanTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &LoansDialog::readSchedule);
+    setActButton(tr("Pay off..."), false);
+    connect(this, &DialogFrame::acted, this, &LoansDialog::quotePayoff);
+    readLoans();
+}
+
+void LoansDialog::quotePayoff() {
+    const int row = m_loanTable->currentIndex().row();
+    if (row < 0) return showResult(tr("Select a loan."), true);
+    if (const QString why = feed::whyNotNow(context(), &view::Person::submit); !why.isEmpty()) return showResult(why, true);
+    const std::string name = m_loans.at(static_cast<std::size_t>(m_loanRows->given(row))).name();
+    call(
+        tr("Calculating the interest..."), [name](client::OperatorClient& client) { return client::quote_payoff(client, {name}); },
+        [this, name](const rpcs::Payoff& quote) {
+            quote.total_minor() == 0 ? showResult(tr("This loan is already repaid.")) : confirmPayoff(name, quote);
+        });
+}
+
+void LoansDialog::confirmPayoff(const std::string& name, const rpcs::Payoff& quote) {
+    const feed::Session& session = *context().session;
+    const auto amount = [&](std::int64_t minor) { return feed::amountText(minor, quote.currency); };
+    auto* dialog = new widgets::DialogFrame(session.environment(), session.cluster(), tr("Pay off %1").arg(feed::qs(name)), this);
+    dialog->setObjectName(QStringLiteral("payoff"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->addWords(
+        tr("The total is debited from %1 now, and no further instalment is collected.").arg(feed::accountText(quote.account, session)));
+    dialog->addConsequence(theme::Glyph::None, tr("Principal"), amount(quote.principal_minor));
+    dialog->addConsequence(theme::Glyph::None, tr("Interest of due instalments"), amount(quote.due_interest_minor));
+    dialog->addConsequence(theme::Glyph::None, feed::counted(quote.accrued_days, tr("Interest for 1 day"), tr("Interest for %1 days")),
+                           amount(quote.accrued_interest_minor));
+    dialog->setSafeButton(tr("Cancel"));
+    dialog->setActButton(tr("Pay %1").arg(amount(quote.total_minor())));
+    connect(dialog, &DialogFrame::acted, this, [this, dialog, request = rpcs::PayoffRequest{name, quote.total_minor(), session.actor()}] {
+        dialog->accept();
+        call(
+            tr("Paying..."), [request](client::OperatorClient& client) { return client::pay_off_loan(client, request); },
+            [this](const rpcs::Payoff&) { readLoans(); });
+    });
+    dialog->open();
+}
+
+void LoansDialog::readLoans() {
     start(
-        tr("Reading the loans..."), [cluster](feed::Job& job) { return job.withClient(cluster, books::read_loans); },
+        tr("Reading the loans..."), [cluster = m_cluster](feed::Job& job) { return job.withClient(cluster, books::read_loans); },
         [this](const books::LoanBook& book) {
             m_loans = book.loans;
             showLoans();
@@ -74,7 +118,10 @@ void LoansDialog::showLoans() {
             loan.state == view::LoanState::overdue ? widgets::RowTint::Blocked : widgets::RowTint::None};
     }
     m_loanRows->setRows(rows);
-    m_loanTable->setCurrentIndex(m_loanRows->index(0, 0));
+    if (m_loanTable->currentIndex().isValid())
+        readSchedule();
+    else
+        m_loanTable->setCurrentIndex(m_loanRows->index(0, 0));
     m_loanTable->setFocus();
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/books/statement_dialogs.h"
 
-#include <QDateEdit>
+#include <QDateTime>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
@@ -13,6 +13,7 @@
 #include "feed/text/wording.h"
 #include "payments/camt/statement_writer.h"
 #include "shell/books/account_field.h"
+#include "shell/books/period_field.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
@@ -36,9 +37,7 @@ StatementDialog::StatementDialog(const feed::Context& context, client::Connectio
     : JobDialog(context, "statement", tr("Export a statement"), Scope::OpenCluster, parent),
       m_cluster(std::move(cluster)),
       m_account(addRow("account", tr("Account"), new AccountField(context))),
-      m_day(addRow("day", tr("Day"), new QDateEdit(feed::businessToday()))) {
-    m_day->setDisplayFormat(QStringLiteral("yyyy-MM-dd"));
-    m_day->setMaximumDate(feed::businessToday());
+      m_period(addRow("period", tr("Period"), new PeriodField)) {
     setActButton(tr("Save as..."), false);
     connect(this, &DialogFrame::acted, this, &StatementDialog::chooseFile);
 }
@@ -47,7 +46,7 @@ void StatementDialog::chooseFile() {
     const QString account = feed::exact(m_account->choice().account);
     if (account.isEmpty()) return showResult(tr("Enter an account."), true);
     auto* dialog = new widgets::ExportDialog(
-        tr("Export a statement"), account + u'-' + m_day->text(),
+        tr("Export a statement"), account + u'-' + m_period->fileName(),
         {{QStringLiteral("camt.053.001.08"), QStringLiteral("xml")}, {QStringLiteral("CSV"), QStringLiteral("csv")}}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &widgets::ExportDialog::chosen, this, &StatementDialog::write);
@@ -55,10 +54,10 @@ void StatementDialog::chooseFile() {
 }
 
 void StatementDialog::write(const QString& path) {
-    const auto work = [cluster = m_cluster, choice = m_account->choice(), day = m_day->date().toString(Qt::ISODate).toStdString(),
+    const auto work = [cluster = m_cluster, choice = m_account->choice(), period = m_period->period(),
                        path](feed::Job& job) -> base::Result<statements::LedgerStatement> {
         auto statement =
-            job.withClient(cluster, [&](client::OperatorClient& client) { return books::statement_of_day(client, choice, day); });
+            job.withClient(cluster, [&](client::OperatorClient& client) { return books::statement_of(client, choice, period); });
         if (!statement) return statement;
         constexpr int version = 8;
         const auto content = path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive)

@@ -6,7 +6,6 @@
 #include "feed/actions/job_dialog.h"
 
 class QComboBox;
-class QDateEdit;
 
 namespace indoubt::console::widgets {
 class CellsModel;
@@ -16,6 +15,7 @@ class DataTable;
 namespace indoubt::console::shell {
 
 class AccountField;
+class PeriodField;
 
 class StatementDialog : public feed::JobDialog {
     Q_OBJECT
@@ -28,7 +28,7 @@ class StatementDialog : public feed::JobDialog {
 
     const client::Connection m_cluster;
     AccountField* m_account;
-    QDateEdit* m_day;
+    PeriodField* m_period;
 };
 
 class ReconcileDialog : public feed::JobDialog {

@@ -20,9 +20,10 @@ MenuBar::MenuBar(const feed::Context& context, QWidget* parent) : QMenuBar(paren
         "payments", tr("&Payments"),
         {"payment.new", "payment.file", "money.parked", "desk.review", "-", "money.payer", "money.payee", "payment.claim", "payment.note",
          "payment.retry", "payment.rollback", "payment.commit", "payment.force", "-", "cause.retry", "cause.deliver"});
-    addCommandMenu("books", tr("&Books"),
-                   {"money.open", "accounts.import", "statement.export", "statement.reconcile", "money.loans", "money.positions",
-                    "money.risk", "-", "report.day", "report.shift", "report.payment", "report.incident"});
+    addCommandMenu(
+        "books", tr("&Books"),
+        {"money.open", "accounts.import", "statement.export", "statement.reconcile", "books.trial", "books.journal", "money.loans",
+         "money.positions", "money.risk", "-", "report.day", "report.shift", "report.payment", "report.incident"});
     addCommandMenu("cluster", tr("&Cluster"),
                    {"cluster.settings", "people.rights", "watch.alerts", "watch.incidents", "watch.subscriptions", "-", "cluster.bank",
                     "backup.make", "backup.restore", "log.verify", "recovery.review", "-", "node.", "open.lab.faults", "fault.clear",

@@ -190,6 +190,7 @@ void visit_fields(V& v, In<V, operators::ScreeningAnswer>& x) {
     v.word(2, "lists", x.result.lists, any_word);
     v.word(3, "forced", x.result.forced, any_word);
     v.part(4, "attempt", x.result.attempt);
+    v.shared(5, "review", x.result.review);
 }
 
 template <class V>

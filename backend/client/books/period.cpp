@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/books/period.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "base/spelling.h"
+#include "base/time_zone.h"
+#include "client/api/operator_client.h"
+#include "client/api/statement_calls.h"
+#include "client/books/spreadsheet_csv.h"
+#include "events/likeness.h"
+#include "view/export/csv_tables.h"
+#include "view/fold/accounts/account_choice.h"
+
+namespace indoubt::books {
+namespace {
+
+// The entry of an opening balance has no XID and no time.
+using TakePosting = std::function<base::Result<>(const view::AccountRow&, const statements::Entry&)>;
+
+base::Result<std::string> date_named(const std::string& day, events::Day today) {
+    const std::string word = base::spelled(day);
+    const auto wanted = word == "today" ? today : word == "yesterday" ? today - 1 : events::day_of(word);
+    if (!wanted) return base::invalid_argument(msg("day: \"%1\" is not today, yesterday or a date such as 2026-11-20", day));
+    std::string date = events::date_text(*wanted);
+    if (*wanted > today) return base::invalid_argument(msg("day: %1 is in the future", date));
+    return date;
+}
+
+// Accounts are read one after another, so postings after `until_hlc` are left out.
+base::Result<> add_account(client::OperatorClient& client, const view::AccountRow& account, std::int64_t until_hlc, const TakePosting& take,
+                           TrialBalance& trial) {
+    const auto& [first, last] = trial.period;
+    base::WideSum moved = 0;
+    const auto statement = client.statement_calls().scan({account.account, account.node.name(), first, last},
+                                                         [&](statements::Entry&& entry) -> base::Result<> {
+                                                             if (entry.hlc > until_hlc) return base::Ok{};
+                                                             moved += entry.minor;
+                                                             return take(account, entry);
+                                                         });
+    if (!statement) return statement.error();
+    if (statement->opened_on > last) return base::Ok{};
+    const auto balance = static_cast<std::int64_t>(statement->opening_minor + moved);
+    trial.lines.push_back({account, balance});
+    TrialBalance::Total& total = trial.totals[account.currency];
+    (balance < 0 ? total.debit : total.credit) += std::abs(balance);
+    total.opening += account.opening_minor;
+    if (statement->opened_on < first || statement->opening_minor == 0) return base::Ok{};
+    return take(account, {statement->opened_on, statement->opening_minor});
+}
+
+base::Result<TrialBalance> read_period(client::OperatorClient& client, const Period& period, const TakePosting& take) {
+    const auto info = client.info();
+    if (!info) return info.error();
+    const auto calendar = client.scheduled("", 1);
+    if (!calendar) return calendar.error();
+    const auto days = with_dates(period, calendar->today);
+    if (!days) return days.error();
+    const auto clock = client.clock();
+    if (!clock) return clock.error();
+    const auto accounts = client.accounts("", std::numeric_limits<std::size_t>::max());
+    if (!accounts) return accounts.error();
+    for (const client::Coverage& one : accounts->coverage)
+        if (!one.reached && info->shape.participates(one.node) && !info->shape.has_external_accounts(one.node))
+            return base::unavailable(msg("the books would be incomplete, because %1 is down or unreachable", one.node.name()));
+    const bool external = std::ranges::any_of(info->shape.members, [](const auto& member) { return !member.accounts.empty(); });
+    TrialBalance trial{*days, info->time_zone, days->last >= calendar->today, external};
+    for (const view::AccountRow& account : accounts->accounts)
+        if (auto added = add_account(client, account, std::max(clock->now_hlc, clock->newest_hlc), take, trial); !added)
+            return added.error();
+    return trial;
+}
+
+}  // namespace
+
+base::Result<Period> with_dates(const Period& period, const std::string& today) {
+    const events::Day now = events::day_of(today).value_or(0);
+    const auto first = date_named(period.first, now), last = date_named(period.last, now);
+    if (!first || !last) return first ? last.error() : first.error();
+    if (*first > *last) return base::invalid_argument(msg("the first day, %1, is after the last day, %2", *first, *last));
+    return Period{*first, *last};
+}
+
+bool TrialBalance::balances() const {
+    return std::ranges::all_of(totals, [](const auto& total) { return total.second.difference() == 0; });
+}
+
+std::vector<Text> TrialBalance::remarks() const {
+    std::vector<Text> sentences;
+    for (const auto& [currency, total] : totals) {
+        if (total.difference() == 0) continue;
+        const std::string amount = base::wide_sum_text(std::max(total.difference(), -total.difference()), currency);
+        sentences.push_back(total.difference() > 0 ? msg("Credits exceed debits by %1.", amount)
+                                                   : msg("Debits exceed credits by %1.", amount));
+    }
+    if (balances())
+        sentences.push_back(msg("Debits equal credits."));
+    else if (!external)
+        sentences.push_back(msg("A payment had not been posted by all of its banks, or had heuristic damage."));
+    if (external) sentences.push_back(msg("External accounts are not included."));
+    if (provisional) sentences.push_back(msg("The day is not over."));
+    sentences.push_back(zone.empty() ? msg("Days follow the daemon's local time.") : msg("The time zone is %1.", zone));
+    return sentences;
+}
+
+base::Result<TrialBalance> trial_balance(client::OperatorClient& client, const std::string& day) {
+    return read_period(client, {day, day}, [](const auto&, const auto&) { return base::Ok{}; });
+}
+
+std::string trial_balance_csv(const TrialBalance& trial, DecimalMark mark) {
+    std::string csv(byte_order_mark);
+    csv += SpreadsheetRow(mark).texts({"day", "node", "account", "holder", "currency", "debit", "credit"}).line();
+    const auto add = [&](std::initializer_list<std::string> names, base::WideSum minor, base::Currency currency) {
+        csv += SpreadsheetRow(mark).value(trial.period.last).texts(names).value(currency.code()).debit_and_credit(minor, currency).line();
+    };
+    for (const auto& [account, minor] : trial.lines)
+        add({account.node.name(), view::full_name(account), account.holder}, minor, account.currency);
+    for (const auto& [currency, total] : trial.totals) add({"", "", "Opening balances"}, -total.opening, currency);
+    return csv;
+}
+
+base::Result<Journal> journal(client::OperatorClient& client, const Period& period, DecimalMark mark) {
+    std::vector<std::tuple<events::Day, std::int64_t, std::string>> rows;
+    const auto add = [&](const view::AccountRow& account, const statements::Entry& entry) {
+        SpreadsheetRow row(mark);
+        row.value(entry.day).value(view::iso_time(entry.hlc, base::business_offset));
+        row.texts({account.node.name(), view::full_name(account), account.holder, account.currency.code()})
+            .debit_and_credit(entry.minor, account.currency);
+        row.texts({entry.party, entry.party_account, entry.xid.empty() ? "Opening balance" : entry.reference, entry.end_to_end_id,
+                   entry.xid.empty() ? "" : entry.xid.text()});
+        rows.emplace_back(events::day_of(entry.day).value_or(0), entry.hlc, row.line());
+    };
+    auto closing = read_period(client, period, [&](const view::AccountRow& account, const statements::Entry& entry) -> base::Result<> {
+        add(account, entry);
+        if (entry.xid.empty())
+            add({.node = {}, .account = {}, .holder = "Opening balances", .currency = account.currency}, {entry.day, -entry.minor});
+        if (rows.size() <= journal_rows_max) return base::Ok{};
+        return base::failed_precondition(
+            msg("the journal would have more than %1 rows; choose a shorter period", base::decimal_text(journal_rows_max, 0, true)));
+    });
+    if (!closing) return closing.error();
+    std::ranges::stable_sort(rows, {}, [](const auto& row) { return std::pair(std::get<0>(row), std::get<1>(row)); });
+    Journal made{std::move(*closing), rows.size(), std::string(byte_order_mark)};
+    made.csv += SpreadsheetRow(mark)
+                    .texts({"day", "time", "node", "account", "holder", "currency", "debit", "credit", "counterparty",
+                            "counterparty_account", "reference", "end_to_end_id", "xid"})
+                    .line();
+    for (const auto& row : rows) made.csv += std::get<std::string>(row);
+    return made;
+}
+
+}  // namespace indoubt::books

@@ -1,0 +1,69 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The statement, trial balance, journal and daily report of a period, in a cluster whose day ends at 05:00 UTC."""
+import csv
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from payments.series.bank import run
+from support.checks import equal, eventually, matches
+
+CARD = "6222020200112233445"
+
+
+def journal(bank, *options, delimiter=","):
+    bank("books", "journal", "--output", "journal.csv", *options)
+    text = (bank.directory / "journal.csv").read_text(encoding="utf-8")
+    assert text.startswith("\ufeff")
+    return list(csv.DictReader(text[1:].splitlines(), delimiter=delimiter))
+
+
+def days_are_those_of_the_cluster(bank):
+    """It is 06:00 UTC, which is the evening before in Los Angeles."""
+    for amount, day in (1, "2056-02-02"), (20, "2056-02-03"), (300, "2056-02-04"):
+        bank.restart(day)
+        bank.pay(day, amount, "--wait", "applied")
+    bank.open("LATE", "C", 7)
+    period = "--since", "2056-02-01", "--until", "yesterday"
+    statement = bank("account", "statement", "PAYEE", *period, "--output", "statement.xml")
+    equal([statement[key] for key in ("first_day", "day", "closing_minor", "entries")], ["2056-02-01", "2056-02-02", 2100, 2])
+    equal(bank("reconcile", "statement.xml", "--account", "PAYEE", "--dry-run")["matched"], 2)
+    trial = bank("books", "trial-balance", "--day", "2056-02-02")
+    equal({row["account"]: row["balance_minor"] for row in trial["accounts"]}, {"PAYER": 997900, "PAYEE": 2100})
+    equal((trial["balanced"], trial["provisional"], trial["time_zone"]), (True, False, "America/Los_Angeles"))
+    equal(sorted((row["day"], row["account"], row["debit"], row["credit"]) for row in journal(bank, *period)),
+          [("2056-02-01", "PAYEE", "", "1.00"), ("2056-02-01", "PAYER", "1.00", ""), ("2056-02-02", "PAYEE", "", "20.00"), ("2056-02-02", "PAYER", "20.00", "")])
+    for options, zone, minor in ([], "UTC", 100), (["--zone", "cluster"], "America/Los_Angeles", 2000):
+        report = bank("report", "day", "--day", "2056-02-02", *options)
+        equal((report["time_zone"], report["value"][0]["amounts"]), (zone, {"EUR": f"{minor / 100:.2f}"}))
+        equal([row["amount_minor"] for row in bank("payment", "list", "--filter", report["value"][0]["filter"])["payments"]], [minor])
+    matches("START OF 2056-02-03", bank.ctl("account", "list", "--at", "2056-02-03"))
+    matches("is after the last day", bank.error("account", "statement", "PAYEE", "--since", "today", "--until", "yesterday"))
+    bank("node", "crash", "B")
+    matches("B", bank.error("books", "trial-balance"))
+    bank.restart()
+
+
+def texts_stay_texts(bank):
+    bank.open(CARD, "C", 0)
+    written = {"=1+1": "'=1+1", "007": '="007"', "MAR-1": '="MAR-1"', "12E3": '="12E3"', 'a;"b",工资': 'a;"b",工资', "INV-1": "INV-1"}
+    for reference in written:
+        bank.pay(reference, "1234.50", "--wait", "applied", payee=CARD)
+    rows = [row for row in journal(bank, "--decimal", "comma", delimiter=";") if row["node"] == "C"]
+    equal([(row["account"], row["credit"], row["reference"]) for row in rows], [(f'="{CARD}"', "1234,50", cell) for cell in written.values()])
+
+
+def funding_is_not_value_paid(bank):
+    bank("settle", "agent", "C")
+    bank("settle", "fund", "A", 50000)
+    bank.pay("REAL", 3, "--wait", "applied")
+    eventually(lambda: equal([row["amounts"] for row in bank("report", "day")["value"]], [{"EUR": "3.00"}]))
+    report = bank("report", "day")
+    equal([row["key"] for row in report["settlement"]], ["settlement-funding/committed"])
+    for section, minor in ("settlement", 5000000), ("outcomes", 300):
+        equal([row["amount_minor"] for row in bank("tx", "list", "--filter", report[section][0]["filter"])["transactions"]], [minor])
+    assert bank("books", "trial-balance")["balanced"]
+
+
+if __name__ == "__main__":
+    run(__doc__, [days_are_those_of_the_cluster, texts_stay_texts, funding_is_not_value_paid], "--time-zone", "America/Los_Angeles")
