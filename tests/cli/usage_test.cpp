@@ -55,7 +55,7 @@ class UsageTest : public QObject {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QStringList>("says");
         QTest::newRow("no command") << QStringList{} << QStringList{"requires a command", "submit", "simulate", "indoubtctl --help"};
-        QTest::newRow("unknown command") << QStringList{"bogus"} << QStringList{"unknown command \"bogus\"", "submit", "node", "indoubtctl --help"};
+        QTest::newRow("unknown command") << QStringList{"xyzzy"} << QStringList{"unknown command \"xyzzy\"", "submit", "node", "indoubtctl --help"};
         QTest::newRow("mistyped command") << QStringList{"sbmit", "--first"} << QStringList{"unknown command \"sbmit\"; did you mean submit?"};
         QTest::newRow("mistyped subcommand") << QStringList{"tx", "lst"} << QStringList{"unknown command \"lst\"; did you mean list?", "indoubtctl tx --help"};
         QTest::newRow("with options of the one meant") << QStringList{"tx", "lst", "--filter", "state:blocked"} << QStringList{"unknown command \"lst\"; did you mean list?"};

@@ -139,7 +139,7 @@ class SimulatedHost final : public operators::Host {
         return m_cluster.stored_records(node, from_lsn, most);
     }
     Result<std::vector<std::string>> banks_named(NodeId, const std::string&) override { return not_simulated(); }
-    Result<std::int64_t> cut_logs() override { return not_simulated(); }
+    Result<std::int64_t> cut_logs() override { return now_ns(); }  // The nodes do not run between requests.
 
   private:
     static base::Error not_simulated() { return {base::ErrorCode::unimplemented, "this call is not simulated"}; }

@@ -86,7 +86,7 @@ def missed_instalments_stay_due(bank):
     eventually(lambda: equal([row["state"] for row in bank("loan", "show", "CAR")["instalments"]], ["overdue", "overdue", "planned"]))
     eventually(lambda: bank.pay("salary", 500, payee="IN-EUR"), retrying=TRANSIENT)
     bank.expect_scheduled("waiting", [("CAR", "2056-04-30")])
-    matches("first cancel", bank.pay("early", 100, payer="IN-EUR", payee="A/loan-CAR", codes=(2,)))
+    matches("loan payoff", bank.pay("early", 100, payer="IN-EUR", payee="A/loan-CAR", codes=(2,)))
     bank("scheduled", "cancel", "loan/CAR", "--reason", "repaid early")
     bank.pay("part", 30, payer="IN-EUR", payee="A/loan-CAR")
     expect_loan(bank, "CAR", state="stopped", outstanding_minor=7000)

@@ -488,7 +488,7 @@ void FilePage::arrange() {
     if (m_rows->rowCount() > 9'000) widths << std::pair{"row", 92};
     if (m_rows->namesYears()) widths << std::pair{"day", 148};
     if (small) widths << std::pair{"reference", 116} << std::pair{"earlier", 170};
-    if (narrow || repeats) widths << std::pair{"why", small ? 220 : narrow ? 280 : 400};
+    if (narrow || repeats || dated) widths << std::pair{"why", small ? 220 : narrow ? 280 : 300};
     m_table->setWidths(widths);
 }
 
