@@ -90,10 +90,7 @@ class OutageSequence(Sequence):
         third, step = divmod(self.steps_begun, steps // 3)
         if step == 0 and self.dead_bank:
             self.check_schedule()
-            self.service.revive_host()
-            self.dead_bank, self.banks = None, BANKS
-            self.wait_for_nodes()
-            self.check_accounts()
+            self.end_outage()
         if step == steps // 12 and third < 3:
             self.begin_outage(f"h{third + 1}")
 
@@ -116,6 +113,19 @@ class OutageSequence(Sequence):
         if name == "h1":  # It has owned the schedule so far.
             self.pass_days()
         self.note(f"outage: {name}")
+
+    def end_outage(self):
+        self.service.revive_host()
+        self.dead_bank, self.banks = None, BANKS
+        self.wait_for_nodes()
+        self.check_accounts()
+
+    def check_books(self):
+        if self.dead_bank:
+            refusal = self.service.run("books", "trial-balance", "--day", "today").json.get("error", {})
+            expect("a trial balance without one bank", refusal.get("code"), "UNAVAILABLE")
+            self.end_outage()
+        super().check_books()
 
     def customers(self, *states):
         return [each for each in super().customers(*states) if each.bank != self.dead_bank]
