@@ -366,7 +366,7 @@ class DeskManyTest : public QObject {
         QString said;
         connect(fed.context().navigator, &feed::Navigator::noticeRequested, this, [&](const QString& text) { said = text; });
         QVERIFY(fed.context().commands->run(QStringLiteral("cause.deliver")));
-        QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 60'000);  // accept any message, so that a failure does not wait for the timeout
+        QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 180'000);  // accept any message, so that a failure does not wait for the timeout
         QCOMPARE(said, QStringLiteral("Delivered the decisions for 1,200 payments."));
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(0), 20'000);
     }

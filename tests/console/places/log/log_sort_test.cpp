@@ -153,9 +153,12 @@ class LogSortTest : public QObject {
         pane.resize(1368, 828);
         pane.show();
         s.show(part(0, 500));
+        QElapsedTimer sorting;
+        sorting.start();
         click(pane, LogModel::Title);
         QTRY_COMPARE(pane.model()->rowCount(), 500);
         QTRY_VERIFY(pane.model()->sort());
+        QTest::qWait(static_cast<int>(10 * sorting.elapsed()));  // The pause after the first sort must be over.
         std::promise<void> free;
         s.executor->scan<int>(
             &pane, [freed = free.get_future().share()](const std::stop_token&, const auto&) { freed.wait(); }, [](int) {});
