@@ -27,7 +27,8 @@ base::Result<> Probe::open() {
                                    .ids = m_ids,
                                    .call_timeout_ms = m_target.timeout_s * 1000,
                                    .answered = answered,
-                                   .waiting = [](const ports::AccountsWait&) {}});
+                                   .waiting = [](const ports::AccountsWait&) {},
+                                   .strict = true});
     if (!accounts) return accounts.error();
     m_accounts = std::move(*accounts);
     return base::Ok{};

@@ -39,6 +39,7 @@ struct Settings {
     std::function<void(ports::AccountsAnswer)> answered;
     std::function<void(ports::AccountsWait)> waiting;
     bool install = true;  // a database gets the tables and procedures that it lacks
+    bool strict = false;  // a database is also refused for stored programs that may make only some payments abort
 };
 
 }  // namespace indoubt::adapter

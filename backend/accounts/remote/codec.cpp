@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "accounts/remote/codec.h"
 
+#include <limits>
 #include <map>
 #include <set>
 
@@ -126,6 +127,29 @@ base::Result<ports::AccountsAnswer> decode_branches(const ports::AccountsCall& c
     return answer;
 }
 
+ports::AccountsAnswer decode_committed(const v1::ListCommittedReply& reply, base::NodeId node) {
+    constexpr std::int64_t ms_ns = 1'000'000, largest = std::numeric_limits<std::int64_t>::max();
+    ports::AccountsAnswer answer{.method = AccountsMethod::look_up, .committed = {reply.committed().begin(), reply.committed().end()}};
+    for (const auto& details : reply.details()) {
+        const auto payment = std::make_shared<events::Payment>();
+        payment->refs.reference = sanitized(details.reference());
+        for (const v1::BranchLeg& leg : details.legs()) {
+            const auto currency = base::Currency::parse(leg.currency());
+            if (!currency || leg.amount_minor() < -largest || details.legs_size() > base::limits::legs_max) {
+                payment->legs.clear();  // A part of the legs would mislead the operator.
+                break;
+            }
+            payment->legs.push_back({node,
+                                     leg.amount_minor() < 0 ? events::LegKind::debit : events::LegKind::credit,
+                                     sanitized(leg.account()),
+                                     {std::abs(leg.amount_minor()), *currency}});
+        }
+        const std::int64_t ms = details.prepared_unix_ms();
+        answer.described.push_back({details.branch_id(), ms > 0 && ms < largest / ms_ns ? ms * ms_ns : 0, false, payment});
+    }
+    return answer;
+}
+
 }  // namespace
 
 std::string method_name(AccountsMethod method) {
@@ -154,6 +178,7 @@ std::string encode_request(const ports::AccountsCall& call, const adapter::Setti
     if (call.method == AccountsMethod::look_up) {
         v1::ListCommittedRequest request;
         for (const std::string& id : call.ids) request.add_ids(id);
+        request.set_describe(call.describes);
         if (call.ids.empty()) {
             request.set_after(call.id);
             request.set_before(settings.ids.last());
@@ -180,8 +205,7 @@ std::string encode_request(const ports::AccountsCall& call, const adapter::Setti
 
 base::Result<ports::AccountsAnswer> decode_reply(const ports::AccountsCall& call, const std::string& bytes, const adapter::BranchIds& ids) {
     if (call.method == AccountsMethod::look_up) {
-        if (v1::ListCommittedReply reply; reply.ParseFromString(bytes))
-            return ports::AccountsAnswer{.method = call.method, .committed = {reply.committed().begin(), reply.committed().end()}};
+        if (v1::ListCommittedReply reply; reply.ParseFromString(bytes)) return decode_committed(reply, ids.node);
     } else if (call.method == AccountsMethod::prepare || call.method == AccountsMethod::book) {
         if (v1::PrepareReply reply; reply.ParseFromString(bytes)) return decode_vote(call, reply);
     } else if (call.method == AccountsMethod::recover) {

@@ -102,7 +102,9 @@ class RemoteAccounts final : public ports::Accounts {
         std::unique_lock lock(m_mutex);
         if (m_stopping) return;
         // The watch is the timer. It also makes this thread poll the channel, which otherwise takes seconds to reconnect.
-        m_channel->NotifyOnStateChange(m_channel->GetState(true), deadline_in(tick_interval), &m_completions, this);
+        const auto state = m_channel->GetState(true);
+        if (!std::exchange(m_connected, state == GRPC_CHANNEL_READY) && m_connected) ++m_connections;
+        m_channel->NotifyOnStateChange(state, deadline_in(tick_interval), &m_completions, this);
 
         const auto now = Steady::now();
         std::vector<base::Xid> unsent, slow;
@@ -150,6 +152,9 @@ class RemoteAccounts final : public ports::Accounts {
         if (!rpc.reply.DumpToSingleSlice(&bytes).ok()) return failure(msg("the service at %1 ended %2 without a reply", m_server, method));
         auto answer = decode_reply(rpc.call, {bytes.begin(), bytes.end()}, m_settings.ids);
         if (!answer) return failure(msg("the service at %1 sent an invalid reply to %2: %3", m_server, method, answer.error().message));
+        if (rpc.call.xid.empty())
+            answer->server =
+                std::make_shared<const ports::AccountsServer>(ports::AccountsServer{.name = m_server, .connections = m_connections});
         return std::move(answer).value();
     }
 
@@ -177,7 +182,8 @@ class RemoteAccounts final : public ports::Accounts {
     std::mutex m_mutex;
     // A Prepare may wait for a lock that only a Commit or an Abort releases, so they must not share a limit.
     Lane m_prepares, m_endings, m_recoveries;
-    bool m_stopping = false;
+    bool m_stopping = false, m_connected = false;
+    std::uint64_t m_connections = 0;
     std::jthread m_thread;  // last, so that it is joined first
 };
 

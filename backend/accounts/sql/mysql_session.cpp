@@ -5,7 +5,7 @@
 
 #include "accounts/sql/schema.h"
 #include "accounts/sql/session.h"
-#include "accounts/sql/storage_engines.h"
+#include "accounts/sql/stored_programs.h"
 #include "xa/databases/mariadb_connection.h"
 
 namespace indoubt::sql {
@@ -19,13 +19,23 @@ using events::Outcome;
 // The servers' error numbers.
 constexpr unsigned bad_null = 1048, table_exists = 1050, duplicate_key = 1062, no_such_table = 1146, incomplete_rollback = 1196,
                    lock_wait_timeout = 1205, procedure_exists = 1304, unknown_xid = 1397, xa_failure = 1401, xa_rolled_back = 1402,
-                   lock_not_free = 3572;
+                   lock_not_free = 3572, check_violated = 3819;
+
+constexpr const char* server_expression = "concat_ws(':', @@hostname, @@port, @@server_id, '')";
+constexpr const char* unsafe_tables_query =
+    "SELECT t.table_name FROM information_schema.tables t JOIN information_schema.engines e ON e.engine = t.engine "
+    "WHERE t.table_schema = database() AND e.transactions <> 'YES'";
+constexpr const char* stored_programs_query =
+    "SELECT CAST(routine_name AS BINARY), CAST(routine_definition AS BINARY), 0 FROM information_schema.routines "
+    "WHERE routine_schema = database() UNION ALL SELECT CAST(event_object_table AS BINARY), CAST(action_statement AS BINARY), 1 "
+    "FROM information_schema.triggers WHERE trigger_schema = database()";
 
 class MysqlSession final : public Session {
   public:
     explicit MysqlSession(MariadbConnection connection) : m_connection(std::move(connection)) {}
 
     Result<> set_up(const adapter::Settings& settings, bool install) {
+        m_strict = settings.strict;
         // wait_timeout makes the server release a branch if this host disappears. The pool closes idle connections sooner.
         const std::string seconds = std::to_string(std::max<std::int64_t>(1, (settings.lock_timeout_ms + 999) / 1000));
         const auto set = m_connection.ask(
@@ -118,19 +128,50 @@ class MysqlSession final : public Session {
             unsuitable = msg("the database could lose payments in a crash; set %1", "innodb_flush_log_at_trx_commit = 1");
         else if (databases::text(*row, 2) != "1")
             unsuitable = msg("the database could lose payments in a crash; set %1", "sync_binlog = 1");
+        if (auto checked = check_replication(); !checked) return checked;
         return check_tables();
+    }
+
+    Result<> check_replication() {
+        const auto rows = m_connection.ask(
+            "SHOW VARIABLES WHERE variable_name = 'wsrep_on' AND value = 'ON' "
+            "OR variable_name = 'binlog_format' AND value = 'STATEMENT' AND @@log_bin AND @@sql_log_bin");
+        if (!rows) return rows.error();
+        for (const databases::Row& row : *rows)
+            unsuitable = databases::text(row, 0) == "wsrep_on"
+                             ? msg("Galera does not support XA transactions; use a server with ordinary replication")
+                             : msg("statement-based logging does not work at READ COMMITTED; set %1", "binlog_format = ROW");
+        return base::Ok{};
+    }
+
+    // The uptime is measured at the start of the statement, like unix_timestamp(), so their difference is constant.
+    Result<databases::Rows> read_identity() override {
+        return m_connection.ask(
+            std::string("SELECT concat(@@hostname, ':', @@port, '/', database()), concat_ws('', ") + server_expression +
+            ", (SELECT unix_timestamp() - CAST(variable_value AS SIGNED) FROM " +
+            (m_mariadb ? "information_schema" : "performance_schema") +
+            ".global_status WHERE variable_name = 'Uptime')), concat_ws(':', database(), (SELECT unix_timestamp(max(create_time)) "
+            "FROM information_schema.tables WHERE table_schema = database() AND table_name = 'indoubt_journal'))");
+    }
+
+    // A restore takes longer than this, so a busier session runs during the restore and finds its required id missing.
+    bool may_have_moved(ports::AccountsMethod, std::chrono::nanoseconds idle) const override {
+        return idle > std::chrono::milliseconds(50);
     }
 
     Result<> check_tables() {
         const auto tables = m_connection.ask(unsafe_tables_query);
         if (!tables) return tables.error();
-        m_has_unsafe_tables = !tables->empty();
-        if (!m_has_unsafe_tables) return base::Ok{};
+        if (tables->empty()) return base::Ok{};
         const auto programs = m_connection.ask(stored_programs_query);
         if (!programs) return programs.error();
-        if (const std::string table = written_table(*tables, *programs); !table.empty())
+        if (const std::string table = BranchReach(*programs).first_written(*tables); !table.empty())
             unsuitable =
                 msg("table %1 has no transactions, so an aborted payment would stay booked; run ALTER TABLE %1 ENGINE = InnoDB", table);
+        else if (m_strict && std::ranges::any_of(*programs, [](const databases::Row& row) { return databases::text(row, 1).empty(); }))
+            unsuitable = msg(
+                "table %1 has no transactions, and this user cannot read whether the procedures change it; run the check as their definer",
+                databases::text(tables->front(), 0));
         return base::Ok{};
     }
 
@@ -178,12 +219,14 @@ class MysqlSession final : public Session {
         return base::Ok{};
     }
 
-    // It violates the primary key's NOT NULL unless all required ids are there. At READ COMMITTED, reading them takes no locks.
-    Result<databases::Rows> write_journal(const Work& work) {
+    // It violates the primary key's NOT NULL if the required id is missing, or a proxy has chosen another server. At READ COMMITTED,
+    // reading the id takes no lock.
+    Result<std::uint64_t> write_journal(const Work& work) {
         const std::string time = work.postings.empty() ? std::string("'") + never_pruned + "'" : "now()";
-        return m_connection.ask(
-            "INSERT INTO indoubt_journal (branch, prepared_at) SELECT if(count(*) = " + std::to_string(work.required.size()) + ", '" +
-            work.id + "', NULL), " + time + " FROM indoubt_journal WHERE " + (work.required.empty() ? "FALSE" : one_of(work.required)));
+        return m_connection.execute(
+            std::string("INSERT INTO indoubt_journal (branch, prepared_at) SELECT if(count(*) = ? AND (? = '' OR locate(CAST(") +
+                server_expression + " AS BINARY), ?) = 1), ?, NULL), " + time + " FROM indoubt_journal WHERE branch = ?",
+            {work.required.empty() ? "0" : "1", m_expected, m_expected, work.id, work.required});
     }
 
     Result<Vote> post(const Work& work) override {
@@ -195,8 +238,8 @@ class MysqlSession final : public Session {
         }
         for (const Posting& posting : work.postings)
             if (const auto posted = call_procedure(posting); !posted) return refuse(work, posted.error(), &posting);
-        // The procedures may have rights to tables that this user cannot see, so each session checks at least once.
-        if (!work.postings.empty() && (!std::exchange(m_rollback_checked, true) || m_has_unsafe_tables)) {
+        // A trigger may fire only now and then, and write to a table that this user cannot see.
+        if (!work.postings.empty()) {
             for (const char* statement : {"SAVEPOINT indoubt_check", "ROLLBACK TO indoubt_check"})
                 if (const auto done = m_connection.ask(statement); !done) return done.error();
             if (const auto noted = note_harm(work.id); !noted) return noted.error();
@@ -215,6 +258,7 @@ class MysqlSession final : public Session {
     Result<Vote> refuse(const Work& work, const base::Error& error, const Posting* posting) {
         if (error.code == ErrorCode::unavailable) return error;
         Vote vote = vote_after_error(is_lock_error() ? lock_timeout_state : m_connection.state(), error.message, posting);
+        vote.caused_by_data = vote.caused_by_data || m_connection.error_number() == check_violated;
         if (work.prepares) static_cast<void>(xa("END", work.id));  // This fails after a deadlock, but the rollback is still needed.
         if (!(work.prepares ? xa("ROLLBACK", work.id) : m_connection.ask("ROLLBACK")) || !note_harm(work.id)) return error;
         return m_harm.empty() ? vote : Vote{events::Refusal::accounts_error, m_harm};
@@ -250,13 +294,12 @@ class MysqlSession final : public Session {
         return outcome ? Result<bool>(*outcome == Outcome::none) : outcome.error();
     }
 
-    Result<Ids> journal_ids(const std::string& condition) override {
-        const auto rows = m_connection.ask("SELECT branch FROM indoubt_journal WHERE " + condition + " ORDER BY branch LIMIT " +
-                                           std::to_string(adapter::listed_ids_max));
-        if (!rows) return m_connection.error_number() == no_such_table ? base::data_loss(rows.error().message) : rows.error();
-        Ids ids;
-        for (const databases::Row& row : *rows) ids.push_back(databases::text(row, 0));
-        return ids;
+    Result<databases::Rows> journal_rows(const std::string& condition, bool dated) override {
+        const std::string time = dated ? ", if(prepared_at < '9000-01-01', floor(unix_timestamp(prepared_at)), 0)" : "";
+        auto rows = m_connection.ask("SELECT branch" + time + " FROM indoubt_journal WHERE " + condition + " ORDER BY branch LIMIT " +
+                                     std::to_string(adapter::listed_ids_max));
+        if (!rows && m_connection.error_number() == no_such_table) return base::data_loss(rows.error().message);
+        return rows;
     }
 
     // With semi-synchronous replication, the row can be visible while an abandoned XA COMMIT still waits for the replica.
@@ -282,15 +325,14 @@ class MysqlSession final : public Session {
     MariadbConnection m_connection;
     std::int64_t m_number = 0;
     std::string m_user;
-    bool m_mariadb = false, m_detaches = false, m_attached = false;
-    bool m_has_unsafe_tables = false, m_rollback_checked = false;
+    bool m_mariadb = false, m_detaches = false, m_strict = false;
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Session>> connect_mysql(const adapter::Settings& settings, bool install) {
+Result<std::unique_ptr<Session>> connect_mysql(const databases::Opening& opening, const adapter::Settings& settings, bool install) {
     std::string password;
-    auto connection = MariadbConnection::open({settings.address, static_cast<int>(settings.call_timeout_ms)}, password);
+    auto connection = MariadbConnection::open(opening, password);
     if (!connection) return connection.error();
     auto session = std::make_unique<MysqlSession>(std::move(*connection));
     if (const auto ready = session->set_up(settings, install); !ready) return ready.error();

@@ -10,6 +10,7 @@
 #include <csignal>
 #include <utility>
 
+#include "accounts/sql/host_list.h"
 #include "base/duration_text.h"
 #include "base/give_way.h"
 #include "base/utf8.h"
@@ -189,7 +190,9 @@ void Pool::work(Worker& worker, Lock& lock) {
             continue;
         }
         const auto connected = connect(worker, lock);
-        if (connected)
+        if (connected && worker.job->expired)
+            worker.job.reset();  // The connection serves the next call.
+        else if (connected)
             finish(worker, execute(worker, lock), lock);
         else if (!hand_over(worker, lock))
             finish(worker, connected.error(), lock);
@@ -224,7 +227,8 @@ void Pool::await_detachment(Worker& worker, Lock& lock) {
 }
 
 Result<> Pool::connect(Worker& worker, Lock& lock) {
-    if (worker.session && !is_closed(worker.socket)) return base::Ok{};
+    const bool current = worker.generation == m_generation || !worker.attached.empty();
+    if (worker.session && current && !is_closed(worker.socket)) return base::Ok{};
     disconnect(worker, lock);
     // Objects are created only at first contact. Later, a missing procedure may be one that an administrator is replacing.
     const bool install = m_installs;
@@ -232,11 +236,14 @@ Result<> Pool::connect(Worker& worker, Lock& lock) {
         return base::unavailable(abandoned_text());
     const std::size_t counted = worker.lane ? 1 : 0;
     m_connections += counted;
-    auto session =
-        unlocked(lock, [&] { return (m_engine == databases::Engine::postgresql ? connect_postgres : connect_mysql)(m_settings, install); });
+    std::size_t host = m_host;
+    auto session = unlocked(lock, [&] { return connect_to_primary(m_settings, m_engine, install, host); });
     m_connections -= counted;
     if (!session) return session.error();
     m_installs = false;
+    if (std::exchange(m_host, host) != host) ++m_generation;
+    worker.generation = m_generation;
+    m_last_heard = Clock::now();
     worker.socket = ::fcntl((*session)->socket(), F_DUPFD_CLOEXEC, 0);
     if (worker.socket < 0) return base::unavailable(msg("cannot connect to the database: too many open files"));
     m_connections += counted;
@@ -261,7 +268,7 @@ void Pool::disconnect(Worker& worker, Lock& lock) {
 bool Pool::hand_over(Worker& worker, Lock& lock) {
     Lane& lane = lane_of(worker.job->call.method);
     const auto usable = [&](const Worker& other) {
-        return other.lane == &lane && other.session && (other.job || !is_closed(other.socket));
+        return other.lane == &lane && other.session && other.generation == m_generation && (other.job || !is_closed(other.socket));
     };
     if (worker.job->expired || std::ranges::none_of(m_workers, usable)) return false;
     if (const auto idle = std::ranges::find_if(lane.idle, [&](const Worker* other) { return usable(*other); }); idle != lane.idle.end()) {
@@ -325,8 +332,10 @@ void Pool::finish(Worker& worker, Result<AccountsAnswer> result, Lock& lock) {
     if (worker.session && m_harm.empty()) m_harm = worker.session->harm();
     if (answer.method == AccountsMethod::recover && !answer.failed && answer.branches.empty() && !m_harm.empty())
         answer = failure(job.call, m_harm);
-    // After a database error, a new session picks up corrected settings, privileges and procedures.
-    if (job.expired || answer.failed || answer.refusal == Refusal::accounts_error) disconnect(worker, lock);
+    if (result) m_last_heard = Clock::now();
+    // A Recover that accepts any server searches for the one with its required ids.
+    if (answer.mismatch && answer.method == AccountsMethod::recover && !job.call.server) ++m_host, ++m_generation;
+    if (job.expired || answer.failed || worker.session->is_spent()) disconnect(worker, lock);
     if (job.expired) return;
     worker.attached = {};
     if (answer.method == AccountsMethod::prepare && !answer.failed && answer.refusal == Refusal::none) {
@@ -373,6 +382,7 @@ void Pool::watch_deadlines(Worker& self, Lock& lock) {
         for (Worker& worker : m_workers) {
             if (!worker.job || !expire(*worker.job) || worker.socket < 0) continue;
             ::shutdown(worker.socket, SHUT_RDWR);
+            if (worker.generation == m_generation && now - m_last_heard > timeout / 2) ++m_generation;
             m_detaching[worker.job->call.xid] = now;
             m_abandoned.numbers[worker.session_number] = now;
             ++m_abandoned.sessions;

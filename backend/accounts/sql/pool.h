@@ -50,8 +50,9 @@ class Pool : public std::enable_shared_from_this<Pool> {
         std::optional<Job> job;
         std::unique_ptr<Session> session;
         std::int64_t session_number = 0;
-        int socket = -1;     // a duplicate, which other threads can shut down even if the client library has closed its own
-        base::Xid attached;  // see Session::keeps_branches()
+        std::uint64_t generation = 0;  // of its session
+        int socket = -1;               // a duplicate, which other threads can shut down even if the client library has closed its own
+        base::Xid attached;            // see Session::keeps_branches()
         bool finished = false;
     };
 
@@ -91,6 +92,10 @@ class Pool : public std::enable_shared_from_this<Pool> {
     std::map<base::Xid, events::PaymentPtr> m_prepared;
     std::map<base::Xid, Clock::time_point> m_detaching;  // when the connection of a branch was closed
     std::uint64_t m_prepared_count = 0;
+    // All sessions use one host. When it changes or falls silent, a new generation of sessions replaces the open ones.
+    std::size_t m_host = 0;
+    std::uint64_t m_generation = 0;
+    Clock::time_point m_last_heard = m_started;
     // A server may keep a session after its client has given up, for example while it waits for a standby. These count as connections.
     struct Abandoned {
         std::map<std::int64_t, Clock::time_point> numbers;  // with the time at which each was given up

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Branches as prepared transactions of PostgreSQL. Prepare, Commit and Abort take one round trip each.
+// Branches as prepared transactions of PostgreSQL. Without a pooler, Prepare, Commit and Abort take one round trip each.
 #include <algorithm>
 #include <array>
 
+#include "accounts/sql/postgres_tables.h"
 #include "accounts/sql/schema.h"
 #include "accounts/sql/session.h"
 #include "xa/databases/postgres_connection.h"
@@ -16,23 +17,37 @@ using events::Outcome;
 
 constexpr const char* begin_statement = "BEGIN ISOLATION LEVEL READ COMMITTED";
 enum class Named : std::uint8_t { begin, journal, debit, credit };
-constexpr std::array<std::pair<const char*, const char*>, 4> named_statements{{
-    {"begin", begin_statement},
-    // It violates the primary key's NOT NULL unless all required ids are there.
-    {"journal",
-     "INSERT INTO indoubt_journal (branch, prepared_at) SELECT CASE count(*) WHEN cardinality($2::text[]) THEN $1 END, "
-     "coalesce(nullif($3, '')::timestamptz, now()) FROM indoubt_journal WHERE branch = ANY ($2::text[])"},
-    {"debit", "CALL indoubt_debit($1, $2, $3, $4, $5, $6)"},
-    {"credit", "CALL indoubt_credit($1, $2, $3, $4, $5, $6)"},
-}};
+
+constexpr const char* run_expression = "extract(epoch FROM pg_postmaster_start_time())::text";
+constexpr const char* journal_expression =
+    "concat(current_database(), ':', coalesce(pg_relation_filenode(to_regclass('indoubt_journal')), "
+    "to_regclass('indoubt_journal')::oid))";
+std::string is_incarnation(const std::string& parameter) {
+    return parameter + "::text IN ('', " + run_expression + " || " + journal_expression + ")";
+}
+
+const auto& named_statements() {
+    // The insert violates the primary key's NOT NULL at another incarnation, or if the required id is missing.
+    static const std::array<std::pair<std::string, std::string>, 4> statements{{
+        {"begin", begin_statement},
+        {"journal", "INSERT INTO indoubt_journal (branch, prepared_at) VALUES (CASE WHEN " + is_incarnation("$4") +
+                        " AND ($2 = '' OR EXISTS (SELECT FROM indoubt_journal WHERE branch = $2)) THEN $1 END, "
+                        "coalesce(nullif($3, '')::timestamptz, now()))"},
+        {"debit", "CALL indoubt_debit($1, $2, $3, $4, $5, $6)"},
+        {"credit", "CALL indoubt_credit($1, $2, $3, $4, $5, $6)"},
+    }};
+    return statements;
+}
+
 constexpr std::string_view not_null_violation = "23502", unique_violation = "23505", undefined_table = "42P01", undefined_object = "42704",
-                           out_of_memory = "53200";
+                           out_of_memory = "53200", division_by_zero = "22012";
 
 class PostgresSession final : public Session {
   public:
     explicit PostgresSession(PostgresConnection connection) : m_connection(std::move(connection)) {}
 
     Result<> set_up(const adapter::Settings& settings, bool install) {
+        m_strict = settings.strict;
         // A pooler reports a process id of its own. It tracks the encoding for each client.
         const auto server = m_connection.pipeline({{"SELECT pg_backend_pid(), set_config('client_encoding', 'UTF8', false)"}});
         if (!server) return server.error();
@@ -96,12 +111,16 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
         const databases::Row row = rows->empty() ? databases::Row() : rows->front();
         if (databases::text(row, 0) != "f")
             return base::failed_precondition(msg("the PostgreSQL server is a standby; connect to the primary"));
-        unsuitable.reset();
+        const auto tables = inspect_tables(m_connection, m_strict);
+        if (!tables) return tables.error();
+        m_has_unlogged = tables->has_unlogged;
+        unsuitable = tables->problem;
+        m_read_only = databases::text(row, 3) != "off";
         if (databases::text(row, 1) == "0")
             unsuitable = msg("prepared transactions are disabled; set max_prepared_transactions to 200 or more and restart PostgreSQL");
         else if (databases::text(row, 2) != "on")
             unsuitable = msg("the database could lose payments in a crash; set %1", "fsync = on");
-        else if (databases::text(row, 3) != "off")
+        else if (m_read_only)
             unsuitable = msg("the database is read-only; connect to the primary or turn off %1", "default_transaction_read_only");
         else if (databases::text(row, 4) == "t" && databases::text(row, 5) == "t")  // COMMIT PREPARED cannot have settings of its own.
             unsuitable =
@@ -110,6 +129,27 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
             unsuitable = msg("behind a pooler, a commit might not reach the synchronous standby; set %1 for this user",
                              "client_min_messages = warning");
         return base::Ok{};
+    }
+
+    Result<databases::Rows> read_identity() override {
+        return m_connection.pipeline({{std::string("SELECT concat(coalesce(host(inet_server_addr()), 'localhost'), ':', "
+                                                   "current_setting('port'), '/', current_database()), ") +
+                                       run_expression + ", " + journal_expression}});
+    }
+
+    // COMMIT PREPARED cannot share a transaction with a check.
+    bool may_have_moved(ports::AccountsMethod method, std::chrono::nanoseconds) const override {
+        return m_pooled && (method == ports::AccountsMethod::commit || method == ports::AccountsMethod::abort);
+    }
+
+    // A pooler can send each transaction to another server, so the check and the query share one. With row_security off, a policy that
+    // could hide a row causes an error.
+    Result<databases::Rows> read_at_expected_server(const std::string& query) {
+        auto rows = m_connection.pipeline(
+            {{"SELECT set_config('row_security', 'off', true), 1 / (" + is_incarnation("$1") + ")::int", {m_expected}}, {query}});
+        if (!rows && m_connection.state() == division_by_zero) return mismatch();
+        if (!rows && m_connection.state() == undefined_table) return base::data_loss(rows.error().message);
+        return rows;
     }
 
     Result<> create_missing() {
@@ -127,15 +167,16 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
     }
 
     Result<> define_statements(bool with_procedures) {
-        const std::size_t needed = m_pooled ? 0 : with_procedures ? named_statements.size() : static_cast<std::size_t>(Named::debit);
+        const std::size_t needed = m_pooled ? 0 : with_procedures ? named_statements().size() : static_cast<std::size_t>(Named::debit);
         for (; m_defined < needed; ++m_defined)
-            if (auto defined = m_connection.define(named_statements.at(m_defined).first, named_statements.at(m_defined).second); !defined)
+            if (auto defined = m_connection.define(named_statements().at(m_defined).first, named_statements().at(m_defined).second);
+                !defined)
                 return defined;
         return base::Ok{};
     }
 
     PostgresConnection::Statement named(Named which, std::vector<std::string> values = {}) const {
-        const auto& [name, text] = named_statements.at(static_cast<std::size_t>(which));
+        const auto& [name, text] = named_statements().at(static_cast<std::size_t>(which));
         return {m_pooled ? text : name, std::move(values), !m_pooled};
     }
 
@@ -165,11 +206,9 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
 
     Result<Vote> post(const Work& work) override {
         if (const auto defined = define_statements(!work.postings.empty()); !defined) return refuse(defined.error(), nullptr);
-        std::string required;
-        for (const std::string& id : work.required) required += (required.empty() ? "" : ",") + id;
         Statements statements = begin();
         const std::size_t journal = statements.size();
-        statements.push_back(named(Named::journal, {work.id, "{" + required + "}", work.postings.empty() ? never_pruned : ""}));
+        statements.push_back(named(Named::journal, {work.id, work.required, work.postings.empty() ? never_pruned : "", m_expected}));
         std::vector<const Posting*> origins(statements.size());
         for (const Posting& posting : work.postings) {
             if (posting.check) statements.push_back({"SAVEPOINT indoubt_check"});
@@ -177,6 +216,7 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
             if (posting.check) statements.push_back({"ROLLBACK TO indoubt_check"});
             origins.resize(statements.size(), &posting);
         }
+        if (m_has_unlogged) statements.push_back({unlogged_write_check});
         // After an error the pipeline skips this statement, which would otherwise report success for a rollback.
         statements.push_back({work.prepares ? "PREPARE TRANSACTION '" + work.id + "'" : "COMMIT /* " + work.id + " */"});
         const auto done = m_connection.pipeline(statements);
@@ -186,6 +226,8 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
         if (failed == journal && m_connection.state() == unique_violation && !work.prepares)
             return m_connection.command("ROLLBACK") ? vote_yes(await_standby(work.id)) : done.error();
         if (failed < origins.size()) return refuse(done.error(), origins[failed]);
+        if (m_connection.state() == unlogged_write_state)
+            return refuse({done.error().code, unlogged_text(done.error().message.english())}, nullptr);
         if (m_connection.state() != out_of_memory) return refuse(done.error(), nullptr);
         return refuse({done.error().code, msg("%1; increase max_prepared_transactions", done.error().message)}, nullptr);
     }
@@ -207,30 +249,28 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
         return m_connection.state() == undefined_object ? Result<Outcome>(Outcome::none) : done.error();
     }
 
-    static Result<Ids> first_column(const Result<databases::Rows>& rows) {
+    Result<Ids> prepared_branches() override {
+        const auto rows =
+            read_at_expected_server("SELECT gid FROM pg_prepared_xacts WHERE gid LIKE 'indoubt-%' AND database = current_database()");
         if (!rows) return rows.error();
         Ids ids;
         for (const databases::Row& row : *rows) ids.push_back(databases::text(row, 0));
         return ids;
     }
-
-    Result<Ids> prepared_branches() override {
-        return first_column(
-            m_connection.pipeline({{"SELECT gid FROM pg_prepared_xacts WHERE gid LIKE 'indoubt-%' AND database = current_database()"}}));
-    }
     Result<bool> is_in_this_database(const std::string&) override { return true; }
 
-    Result<Ids> journal_ids(const std::string& condition) override {
-        // With row_security off, a policy that could hide a row causes an error.
-        auto ids = first_column(m_connection.pipeline({{"SELECT set_config('row_security', 'off', true)"},
-                                                       {"SELECT branch FROM indoubt_journal WHERE " + condition +
-                                                        " ORDER BY branch LIMIT " + std::to_string(adapter::listed_ids_max)}}));
-        if (!ids && m_connection.state() == undefined_table) return base::data_loss(ids.error().message);
-        return ids;
+    Result<databases::Rows> journal_rows(const std::string& condition, bool dated) override {
+        const std::string time =
+            dated ? ", CASE WHEN prepared_at < '9000-01-01' THEN floor(extract(epoch FROM prepared_at)) ELSE 0 END" : "";
+        return read_at_expected_server("SELECT branch" + time + " FROM indoubt_journal WHERE " + condition + " ORDER BY branch LIMIT " +
+                                       std::to_string(adapter::listed_ids_max));
     }
 
     Result<Outcome> journal_outcome(const std::string& branch) override {
-        const auto found = journal_ids(one_of({branch}));
+        const auto prepared = m_pooled ? prepared_branches() : Ids();  // The attempt to end it may have reached another server.
+        if (!prepared) return prepared.error();
+        if (std::ranges::count(*prepared, branch) > 0) return Outcome::none;
+        const auto found = journal_rows(one_of({branch}), false);
         if (!found) return found.error();
         if (found->empty()) return Outcome::abort;
         const auto durable = await_standby(branch);
@@ -239,15 +279,15 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
 
     PostgresConnection m_connection;
     std::size_t m_defined = 0;
-    bool m_pooled = false;
+    bool m_pooled = false, m_strict = false, m_has_unlogged = false;
     std::string m_settings;  // a statement
 };
 
 }  // namespace
 
-Result<std::unique_ptr<Session>> connect_postgres(const adapter::Settings& settings, bool install) {
+Result<std::unique_ptr<Session>> connect_postgres(const databases::Opening& opening, const adapter::Settings& settings, bool install) {
     std::string password;
-    auto connection = PostgresConnection::open({settings.address, static_cast<int>(settings.call_timeout_ms)}, {}, password);
+    auto connection = PostgresConnection::open(opening, {}, password);
     if (!connection) return connection.error();
     auto session = std::make_unique<PostgresSession>(std::move(*connection));
     if (const auto ready = session->set_up(settings, install); !ready) return ready.error();

@@ -48,7 +48,8 @@ Vote check_names(const events::Payment& payment) {
 }
 
 Vote vote_after_error(const std::string& state, const Text& message, const Posting* posting) {
-    return {refusal_of(state), posting ? msg("account %1: %2", posting->account, message) : message};
+    return {refusal_of(state), posting ? msg("account %1: %2", posting->account, message) : message,
+            state.starts_with("22") || state.starts_with("23")};
 }
 
 }  // namespace indoubt::sql

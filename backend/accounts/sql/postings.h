@@ -20,6 +20,7 @@ std::vector<Posting> postings_of(const std::string& branch, const events::Paymen
 struct Vote {
     events::Refusal refusal = events::Refusal::none;
     Text text = {};
+    bool caused_by_data = false;  // a constraint or an invalid value
 };
 // Refuses an account name that would not reach the database unchanged.
 Vote check_names(const events::Payment& payment);

@@ -2,6 +2,7 @@
 #include "accounts/sql/session.h"
 
 #include <set>
+#include <utility>
 
 namespace indoubt::sql {
 
@@ -15,31 +16,77 @@ std::string Session::one_of(const Ids& ids) {
     return "branch IN (" + list + ")";
 }
 
-base::Error Session::mismatch() { return base::data_loss(msg("indoubt_journal does not match the log of this participant")); }
+base::Error Session::mismatch() {
+    return base::data_loss(msg("the database has restarted, was replaced or has lost commits, so it must be compared with the log"));
+}
 
 Result<> Session::require(const Ids& ids) {
     if (ids.empty()) return base::Ok{};
-    const auto found = journal_ids(one_of(ids));
+    const auto found = journal_rows(one_of(ids), false);
     if (!found) return found.error();
     return found->size() == ids.size() ? Result<>(base::Ok{}) : mismatch();
 }
 
+Result<> Session::confirm_server(const ports::AccountsCall& call) {
+    constexpr std::chrono::seconds check_interval{10};
+    const auto now = Clock::now();
+    const auto idle = now - std::exchange(m_used, now);
+    m_expected = call.server ? call.server->incarnation() : "";
+    if (m_attached) return base::Ok{};
+    const bool due = call.method == AccountsMethod::recover || (call.payment && now - m_checked > check_interval);
+    if (due) {
+        if (auto checked = check_server(); !checked) return checked;
+        m_checked = now;
+    }
+
+    if (!due && call.method != AccountsMethod::look_up && is_expected_server() && !may_have_moved(call.method, idle)) return base::Ok{};
+    return identify();
+}
+
+bool Session::is_expected_server() const { return m_expected.empty() || (m_server && m_server->incarnation() == m_expected); }
+
+Result<> Session::identify() {
+    const auto rows = read_identity();
+    if (!rows) return rows.error();
+    const databases::Row row = rows->empty() ? databases::Row() : rows->front();
+    m_server = std::make_shared<const ports::AccountsServer>(
+        ports::AccountsServer{databases::text(row, 0), databases::text(row, 1), databases::text(row, 2)});
+    return is_expected_server() ? Result<>(base::Ok{}) : mismatch();
+}
+
+Result<ports::AccountsAnswer> Session::look_up(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
+    constexpr std::int64_t second_ns = 1'000'000'000;
+    const auto rows =
+        journal_rows(call.ids.empty() ? "branch > '" + call.id + "' AND branch < '" + ids.last() + "'" : one_of(call.ids), call.describes);
+    if (!rows) return rows.error();
+    ports::AccountsAnswer answer{.method = call.method, .server = m_server};
+    for (const databases::Row& row : *rows) {
+        answer.committed.push_back(databases::text(row, 0));
+        if (!call.describes) continue;
+        const auto seconds = databases::number<std::uint32_t>(row, 1);
+        answer.described.push_back({answer.committed.back(), seconds * second_ns, databases::text(row, 1) == "0"});
+    }
+    return answer;
+}
+
 Result<ports::AccountsAnswer> Session::run(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
+    if (const auto confirmed = confirm_server(call); !confirmed) return confirmed.error();
+    if (call.method == AccountsMethod::look_up) return look_up(call, ids);
     ports::AccountsAnswer answer{call.method, call.xid};
     if (call.method == AccountsMethod::recover) {
         auto branches = recover(call, ids);
         if (!branches) return branches.error();
         answer.branches = std::move(*branches);
-    } else if (call.method == AccountsMethod::look_up) {
-        auto found = journal_ids(call.ids.empty() ? "branch > '" + call.id + "' AND branch < '" + ids.last() + "'" : one_of(call.ids));
-        if (!found) return found.error();
-        answer.committed = std::move(*found);
+        answer.server = m_server;
     } else if (call.method == AccountsMethod::prepare || call.method == AccountsMethod::book) {
         const bool prepares = call.method == AccountsMethod::prepare;
         const std::string id = prepares ? ids.id(call.xid) : call.id;
         Result<Vote> vote = unsuitable ? Vote{events::Refusal::accounts_error, *unsuitable} : check_names(*call.payment);
-        if (vote->refusal == events::Refusal::none) vote = post({id, postings_of(id, *call.payment), call.required, prepares});
+        // Within one incarnation, only a deletion removes a commit. The newest id is enough to show a restore that was made that way.
+        const std::string newest = call.required.empty() ? "" : call.required.back();
+        if (vote->refusal == events::Refusal::none) vote = post({id, postings_of(id, *call.payment), newest, prepares});
         if (!vote) return vote.error();
+        m_spent = vote->refusal == events::Refusal::accounts_error && !vote->caused_by_data;
         answer.refusal = vote->refusal;
         answer.text = std::move(vote->text);
     } else {
@@ -54,6 +101,7 @@ Result<Outcome> Session::finish(const ports::AccountsCall& call, const std::stri
     auto outcome = end(branch, call.method == AccountsMethod::commit ? Outcome::commit : Outcome::abort);
     if (!outcome || *outcome != Outcome::none) return outcome;
     if (const auto own = require(call.required); !own) return own.error();  // Another store would not know the branch either.
+    if (const auto same = identify(); !same) return same.error();
     outcome = journal_outcome(branch);
     if (!outcome || *outcome != Outcome::none) return outcome;
     return base::failed_precondition(msg(
@@ -61,7 +109,6 @@ Result<Outcome> Session::finish(const ports::AccountsCall& call, const std::stri
 }
 
 Result<std::vector<ports::AccountsBranch>> Session::recover(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
-    if (const auto checked = check_server(); !checked) return checked.error();
     if (const auto own = require(call.required); !own) return own.error();
     const auto listed = prepared_branches();
     if (!listed) return listed.error();

@@ -3,6 +3,7 @@
 //
 // Each branch inserts a row into indoubt_journal. That row exists if and only if the branch has committed, regardless of who ended it.
 #pragma once
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
@@ -12,6 +13,8 @@
 #include "accounts/sql/lock_waits.h"
 #include "accounts/sql/postings.h"
 #include "base/result.h"
+#include "xa/databases/rows.h"
+#include "xa/databases/server.h"
 
 namespace indoubt::sql {
 
@@ -29,7 +32,7 @@ class Session {
     virtual ~Session() = default;
 
     // After an error, the outcome is unknown and the session must be closed. UNAVAILABLE means that the connection was lost, and
-    // DATA_LOSS that the journal lacks a required id or does not exist.
+    // DATA_LOSS that the journal lacks a required id, does not exist, or is not the expected incarnation.
     Result<ports::AccountsAnswer> run(const ports::AccountsCall& call, const adapter::BranchIds& ids);
     virtual Result<LockWaits> lock_waits() = 0;
     virtual Result<std::vector<BusySession>> busy_sessions(const adapter::BranchIds& ids) = 0;
@@ -39,13 +42,16 @@ class Session {
     virtual bool keeps_branches() const = 0;
     // Not empty: a procedure has made a change that no rollback undoes, so the procedures must not be called again.
     const Text& harm() const { return m_harm; }
+    // After some errors, only a new session picks up corrected settings, privileges and procedures.
+    bool is_spent() const { return m_spent; }
+    bool is_read_only() const { return m_read_only; }
 
   protected:
     using Ids = std::vector<std::string>;
     struct Work {
         const std::string& id;
         std::vector<Posting> postings;
-        const Ids& required;
+        std::string required;  // empty: none
         bool prepares = true;  // false: it commits at once, unless the id is in the journal already
     };
     virtual Result<Vote> post(const Work& work) = 0;
@@ -54,28 +60,43 @@ class Session {
     // Those that may belong to this database.
     virtual Result<Ids> prepared_branches() = 0;
     virtual Result<bool> is_in_this_database(const std::string& prepared_branch) = 0;
-    // The first ids of the journal that fit this condition, in ascending order.
-    virtual Result<Ids> journal_ids(const std::string& condition) = 0;
+    // The first rows that fit this condition, by ascending id. With `dated`, a second column has the Unix time, or 0 for a permanent row.
+    virtual Result<databases::Rows> journal_rows(const std::string& condition, bool dated) = 0;
     // Looks up a branch that the server no longer lists as prepared. Returns Outcome::none if it has not ended after all.
     virtual Result<events::Outcome> journal_outcome(const std::string& branch) = 0;
     // Fails on a server that cannot report how a branch ended, such as a replica. Otherwise it updates `unsuitable`.
     virtual Result<> check_server() = 0;
+    virtual Result<databases::Rows> read_identity() = 0;  // one row with the texts of ports::AccountsServer
+    // Whether the incarnation may have changed under this connection, without the call's own statements noticing it.
+    virtual bool may_have_moved(ports::AccountsMethod method, std::chrono::nanoseconds idle) const = 0;
 
     std::optional<Text> unsuitable;  // why the server's settings rule out new branches; existing ones can still be ended
     Text m_harm;
+    bool m_read_only = false;
+    bool m_attached = false;  // to a prepared branch
+    std::string m_expected;   // the incarnation that the running call expects; empty: any
 
     static std::string one_of(const Ids& ids);  // a condition on the journal
     static base::Error mismatch();
     static constexpr const char* never_pruned = "9999-01-01";  // the time of a row without postings
 
   private:
+    using Clock = std::chrono::steady_clock;
+    Result<> confirm_server(const ports::AccountsCall& call);
+    Result<ports::AccountsAnswer> look_up(const ports::AccountsCall& call, const adapter::BranchIds& ids);
+    bool is_expected_server() const;
+    Result<> identify();
     Result<> require(const Ids& ids);
     Result<events::Outcome> finish(const ports::AccountsCall& call, const std::string& branch);
     Result<std::vector<ports::AccountsBranch>> recover(const ports::AccountsCall& call, const adapter::BranchIds& ids);
+
+    ports::AccountsServerPtr m_server;
+    Clock::time_point m_checked = Clock::now(), m_used = m_checked;
+    bool m_spent = false;
 };
 
 // With `install`, they create the tables and procedures that are missing.
-Result<std::unique_ptr<Session>> connect_postgres(const adapter::Settings& settings, bool install);
-Result<std::unique_ptr<Session>> connect_mysql(const adapter::Settings& settings, bool install);
+Result<std::unique_ptr<Session>> connect_postgres(const databases::Opening& opening, const adapter::Settings& settings, bool install);
+Result<std::unique_ptr<Session>> connect_mysql(const databases::Opening& opening, const adapter::Settings& settings, bool install);
 
 }  // namespace indoubt::sql

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "accounts/sql/sql_accounts.h"
 
+#include "accounts/sql/host_list.h"
 #include "accounts/sql/pool.h"
 #include "xa/databases/server.h"
 
@@ -23,14 +24,15 @@ class SqlAccounts final : public ports::Accounts {
 }  // namespace
 
 base::Result<> check_address(const std::string& address) {
-    const auto engine = databases::check(address);
-    if (!engine) return base::invalid_argument(msg("invalid database address: %1", engine.error().message));
+    for (const std::string& host : split_hosts(address))
+        if (const auto engine = databases::check(host); !engine)
+            return base::invalid_argument(msg("invalid database address: %1", engine.error().message));
     return base::Ok{};
 }
 
 base::Result<std::unique_ptr<ports::Accounts>> open(adapter::Settings settings) {
     if (const auto valid = check_address(settings.address); !valid) return valid.error();
-    const databases::Engine engine = *databases::check(settings.address);
+    const databases::Engine engine = *databases::check(split_hosts(settings.address).front());
     return std::unique_ptr<ports::Accounts>(std::make_unique<SqlAccounts>(std::move(settings), engine));
 }
 

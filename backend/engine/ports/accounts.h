@@ -2,6 +2,7 @@
 // The port to external accounts: those that a participant keeps in a user's service or database instead of the built-in ledger.
 #pragma once
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,6 +21,25 @@ enum class AccountsMethod : std::uint8_t {
     look_up,  // Tells which ids are committed.
 };
 
+// The server that has answered. A service reveals neither `run` nor `journal`.
+struct AccountsServer {
+    std::string name;
+    std::string run = {};           // differs after a restart or a failover
+    std::string journal = {};       // differs after the journal was created again, as by a restore
+    std::uint64_t connections = 0;  // how often a service was connected
+
+    std::string incarnation() const { return run + journal; }
+};
+using AccountsServerPtr = std::shared_ptr<const AccountsServer>;
+
+// What a store knows about a committed id.
+struct CommittedBranch {
+    std::string id;
+    std::int64_t prepared_ns = 0;  // 0: unknown
+    bool permanent = false;        // It is known never to be pruned.
+    events::PaymentPtr payment = nullptr;
+};
+
 struct AccountsCall {
     AccountsMethod method = AccountsMethod::recover;
     base::Xid xid = {};                    // empty for recover
@@ -34,6 +54,8 @@ struct AccountsCall {
     std::vector<std::string> required = {};  // Unless all these ids are committed, the call fails with `mismatch` and does nothing.
     std::string id = {};                     // book: its id. look_up without `ids`: asks for the first own ids that sort after this one.
     std::vector<std::string> ids = {};       // look_up
+    bool describes = false;                  // look_up with `ids`: asks for `described`
+    AccountsServerPtr server = nullptr;      // At any other incarnation, the call fails with `mismatch` and does nothing.
 };
 
 struct AccountsBranch {
@@ -52,12 +74,14 @@ struct AccountsAnswer {
     Text text = {};
     // recover: every prepared branch of this participant, and optionally those expected branches that have ended
     std::vector<AccountsBranch> branches = {};
-    std::vector<std::string> committed = {};  // look_up
+    std::vector<std::string> committed = {};      // look_up
+    std::vector<CommittedBranch> described = {};  // look_up; a service may omit them
+    AccountsServerPtr server = nullptr;           // look_up and recover
     // These explain a failure.
-    bool mismatch = false;     // The store lacks a required id, or has no journal.
+    bool mismatch = false;     // The store lacks a required id, has no journal, or is another incarnation.
     bool unsupported = false;  // The service does not implement the method.
     bool denied = false;       // The service, or a proxy before it, does not permit the method.
-    bool behind = false;       // recover: the store has lost commits, so no branch may begin, but `branches` is valid.
+    bool behind = false;       // recover: the store may have lost commits, so no branch may begin, but `branches` is valid.
 };
 
 // Says why a Prepare has not been answered yet.

@@ -110,13 +110,16 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
     tls.fill_from(options->tls);
     const OptionsInMemory others(options->others);
     if (others.path().empty()) return base::unavailable(msg("cannot pass the option files to the client library through /proc/self/fd"));
-    const unsigned seconds = static_cast<unsigned>(std::max(1, (opening.timeout_ms + 999) / 1000));
+
     const auto attempt = [&](const std::string& known, TypedPasswords::Try& last) -> Result<MariadbConnection> {
         MariadbConnection connection(mysql_init(nullptr));
         st_mysql* const raw = connection.m_connection.get();
         if (!raw) return Error{ErrorCode::resource_exhausted, msg("cannot allocate a connection: out of memory")};
-        for (const auto option : {MYSQL_OPT_CONNECT_TIMEOUT, MYSQL_OPT_READ_TIMEOUT, MYSQL_OPT_WRITE_TIMEOUT})
+        for (const auto option : {MYSQL_OPT_CONNECT_TIMEOUT, MYSQL_OPT_READ_TIMEOUT, MYSQL_OPT_WRITE_TIMEOUT}) {
+            const int timeout_ms = option == MYSQL_OPT_CONNECT_TIMEOUT ? opening.connect_timeout_ms : opening.timeout_ms;
+            const auto seconds = static_cast<unsigned>(std::max(1, (timeout_ms + 999) / 1000));
             mysql_options(raw, option, &seconds);
+        }
         mysql_options(raw, MYSQL_READ_DEFAULT_FILE, others.path().c_str());
         if (const auto set = use_tls(raw, tls); !set) return set.error();
         mysql_options(raw, MYSQL_SET_CHARSET_NAME, "utf8mb4");

@@ -65,7 +65,7 @@ std::string PostgresConnection::tls() const {
 }
 
 PostgresConnection PostgresConnection::connect(const Opening& opening, const std::string& database, const std::string& password) {
-    const std::string seconds = std::to_string(std::max(2, (opening.timeout_ms + 999) / 1000));
+    const std::string seconds = std::to_string(std::max(2, (opening.connect_timeout_ms + 999) / 1000));
     // Parameters before the URI are defaults, and those after it override it. Text is not re-encoded, because a gid may hold any bytes and
     // must be sent back unchanged.
     std::vector<const char*> names{"connect_timeout", "fallback_application_name", "dbname", "client_encoding"};

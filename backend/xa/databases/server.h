@@ -129,6 +129,7 @@ struct Opening {
     std::string uri;         // postgresql://... as libpq has it; mariadb://... or mysql://..., see address.h. Without a password
     int timeout_ms = 5'000;  // of each call
     Password password = {};  // if unset, the password typed earlier for this address is used (typed_passwords.h)
+    int connect_timeout_ms = timeout_ms;  // for each host
 };
 // INVALID_ARGUMENT: the URI; UNAUTHENTICATED, PERMISSION_DENIED, UNAVAILABLE: as the server says.
 Result<std::unique_ptr<Server>> open(const Opening& opening);

@@ -90,8 +90,15 @@ function book(request) {
   return reply;
 }
 
-function listCommitted({ ids, after, before, limit }) {
-  if (ids.length > 0) return { committed: ids.filter(isCommitted) };
+function details(branchId) {
+  const [{ reference }] = query("SELECT reference FROM branches WHERE id = ?", branchId);
+  const legs = query("SELECT account, CAST(amount AS TEXT) AS amountMinor, currency FROM legs JOIN accounts ON name = account WHERE branch = ?", branchId);
+  return { branchId, reference, legs };
+}
+
+function listCommitted({ ids, after, before, limit, describe }) {
+  const committed = ids.filter(isCommitted);
+  if (ids.length > 0) return { committed, details: describe ? committed.map(details) : [] };
   const rows = query("SELECT id FROM branches WHERE id > ? AND id < ? AND +state = 'committed' ORDER BY id LIMIT ?", after, before, BigInt(limit));
   return { committed: rows.map((row) => row.id) };
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "accounts/sql/storage_engines.h"
+#include "accounts/sql/stored_programs.h"
 
 #include <cctype>
 #include <set>
@@ -23,28 +23,34 @@ std::vector<std::string> words_of(const std::string& text) {
     return words;
 }
 
+std::string first_among(const databases::Rows& rows, const std::set<std::string>& names) {
+    for (const databases::Row& row : rows)
+        if (std::string name = databases::text(row, 0); !name.empty() && names.contains(words_of(name).front())) return name;
+    return {};
+}
+
 }  // namespace
 
-std::string written_table(const databases::Rows& unsafe_tables, const databases::Rows& programs) {
-    std::set<std::string> used{"indoubt_debit", "indoubt_credit", "indoubt_journal"}, written{"indoubt_journal", "indoubt_accounts"};
-    for (std::size_t known = 0; known != used.size();) {
-        known = used.size();
+BranchReach::BranchReach(const databases::Rows& programs) {
+    for (std::size_t known = 0; known != m_used.size() + m_written.size();) {
+        known = m_used.size() + m_written.size();
         for (const databases::Row& program : programs) {
-            if (!used.contains(words_of(databases::text(program, 0)).front())) continue;
+            if (!(databases::text(program, 2) == "1" ? m_written : m_used).contains(words_of(databases::text(program, 0)).front()))
+                continue;
             std::string before, two_before;
             for (const std::string& word : words_of(databases::text(program, 1))) {
                 if (word == "ignore" || word == "low_priority") continue;
                 const bool writes = before == "update" || before == "insert" || before == "replace" || before == "into" ||
                                     (two_before == "delete" && before == "from");
-                if (writes) written.insert(word);
-                used.insert(word);
+                if (writes) m_written.insert(word);
+                m_used.insert(word);
                 two_before = std::exchange(before, word);
             }
         }
     }
-    for (const databases::Row& table : unsafe_tables)
-        if (std::string name = databases::text(table, 0); written.contains(words_of(name).front())) return name;
-    return {};
 }
+
+std::string BranchReach::first_written(const databases::Rows& tables) const { return first_among(tables, m_written); }
+std::string BranchReach::first_called(const databases::Rows& routines) const { return first_among(routines, m_used); }
 
 }  // namespace indoubt::sql

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "accounts/sql/host_list.h"
+
+#include <algorithm>
+#include <array>
+
+namespace indoubt::sql {
+
+std::vector<std::string> split_hosts(const std::string& address) {
+    const auto has = [&](const char* part) { return address.find(part) != address.npos; };
+    if (!has("://") || std::ranges::any_of(std::array{"?host", "&host", "?port=", "&port="}, has)) return {address};
+    const std::size_t authority = address.find("://") + 3, end = std::min(address.find_first_of("/?#", authority), address.size());
+    const std::size_t user_end = address.rfind('@', end), begin = user_end == address.npos ? authority : user_end + 1;
+    std::vector<std::string> addresses;
+    for (std::size_t at = begin; at <= end;) {
+        const std::size_t comma = std::min(address.find(',', at), end);
+        addresses.push_back(address.substr(0, begin) + address.substr(at, comma - at) + address.substr(end));
+        at = comma + 1;
+    }
+    return addresses;
+}
+
+Result<std::unique_ptr<Session>> connect_to_primary(const adapter::Settings& settings, databases::Engine engine, bool install,
+                                                    std::size_t& host) {
+    constexpr int silent_host_ms = 2000;  // libpq's minimum
+    const auto addresses = split_hosts(settings.address);
+    databases::Opening opening{{}, static_cast<int>(settings.call_timeout_ms)};
+    if (settings.address.find(',') != std::string::npos) opening.connect_timeout_ms = std::min(opening.timeout_ms, silent_host_ms);
+    std::vector<Text> failures(addresses.size());
+    for (std::size_t tried = 0; tried < addresses.size(); ++tried, ++host) {
+        host %= addresses.size();
+        opening.uri = addresses[host];
+        auto session = (engine == databases::Engine::postgresql ? connect_postgres : connect_mysql)(opening, settings, install);
+        if (addresses.size() == 1 || (session && !(*session)->is_read_only())) return session;
+        const Text why = session ? msg("the database is read-only; connect to the primary or turn off %1", "default_transaction_read_only")
+                                 : session.error().message;
+        failures[host] = msg("host %1: %2", host + 1, why);
+    }
+    return base::unavailable(base::join(failures));
+}
+
+}  // namespace indoubt::sql
