@@ -25,8 +25,9 @@ enum class StoreState : std::uint8_t {
 struct StoreEntry {
     std::string id;
     Xid xid = {};
-    std::int64_t hlc = 0;          // when it was booked; 0 if the store is ahead
-    PaymentPtr payment = nullptr;  // with the legs to book; null if the store is ahead
+    std::int64_t hlc = 0;          // when it was booked; 0: unknown
+    PaymentPtr payment = nullptr;  // with the legs to book; it may be null if the store is ahead
+    bool may_be_included = false;  // A restore may have replayed a later balance of one of its accounts.
 };
 
 template <class V>
@@ -35,6 +36,7 @@ constexpr void visit_fields(V& v, base::In<V, StoreEntry>& x) {
     v.part(2, "xid", x.xid);
     v.fixed(3, "hlc", x.hlc);
     v.shared(4, "payment", x.payment);
+    v.flag(5, "may_be_included", x.may_be_included);
 }
 
 struct StoreReport {
@@ -42,6 +44,9 @@ struct StoreReport {
     Text text = {};
     std::uint64_t total = 0;
     std::vector<StoreEntry> entries = {};  // one page, in the order in which they must be booked
+    std::string server = {};               // the one that was reached
+    std::uint64_t audited = 0;             // how many commits of the log were looked up
+    std::int64_t pruned_hlc = 0;           // Commits up to this time count as pruned or accepted. 0: there are none.
 };
 
 template <class V>
@@ -51,6 +56,9 @@ constexpr void visit_fields(V& v, base::In<V, StoreReport>& x) {
     v.ids(3, "text_ids", x.text);
     v.number(4, "total", x.total);
     v.list(5, "entries", x.entries, store_page_entries);
+    v.text(7, "server", x.server);
+    v.number(8, "audited", x.audited);
+    v.fixed(9, "pruned_hlc", x.pruned_hlc);
 }
 
 // Asks for a report, after a repair if it names one.

@@ -10,7 +10,7 @@ install_for_short_tests() {
 
 install_for_all_tests() {
   packages+=(
-    postgresql pgbouncer mariadb-server-core mariadb-client-core python3-psycopg2 python3-pymysql
+    postgresql pgbouncer mariadb-server-core mariadb-client galera-4 python3-psycopg2 python3-pymysql
     default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
     rabbitmq-server redis-server python3-pika python3-redis python3-confluent-kafka
     etcd-server etcd-client nginx nftables iproute2

@@ -14394,6 +14394,22 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Payments with this bank abort until the store is repaired. Check the balances first, and skip the payments that they include.</source>
         <translation>存储修复之前，涉及此银行的支付都会中止。请先核对余额，并跳过余额中已包含的支付。</translation>
     </message>
+    <message>
+        <source>Server: %1</source>
+        <translation>服务器：%1</translation>
+    </message>
+    <message>
+        <source>Commits looked up: %1</source>
+        <translation>已核对的提交数：%1</translation>
+    </message>
+    <message>
+        <source>Pruned or accepted up to: %1</source>
+        <translation>已清理或已接受至：%1</translation>
+    </message>
+    <message>
+        <source>check first</source>
+        <translation>需先核对</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::StoryCard</name>

@@ -348,6 +348,14 @@
         <translation>%1 在 %2 失败，gRPC 状态为 %3：%4</translation>
     </message>
     <message>
+        <source>the database is read-only; connect to the primary or turn off %1</source>
+        <translation>数据库为只读；请连接主库或关闭 %1</translation>
+    </message>
+    <message>
+        <source>host %1: %2</source>
+        <translation>主机 %1：%2</translation>
+    </message>
+    <message>
         <source>payment %1 holds a database lock</source>
         <translation>支付 %1 持有数据库锁</translation>
     </message>
@@ -380,10 +388,6 @@
         <translation>数据库用户 %1 需要全局权限 %2</translation>
     </message>
     <message>
-        <source>the database is read-only; connect to the primary or turn off %1</source>
-        <translation>数据库为只读；请连接主库或关闭 %1</translation>
-    </message>
-    <message>
         <source>the database server is a replica; connect to the primary, or run RESET REPLICA ALL if it has been promoted</source>
         <translation>该数据库服务器是副本；请连接主库，若它已被提升为主库，请执行 RESET REPLICA ALL</translation>
     </message>
@@ -392,8 +396,20 @@
         <translation>数据库崩溃时可能丢失支付；请设置 %1</translation>
     </message>
     <message>
+        <source>Galera does not support XA transactions; use a server with ordinary replication</source>
+        <translation>Galera 不支持 XA 事务；请使用采用普通复制的服务器</translation>
+    </message>
+    <message>
+        <source>statement-based logging does not work at READ COMMITTED; set %1</source>
+        <translation>基于语句的二进制日志不能用于 READ COMMITTED；请设置 %1</translation>
+    </message>
+    <message>
         <source>table %1 has no transactions, so an aborted payment would stay booked; run ALTER TABLE %1 ENGINE = InnoDB</source>
         <translation>表 %1 不支持事务，已中止的付款会保持入账；请执行 ALTER TABLE %1 ENGINE = InnoDB</translation>
+    </message>
+    <message>
+        <source>table %1 has no transactions, and this user cannot read whether the procedures change it; run the check as their definer</source>
+        <translation>表 %1 不支持事务，而此用户无法查看存储过程是否修改它；请以其定义者的身份运行检查</translation>
     </message>
     <message>
         <source>a procedure has changed a table without transactions, such as MyISAM, for the aborted branch %1; undo that change, convert the table to InnoDB and restart this node</source>
@@ -448,6 +464,14 @@
         <translation>%1；请增大 max_prepared_transactions</translation>
     </message>
     <message>
+        <source>table %1 is unlogged, so a crash would empty it; run ALTER TABLE %1 SET LOGGED</source>
+        <translation>表 %1 不写预写日志，崩溃后会被清空；请运行 ALTER TABLE %1 SET LOGGED</translation>
+    </message>
+    <message>
+        <source>%1 uses NOTIFY, which a prepared transaction cannot do, so a payment that reaches it would abort</source>
+        <translation>%1 使用了 NOTIFY，而预备事务不支持它，执行到此处的支付会中止</translation>
+    </message>
+    <message>
         <source>an account name in a database must be UTF-8 text without NUL characters</source>
         <translation>数据库中的账户名必须是不含 NUL 字符的 UTF-8 文本</translation>
     </message>
@@ -460,8 +484,8 @@
         <translation>%1 不存在或该数据库用户无权访问，且无法创建：%2</translation>
     </message>
     <message>
-        <source>indoubt_journal does not match the log of this participant</source>
-        <translation>indoubt_journal 与该参与者的日志不一致</translation>
+        <source>the database has restarted, was replaced or has lost commits, so it must be compared with the log</source>
+        <translation>数据库已重启、被替换或丢失了提交，必须先与日志比对</translation>
     </message>
     <message>
         <source>another database connection still holds branch %1; if this persists, end that connection or restart the database server</source>
@@ -1502,6 +1526,10 @@
     <message>
         <source>the store has changed while it was being listed; try again</source>
         <translation>列出期间存储已发生变化；请重试</translation>
+    </message>
+    <message>
+        <source>later balances may already include %1 of these payments; check each one, and choose to book or skip it</source>
+        <translation>之后的余额可能已包含其中 %1 笔支付；请逐笔核对，并选择入账或跳过</translation>
     </message>
     <message>
         <source>nothing was booked; try again</source>
@@ -4012,6 +4040,10 @@
         <translation>%1（节点运行时才能读取其日志）</translation>
     </message>
     <message>
+        <source>the store is being compared with the log</source>
+        <translation>正在将存储与日志比对</translation>
+    </message>
+    <message>
         <source>this data directory is a copy, so it is not attached to the external accounts; if it replaces the original, stop the original and start indoubtd once with --attach-accounts</source>
         <translation>此数据目录是副本，因此未连接外部账户；如果要用它取代原目录，请停止原集群，并以 --attach-accounts 启动一次 indoubtd</translation>
     </message>
@@ -4030,10 +4062,6 @@
     <message>
         <source>the node is stopping</source>
         <translation>节点正在停止</translation>
-    </message>
-    <message>
-        <source>the store no longer matches the log, and is being compared with it</source>
-        <translation>存储与日志不再一致，正在进行比较</translation>
     </message>
     <message>
         <source>%1; see indoubtctl participant compare %2</source>
@@ -4104,16 +4132,24 @@
         <translation>这笔支付较早的跟踪事件已被覆盖</translation>
     </message>
     <message>
-        <source>the store has every commit of the log</source>
-        <translation>存储包含日志中的全部提交</translation>
+        <source>record %1 of the log cannot be read</source>
+        <translation>无法读取日志记录 %1</translation>
     </message>
     <message>
-        <source>the service does not implement ListCommitted, so a wrong store and lost commits are not noticed</source>
-        <translation>该服务未实现 ListCommitted，因此无法发现错误的存储和丢失的提交</translation>
+        <source>both %1 and %2 act as primaries; stop the outdated one, or remove it from the address</source>
+        <translation>%1 和 %2 都在充当主库；请停止过时的那台，或将其从地址中移除</translation>
     </message>
     <message>
-        <source>this is not the store that the participant has used, so nothing is changed in it; check the address</source>
-        <translation>这不是该参与者使用过的存储，因此不会更改其中的任何内容；请检查地址</translation>
+        <source>the store at %1 is being audited, and payments resume if it has lost nothing</source>
+        <translation>正在核对 %1 上的存储，如无丢失，支付将恢复</translation>
+    </message>
+    <message>
+        <source>the index of the log is not complete yet</source>
+        <translation>日志索引尚不完整</translation>
+    </message>
+    <message>
+        <source>the log does not have the legs of %1</source>
+        <translation>日志中没有 %1 的分录</translation>
     </message>
     <message>
         <source>the journal has none of the commits of the log (%1), so the store has either lost them or was pruned completely</source>
@@ -4126,6 +4162,30 @@
     <message>
         <source>the store has lost %1 committed payments</source>
         <translation>存储丢失了 %1 笔已提交的付款</translation>
+    </message>
+    <message>
+        <source>%1, but has newer ones. A balance that has changed since may already include a lost payment</source>
+        <translation>%1，但包含更新的支付。此后变动过的余额可能已包含丢失的支付</translation>
+    </message>
+    <message>
+        <source>%1 is an older copy than the server that was last used (%2), so no branch is ended there; switch back if that server still exists</source>
+        <translation>%1 是比上次使用的服务器（%2）更旧的副本，因此不会在其上结束任何分支；如果那台服务器仍然存在，请切换回去</translation>
+    </message>
+    <message>
+        <source>the store has every commit of the log, except for %1 whose loss was accepted</source>
+        <translation>除已接受丢失的 %1 笔外，存储包含日志中的所有提交</translation>
+    </message>
+    <message>
+        <source>the store has every commit of the log</source>
+        <translation>存储包含日志中的全部提交</translation>
+    </message>
+    <message>
+        <source>the service does not implement ListCommitted, so a wrong store and lost commits are not noticed</source>
+        <translation>该服务未实现 ListCommitted，因此无法发现错误的存储和丢失的提交</translation>
+    </message>
+    <message>
+        <source>this is not the store that the participant has used, so nothing is changed in it; check the address</source>
+        <translation>这不是该参与者使用过的存储，因此不会更改其中的任何内容；请检查地址</translation>
     </message>
     <message>
         <source>the store has 1 payment that this copy of the cluster does not know</source>
@@ -4146,18 +4206,6 @@
     <message>
         <source>cannot book %1 again: %2</source>
         <translation>无法重新入账 %1：%2</translation>
-    </message>
-    <message>
-        <source>the index of the log is not complete yet</source>
-        <translation>日志索引尚不完整</translation>
-    </message>
-    <message>
-        <source>record %1 of the log cannot be read</source>
-        <translation>无法读取日志记录 %1</translation>
-    </message>
-    <message>
-        <source>the log does not have the legs of %1</source>
-        <translation>日志中没有 %1 的分录</translation>
     </message>
     <message>
         <source>timed out opening the initial accounts</source>
@@ -17794,6 +17842,14 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the store no longer matches the log, and is being compared with it</source>
+        <translation type="vanished">存储与日志不再一致，正在进行比较</translation>
+    </message>
+    <message>
+        <source>indoubt_journal does not match the log of this participant</source>
+        <translation type="vanished">indoubt_journal 与该参与者的日志不一致</translation>
     </message>
     <message>
         <source>%1 is repaid by instalments; to repay it early, first cancel the scheduled payment %2</source>

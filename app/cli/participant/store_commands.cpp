@@ -16,7 +16,7 @@ using events::StoreState;
 
 struct StoreOptions {
     std::string node, reason;
-    std::vector<std::string> skip;
+    std::vector<std::string> skip, book;
     std::size_t limit = 100;
     bool yes = false, dry_run = false;
 };
@@ -36,31 +36,46 @@ Json store_json(const client::StoreRepair& repair, const events::StoreReport& re
             legs.push_back({{"account", leg.name()}, {"amount_minor", leg.signed_minor()}, {"currency", leg.amount.currency.code()}});
         entries.push_back({{"id", entry.id},
                            {"xid", entry.xid.text()},
-                           {"at", entry.payment ? Json(entry.hlc) : Json()},
+                           {"at", entry.hlc != 0 ? Json(entry.hlc) : Json()},
                            {"reference", entry.payment ? Json(events::best_reference(*entry.payment)) : Json()},
                            {"legs", legs},
+                           {"may_be_included", entry.may_be_included},
                            {"skipped", repair.skipped.contains(entry.id)}});
     }
-    return {{"node", repair.node.name()},
-            {"state", state_word(report.state)},
-            {"text", report.text},
-            {"total", report.total},
-            {"entries", entries}};
+    return {{"node", repair.node.name()}, {"state", state_word(report.state)},
+            {"text", report.text},        {"server", report.server.empty() ? Json() : Json(report.server)},
+            {"audited", report.audited},  {"pruned_until", report.pruned_hlc == 0 ? Json() : Json(report.pruned_hlc)},
+            {"total", report.total},      {"entries", entries}};
 }
 
 void print_store(const client::StoreRepair& repair, bool with_actions) {
     const events::StoreReport& report = repair.preview;
     say("{}: {}.\n", repair.node.name(), events::display_text(report.text));
-    Table table(
-        {{"BOOKED"}, {"PAYMENT"}, {"REFERENCE", Align::left, 35}, {"ACCOUNT"}, {"AMOUNT", Align::right}, {with_actions ? "ACTION" : ""}});
+    if (!report.server.empty()) say("Server: {}\n", report.server);
+    if (report.state == StoreState::in_step || report.state == StoreState::behind)
+        say("Commits looked up: {}\n", count_text(report.audited));
+    if (report.pruned_hlc != 0) say("Pruned or accepted up to: {}\n", local_time(report.pruned_hlc));
+    const bool ahead = report.state == StoreState::ahead;
+    Table table({{"BOOKED"},
+                 {ahead ? "BRANCH" : "PAYMENT"},
+                 {"REFERENCE", Align::left, 35},
+                 {"ACCOUNT"},
+                 {"AMOUNT", Align::right},
+                 {with_actions ? "ACTION" : ""}});
     for (const events::StoreEntry& entry : report.entries) {
-        if (!entry.payment) say("{}\n", entry.id);
-        const char* const action = !with_actions ? "" : repair.skipped.contains(entry.id) ? "skip" : "book";
-        for (const events::Leg& leg : entry.payment ? entry.payment->legs : std::vector<events::Leg>())
-            table.row({local_time(entry.hlc), entry.xid.short_text(), events::best_reference(*entry.payment), leg.name(),
-                       money(leg.signed_minor(), leg.amount.currency), action});
+        const char* const action = !with_actions                       ? ""
+                                   : repair.skipped.contains(entry.id) ? "skip"
+                                   : repair.needs_choice(entry)        ? "needs --book or --skip"
+                                                                       : "book";
+        const auto add = [&](const std::string& account, const std::string& amount) {
+            table.row({entry.hlc != 0 ? local_time(entry.hlc) : "unknown", ahead ? entry.id : entry.xid.short_text(),
+                       entry.payment ? events::best_reference(*entry.payment) : "unknown", account, amount, action});
+        };
+        const auto legs = entry.payment ? entry.payment->legs : std::vector<events::Leg>();
+        for (const events::Leg& leg : legs) add(leg.name(), money(leg.signed_minor(), leg.amount.currency));
+        if (legs.empty()) add("unknown", "unknown");
     }
-    if (report.state == StoreState::behind) table.print();
+    if (!table.empty()) table.print();
     if (report.total > report.entries.size())
         say("{} of {}; --limit shows more\n", count_text(report.entries.size()), count_text(report.total));
 }
@@ -82,7 +97,8 @@ void compare_with_store(Context& context, client::OperatorClient& client, const 
     if (context.json) return context.print(store_json(*repair, repair->preview));
     print_store(*repair, false);
     if (state == StoreState::behind)
-        say("Check a balance first, because a journal that was pruned too early looks the same.\n"
+        say("If a server with the newer data still exists, switch back to it instead of repairing this one.\n"
+            "Otherwise check a balance first, because a journal that was pruned too early looks the same.\n"
             "If the payments are missing: indoubtctl participant rebook {0} --reason TEXT [--skip PAYMENT]\n"
             "If the balances include them: indoubtctl participant accept {0} --reason TEXT\n",
             options.node);
@@ -92,7 +108,7 @@ void compare_with_store(Context& context, client::OperatorClient& client, const 
 }
 
 // A name that fits nothing, or several payments, could let a corrected payment be booked again.
-base::Result<> mark_skipped(client::StoreRepair& repair, const std::string& name) {
+base::Result<> choose(client::StoreRepair& repair, const std::string& name, bool skip) {
     std::set<base::Xid> named;
     for (const events::StoreEntry& entry : repair.preview.entries) {
         const events::Payment& payment = *entry.payment;
@@ -100,12 +116,15 @@ base::Result<> mark_skipped(client::StoreRepair& repair, const std::string& name
             name != events::best_reference(payment))
             continue;
         named.insert(entry.xid);
-        repair.skipped.insert(entry.id);
+        if (!skip && repair.skipped.contains(entry.id)) return base::invalid_argument("both --book and --skip name " + name);
+        (skip ? repair.skipped : repair.confirmed).insert(entry.id);
     }
     if (named.size() == 1) return base::Ok{};
-    return base::invalid_argument(named.empty() ? "--skip: no missing payment is named " + name +
-                                                      "; if an earlier run has skipped it, leave out only this --skip"
-                                                : "--skip: several missing payments are named " + name + "; give their XIDs");
+    const char* const option = skip ? "--skip" : "--book";
+    return base::invalid_argument(
+        named.empty()
+            ? fmt::format("{0}: no missing payment is named {1}; if an earlier run has handled it, leave out only this {0}", option, name)
+            : fmt::format("{}: several missing payments are named {}; give their XIDs", option, name));
 }
 
 void report_repair(Context& context, const client::StoreRepair& repair, const base::Result<events::StoreReport>& after) {
@@ -118,7 +137,8 @@ void report_repair(Context& context, const client::StoreRepair& repair, const ba
 void rebook_confirmed(Context& context, client::OperatorClient& client, const client::StoreRepair& repair) {
     const auto after = client::rebook(client, repair);
     report_repair(context, repair, after);
-    const auto left = client::compare_store(client, repair.node, std::numeric_limits<std::size_t>::max());
+    const auto left =
+        after && is_usable(after->state) ? after : client::compare_store(client, repair.node, std::numeric_limits<std::size_t>::max());
     if (context.json || !left || (left->state != StoreState::behind && !is_usable(left->state))) return;
     std::set<std::string> missing;
     for (const events::StoreEntry& entry : left->entries) missing.insert(entry.id);
@@ -129,6 +149,8 @@ void rebook_confirmed(Context& context, client::OperatorClient& client, const cl
             ++(repair.skipped.contains(entry.id) ? skipped : booked);
         else if (repair.skipped.contains(entry.id))
             skips += " --skip " + entry.id;
+        else if (entry.may_be_included)
+            skips += " --book " + entry.id;
     }
     say("Booked {}, and skipped {}.\n", counted(booked, "payment"), count_text(skipped));
     if (!missing.empty())
@@ -142,9 +164,11 @@ void rebook_payments(Context& context, client::OperatorClient& client, const Sto
     auto repair = read_store(context, client, options, std::numeric_limits<std::size_t>::max());
     if (!repair) return;
     if (repair->preview.state != StoreState::behind) return report_repair(context, *repair, repair->preview);
-    for (const std::string& name : options.skip)
-        if (!context.take(mark_skipped(*repair, name))) return;
+    for (const bool skip : {true, false})
+        for (const std::string& name : skip ? options.skip : options.book)
+            if (!context.take(choose(*repair, name, skip))) return;
     if (!context.json) print_store(*repair, true);
+    if (!options.dry_run && !context.take(repair->check_choices())) return;
     const std::size_t skipped = repair->skipped.size();
     const std::string intention =
         fmt::format("Book {} again at {}, and skip {}", counted(repair->preview.entries.size() - skipped, "payment"), options.node,
@@ -175,13 +199,17 @@ void accept_as_it_is(Context& context, client::OperatorClient& client, const Sto
 
 void add_store_commands(CLI::App& participant, Context& context) {
     const auto options = std::make_shared<StoreOptions>();
-    auto* compare = participant.add_subcommand("compare", "compare a participant's store with its log; exits with 1 if they differ");
+    auto* compare =
+        participant.add_subcommand("compare", "look up every commit of a participant's log in its store; exits with 1 if they differ");
     auto* rebook = participant.add_subcommand("rebook", "preview the payments that a store has lost, and book each of them again once");
     auto* accept = participant.add_subcommand("accept", "use a store as it is, although it differs from the log");
     for (auto* command : {compare, rebook, accept})
         command->add_option("node", options->node, "a participant with external accounts")->required();
     compare->add_option("--limit", options->limit, "the maximum number of payments")->capture_default_str();
     rebook->add_option("--skip", options->skip, "a payment that was corrected by hand: its XID, reference or idempotency key; repeatable")
+        ->type_name("PAYMENT")
+        ->allow_extra_args(false);
+    rebook->add_option("--book", options->book, "a payment that a later balance may include, but that you have found missing; repeatable")
         ->type_name("PAYMENT")
         ->allow_extra_args(false);
     rebook->add_flag("--dry-run", options->dry_run, "show the preview and change nothing");

@@ -29,7 +29,15 @@ Result<events::StoreReport> compare_store(OperatorClient& client, NodeId node, s
     return report;
 }
 
+Result<> StoreRepair::check_choices() const {
+    const auto open = std::ranges::count_if(preview.entries, [this](const events::StoreEntry& entry) { return needs_choice(entry); });
+    if (open == 0) return base::Ok{};
+    return base::failed_precondition(
+        msg("later balances may already include %1 of these payments; check each one, and choose to book or skip it", open));
+}
+
 Result<events::StoreReport> rebook(OperatorClient& client, const StoreRepair& repair) {
+    if (const auto chosen = repair.check_choices(); !chosen) return chosen.error();
     Result<events::StoreReport> report = repair.preview;
     for (std::span rest(repair.preview.entries); !rest.empty();) {
         rpcs::StoreRepair request{repair.node.name(), repair.actor, repair.reason};

@@ -19,6 +19,12 @@ struct StoreRepair {
     events::StoreReport preview;
     std::set<std::string> skipped = {};  // ids of entries that were corrected by hand
     std::string actor = {}, reason = {};
+    std::set<std::string> confirmed = {};  // ids of entries that a balance may include, but that the operator has found missing
+
+    bool needs_choice(const events::StoreEntry& entry) const {
+        return entry.may_be_included && !skipped.contains(entry.id) && !confirmed.contains(entry.id);
+    }
+    Result<> check_choices() const;
 };
 // Books the entries of the preview again, and returns the report after that. After an error, the earlier entries are booked.
 Result<events::StoreReport> rebook(OperatorClient& client, const StoreRepair& repair);

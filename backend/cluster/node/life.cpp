@@ -168,7 +168,7 @@ base::Result<> Life::connect_accounts() {
     settings.waiting = [this](ports::AccountsWait wait) { post(std::move(wait)); };
     using Access = GuardedAccounts::Access;
     const Access access = *original ? Access::full : m_settings.attach_accounts ? Access::attaching : Access::none;
-    auto accounts = GuardedAccounts::open(std::move(settings), access, *m_log, m_settings.log_line);
+    auto accounts = GuardedAccounts::open(std::move(settings), access, *m_log, m_settings.log_line, [this] { return m_settings.clock.host_ns(); });
     if (!accounts) return accounts.error();
     m_accounts = std::move(accounts).value();
     return base::Ok{};

@@ -5,184 +5,199 @@
 #include <set>
 #include <utility>
 
-#include "net/security/files.h"
-#include "storage/disk/directory_files.h"
-
 namespace indoubt::cluster {
 
 using events::StoreState;
 using ports::AccountsMethod;
 
-namespace {
-
-constexpr std::string_view new_store = "new", claimed_store = "claimed", unchecked_store = "unchecked";
-
-std::filesystem::path claim_file(std::filesystem::path log) { return log.replace_extension(".store"); }
-std::string claim_of(const std::filesystem::path& log) { return storage::first_line(claim_file(log)); }
-
-base::Result<> set_claim(const std::filesystem::path& log, std::string_view claim) {
-    return claim_of(log) == claim ? base::Ok{} : security::write_private_file(claim_file(log), std::string(claim) + "\n");
-}
-
-}  // namespace
-
 base::Result<> StoreCheck::expect_new_store(const std::filesystem::path& log) {
-    return claim_of(log).empty() ? set_claim(log, new_store) : base::Ok{};
+    return StoreClaim::read(log).kind == StoreClaim::Kind::none ? StoreClaim{StoreClaim::Kind::fresh}.write(log) : base::Ok{};
 }
 
-bool StoreCheck::expects_new_store(const std::filesystem::path& log) { return claim_of(log) == new_store; }
+base::Result<> StoreCheck::save(const StoreClaim& claim) {
+    auto written = claim == m_claim ? base::Ok{} : claim.write(m_log.path());
+    if (written) m_claim = claim;
+    return written;
+}
+
+base::Result<> StoreCheck::save(StoreClaim::Kind kind) {
+    StoreClaim claim = m_claim;
+    claim.kind = kind;
+    return save(claim);
+}
+
+base::Result<ports::AccountsAnswer> StoreCheck::ask(ports::AccountsCall call) const {
+    call.server = m_server;
+    auto answer = m_ask(std::move(call));
+    if (answer.failed) return answer.mismatch ? base::data_loss(answer.text) : base::unavailable(answer.text);
+    return answer;
+}
 
 void StoreCheck::compare(bool is_copy, bool now) {
     constexpr int rest_factor = 10;
-    const auto began = Clock::now();
-    if (!now && began < m_next_comparison) return;
+    const bool found_gaps = m_audit && m_audit->is_done() && m_audit->result() && !m_audit->result()->gaps.empty();
+    if (m_state == StoreState::in_step && !found_gaps) m_audit.reset();  // The store has changed under it.
+    const auto began = m_audit ? m_audit_began : Clock::now();
+    if (is_auditing() || (!now && Clock::now() < m_next_comparison)) return;
+    LostCommits before = std::exchange(m_found, {});
+    const auto server_before = m_server;
     const auto judged = judge(is_copy);
+    if (!is_auditing()) m_audit.reset();
+    if (m_audit && m_state == StoreState::behind && !before.lost.empty() && server_before->incarnation() == m_server->incarnation()) {
+        m_found = std::move(before);  // An operator may be repairing these.
+        return;
+    }
+    m_starting = m_starting && !judged;
     m_state = judged ? *judged : StoreState::unknown;
     m_text = judged ? describe() : judged.error().message;
     const bool differs = m_state == StoreState::foreign || m_state == StoreState::behind || m_state == StoreState::ahead;
     m_next_comparison = differs ? Clock::now() + rest_factor * (Clock::now() - began) : began;
 }
 
+ports::AccountsAnswer StoreCheck::identify() {
+    const std::string mark = server_mark(m_claim.server_mark);
+    auto own = m_ask({.method = AccountsMethod::look_up, .ids = {m_ids.store(), mark}});
+    if (!own.server || !m_server || own.server->incarnation() != m_server->incarnation()) m_audit.reset();
+    m_server = own.server;
+    m_has_server_mark = m_claim.server_mark == 0 || std::ranges::count(own.committed, mark) > 0;
+    m_outdated = m_server && m_server->run != m_claim.run && m_server->run != m_accepted_run && !m_has_server_mark;
+    return own;
+}
+
 base::Result<StoreState> StoreCheck::judge(bool is_copy) {
-    const std::string before = claim_of(m_log.path());
+    using enum StoreClaim::Kind;
+    const StoreClaim::Kind before = m_claim.kind;
     m_identity.clear();
-    m_found = {};
     m_unknown.clear();
-    const auto own = m_ask({.method = AccountsMethod::look_up, .ids = {m_ids.store()}});
-    if (own.mismatch || (own.unsupported && before == claimed_store)) return StoreState::foreign;
+    m_recognised = false;
+    auto own = identify();
+    const bool forgot_server = before != fresh && m_claim.run.empty() && m_server && !m_server->run.empty();
+    if ((m_outdated || forgot_server) && !m_audit) {
+        const auto first = m_server;
+        m_ask({.required = {server_mark(m_claim.server_mark)}});  // If the address lists several hosts, this turns to the next one.
+        own = identify();
+        if (forgot_server && m_server && m_server->run != first->run)
+            return base::failed_precondition(msg("both %1 and %2 act as primaries; stop the outdated one, or remove it from the address",
+                                                 std::min(first->name, m_server->name), std::max(first->name, m_server->name)));
+    }
+    if (own.mismatch || (own.unsupported && before == claimed)) return StoreState::foreign;
     // A service from before the upgrade may permit only the methods that existed then.
-    if (own.unsupported || (own.denied && (before.empty() || before == unchecked_store))) {
-        const auto noted = set_claim(m_log.path(), unchecked_store);
+    if (own.unsupported || (own.denied && (before == none || before == unchecked))) {
+        const auto noted = save(unchecked);
         return noted ? base::Result<StoreState>(StoreState::unchecked) : noted.error();
     }
     if (own.failed) return base::unavailable(own.text);
-    const auto listed = m_ask({AccountsMethod::recover});
-    if (listed.failed) return base::unavailable(listed.text);
 
-    const LookUp look_up = [this](ports::AccountsCall call) -> base::Result<StoreIds> {
-        auto answer = m_ask(std::move(call));
-        if (answer.failed) return base::unavailable(answer.text);
-        return std::move(answer.committed);
-    };
-    auto found = find_lost_commits(m_log, m_ids, look_up, listed.branches);
+    const auto listed = ask({AccountsMethod::recover});
+    if (!listed) return listed.error();
+    m_saw_prepared = !listed->branches.empty();
+    auto found = find_lost_commits(m_log, m_ids, look_up());
     if (!found) return found.error();
     m_found = std::move(*found);
-    if (std::ranges::count(own.committed, m_ids.store()) > 0) {
-        if (auto noted = set_claim(m_log.path(), claimed_store); !noted) return noted.error();
-        m_identity = {m_ids.store()};
-    } else {
-        const bool shows_a_branch = !m_found.newest.empty() || !listed.branches.empty();
-        const bool is_unused = before != claimed_store && m_found.last_id.empty() && !m_found.in_doubt;
-        if (!shows_a_branch && !is_unused && before != new_store) return StoreState::foreign;
+
+    base::Result<> marked = base::Ok{};
+    if (std::ranges::count(own.committed, m_ids.store()) == 0) {
+        const bool shows_a_branch = !m_found.newest.empty() || !listed->branches.empty();
+        const bool is_unused = before != claimed && m_found.last_id.empty() && !m_found.in_doubt;
+        if (!shows_a_branch && !is_unused && before != fresh) return StoreState::foreign;
+        marked = record(m_ids.store(), {});
         // A server that may not begin new branches must still end its old ones.
-        if (auto claimed = claim(); !claimed && listed.branches.empty()) return claimed.error();
+        if (!marked && listed->branches.empty()) return marked.error();
     }
+    if (marked) {
+        if (auto noted = save(claimed); !noted) return noted.error();
+        m_identity = {m_ids.store()};
+    }
+    m_recognised = true;
     if (is_copy && !m_ahead_accepted) {
-        auto unknown = find_unknown_commits(m_log, m_ids, look_up);
+        auto unknown = find_unknown_commits(m_log, m_ids, look_up());
         if (!unknown) return unknown.error();
         m_unknown = std::move(*unknown);
     }
     // A store that is ahead may have pruned the last commits of this log.
-    if (!m_unknown.empty()) return StoreState::ahead;
-    return m_found.lost.empty() ? StoreState::in_step : StoreState::behind;
+    return m_unknown.empty() ? judge_commits(listed->branches) : StoreState::ahead;
 }
 
-base::Result<> StoreCheck::claim() {
-    if (auto recorded = record(m_ids.store(), {}); !recorded) return recorded;
-    m_identity = {m_ids.store()};
-    return set_claim(m_log.path(), claimed_store);
+base::Result<StoreState> StoreCheck::judge_commits(const Branches& prepared) {
+    std::set<base::Xid> still_prepared;
+    for (const ports::AccountsBranch& branch : prepared) still_prepared.insert(branch.xid);
+    const auto is_recoverable = [&](const LoggedBooking& one) { return !one.forced && still_prepared.contains(one.xid); };
+    std::vector<LoggedBooking>& lost = m_found.lost;
+    std::erase_if(lost, is_recoverable);
+
+    if (!m_audit || (m_audit_began_behind && lost.empty())) new_audit();  // The earlier one may have seen half of a restore.
+    advance_audit(std::chrono::seconds(1));
+    const bool only_node_restarted = m_starting && m_claim.in_step && m_server->incarnation() == m_claim.run + m_claim.journal;
+    if (is_auditing() && only_node_restarted && lost.empty()) return StoreState::in_step;
+    StoreClaim doubted = m_claim;
+    doubted.in_step = false;
+    if (auto saved = save(doubted); !saved) return saved.error();
+    if (is_auditing())
+        return base::unavailable(msg("the store at %1 is being audited, and payments resume if it has lost nothing", m_server->name));
+
+    const auto audit = take_audit();
+    if (!audit) return audit.error();
+    std::ranges::remove_copy_if(audit->gaps, std::back_inserter(lost), is_recoverable);
+    std::ranges::stable_sort(lost, {}, &LoggedBooking::lsn);
+    lost.erase(std::ranges::unique(lost, {}, &LoggedBooking::lsn).begin(), lost.end());
+    if (!lost.empty()) return StoreState::behind;
+    if (m_outdated) return StoreState::foreign;
+    const auto adopted = adopt_server(prepared.empty() ? audit->pruned : m_claim.pruned);  // A prepared branch looks pruned.
+    if (!adopted) return adopted.error();
+    return StoreState::in_step;
+}
+
+base::Result<> StoreCheck::adopt_server(const LogPoint& pruned) {
+    StoreClaim claim{m_claim.kind, m_server->name, m_server->run, m_server->journal, m_claim.server_mark, pruned, true};
+    if (!m_has_server_mark || (!m_claim.run.empty() && m_claim.run != claim.run)) {
+        claim.server_mark = m_now_ns();
+        if (auto marked = record(server_mark(claim.server_mark), m_identity); !marked) return marked;
+        m_has_server_mark = true;
+    }
+    m_accepted_run.clear();
+    return save(claim);
+}
+
+void StoreCheck::new_audit() {
+    const bool replaced = m_server->incarnation() != m_claim.run + m_claim.journal;
+    m_audit.emplace(StoreAudit::Scope{m_ids, std::bind_front(&storage::SqliteLog::read, &m_log), look_up(), m_claim.pruned,
+                                      m_log.stats().synced_lsn, m_now_ns(), replaced});
+    m_audit_began = Clock::now();
+    m_audit_began_behind = !m_found.lost.empty();
+}
+
+void StoreCheck::begin_audit(bool now) {
+    constexpr int rest_factor = 100;
+    const auto rest = std::max<Clock::duration>(std::chrono::minutes(1), rest_factor * (m_audit_ended - m_audit_began));
+    if (m_state == StoreState::in_step && (now || (!m_audit && Clock::now() > m_audit_ended + rest))) new_audit();
+}
+
+void StoreCheck::advance_audit(std::chrono::milliseconds time) {
+    for (const auto until = Clock::now() + time; m_audit && !m_audit->is_done() && Clock::now() < until;) m_audit->step();
+}
+
+base::Result<StoreAudit::Findings> StoreCheck::take_audit() {
+    auto found = std::exchange(m_audit, std::nullopt).value().result();
+    m_audit_ended = Clock::now();
+    if (!found) m_audit_began = m_audit_ended;  // It is repeated soon.
+    m_audited = found ? found->audited : 0;
+    m_waived = found ? found->waived : 0;
+    m_excused_hlc = found ? found->accepted_hlc : 0;
+    return found;
+}
+
+base::Result<> StoreCheck::conclude_audit(StoreIds newest) {
+    if (const auto& found = m_audit.value().result(); found && !found->gaps.empty()) return base::data_loss({});
+    const auto audit = take_audit();
+    if (!audit) return audit.error();
+    // Without its newest commits, an emptied store would count as pruned.
+    if (const auto current = ask({.required = std::move(newest)}); !current) return current.error();
+    m_text = describe();
+    return adopt_server(audit->pruned);
 }
 
 std::size_t StoreCheck::total() const {
     return m_state == StoreState::ahead ? m_unknown.size() : m_state == StoreState::behind ? m_found.lost.size() : 0;
-}
-
-Text StoreCheck::describe() const {
-    switch (m_state) {
-        case StoreState::in_step:
-            return msg("the store has every commit of the log");
-        case StoreState::unchecked:
-            return msg("the service does not implement ListCommitted, so a wrong store and lost commits are not noticed");
-        case StoreState::foreign:
-            return msg("this is not the store that the participant has used, so nothing is changed in it; check the address");
-        case StoreState::behind:
-            if (m_found.newest.empty())
-                return msg(
-                    "the journal has none of the commits of the log (%1), so the store has either lost them or was pruned completely",
-                    total());
-            return total() == 1 ? msg("the store has lost 1 committed payment") : msg("the store has lost %1 committed payments", total());
-        case StoreState::ahead:
-            return total() == 1 ? msg("the store has 1 payment that this copy of the cluster does not know")
-                                : msg("the store has %1 payments that this copy of the cluster does not know", total());
-        case StoreState::unknown:
-            break;
-    }
-    return {};
-}
-
-base::Result<events::StoreReport> StoreCheck::report(std::uint64_t offset) const {
-    events::StoreReport report{m_state, m_text, total()};
-    for (std::uint64_t at = offset; at < total() && report.entries.size() < events::store_page_entries; ++at) {
-        auto entry = m_state == StoreState::ahead ? events::StoreEntry{m_ids.id(m_unknown[at]), m_unknown[at]}
-                                                  : entry_of(m_log, m_ids, m_found.lost[at]);
-        if (!entry) return entry.error();
-        report.entries.push_back(std::move(*entry));
-    }
-    return report;
-}
-
-base::Result<> StoreCheck::book(const events::StoreEntry& entry, StoreIds required) {
-    const auto payment = entry.payment ? entry.payment : std::make_shared<const events::Payment>();
-    const auto answer = m_ask({.method = AccountsMethod::book, .payment = payment, .required = std::move(required), .id = entry.id});
-    if (answer.failed) return base::unavailable(answer.text);
-    if (answer.refusal != events::Refusal::none) return base::failed_precondition(answer.text);
-    return base::Ok{};
-}
-
-base::Result<> StoreCheck::record(const std::string& id, StoreIds required) { return book({id}, std::move(required)); }
-
-base::Result<> StoreCheck::accept() {
-    if (m_state == StoreState::foreign) {
-        if (auto noted = set_claim(m_log.path(), new_store); !noted) return noted;
-        const auto own = m_ask({.method = AccountsMethod::look_up, .ids = {m_ids.store()}});
-        if (!own.mismatch) return base::Ok{};
-        return base::failed_precondition(
-            msg("the store is accepted, but has no journal; restart node %1 to create its tables", m_ids.node.name()));
-    }
-    if (!m_found.last_id.empty())
-        if (auto marked = record(mark_of(m_found.last_id), m_identity); !marked) return marked;
-    m_ahead_accepted = m_ahead_accepted || m_state == StoreState::ahead;
-    return base::Ok{};
-}
-
-// A booking proves that the store has all earlier ones, so they are booked in order, and none may be left out.
-base::Result<> StoreCheck::repair(const events::StoreRequest& request) {
-    if (request.accept != StoreState::unknown) {
-        if (request.accept == m_state && request.accept_total == total()) return accept();
-        return base::failed_precondition(msg("the store has changed since the preview: %1", m_text));
-    }
-    if (m_state != StoreState::behind)
-        return m_state == StoreState::in_step ? base::Result<>(base::Ok{}) : base::failed_precondition(m_text);
-    const std::set<std::string> booked(request.book.begin(), request.book.end()), skipped(request.skip.begin(), request.skip.end());
-    const auto until = Clock::now() + std::chrono::seconds(3);
-    base::Result<> result = base::Ok{};
-    auto next = m_found.lost.begin();
-    for (; next != m_found.lost.end() && Clock::now() < until; ++next) {
-        const std::string id = booking_id(m_ids, next->xid, next->reversal);
-        if (!booked.contains(id) && !skipped.contains(id)) break;
-        const auto entry = skipped.contains(id) ? events::StoreEntry{id} : entry_of(m_log, m_ids, *next);
-        StoreIds required = m_identity;
-        required.insert(required.end(), m_found.newest.begin(), m_found.newest.end());
-        if (result = entry ? book(*entry, std::move(required)) : entry.error(); !result) {
-            result = base::Error{result.error().code, msg("cannot book %1 again: %2", next->xid.short_text(), result.error().message)};
-            break;
-        }
-        m_found.newest = {id};
-    }
-    m_found.lost.erase(m_found.lost.begin(), next);
-    m_text = describe();
-    if (m_found.lost.empty()) m_next_comparison = {};
-    return result;
 }
 
 }  // namespace indoubt::cluster

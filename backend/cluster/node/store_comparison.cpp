@@ -2,7 +2,6 @@
 #include "cluster/node/store_comparison.h"
 
 #include <algorithm>
-#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -17,7 +16,7 @@ namespace {
 using events::Outcome;
 using events::RecordKind;
 
-constexpr std::uint64_t page_records = adapter::listed_ids_max / 2;  // each booking is looked up together with its mark
+constexpr std::uint64_t page_records = adapter::listed_ids_max / 3;  // each booking is looked up together with its marks
 constexpr std::int64_t index_wait_ms = 2000;
 
 base::Error index_is_behind() { return base::unavailable(msg("the index of the log is not complete yet")); }
@@ -43,47 +42,37 @@ class Scan {
         const events::Record* record = event.record();
         if (!record || record->coordinator) return;
         if (record->kind == RecordKind::prepared) return take_prepared(record->xid, event.lsn);
-        const bool decides = record->kind == RecordKind::decision && record->heuristic == events::Heuristic::none;
-        const bool ends = decides || record->kind == RecordKind::heuristic, compensates = events::compensates(*record);
-        const bool books = compensates || (ends && record->outcome == Outcome::commit);
-        if (ends) m_ended[record->xid] = books ? std::optional(m_bookings.size()) : std::nullopt;
-        if (books)
-            m_bookings.push_back(
-                {record->xid, event.lsn, 0, compensates && record->outcome == Outcome::abort, record->kind == RecordKind::heuristic});
+        const auto booking = booking_of(event);
+        if (ends_branch(*record)) m_ended[record->xid] = booking ? std::optional(m_bookings.size()) : std::nullopt;
+        if (booking) m_bookings.push_back(*booking);
     }
 
     base::Result<> look_up_new(const LookUp& look_up) {
         const auto added = std::span(m_bookings).subspan(std::exchange(m_looked_up, m_bookings.size()));
         if (added.empty()) return base::Ok{};
         ports::AccountsCall call{ports::AccountsMethod::look_up};
-        for (const LoggedBooking& booking : added) call.ids.insert(call.ids.end(), {id_of(booking), mark_of(id_of(booking))});
+        for (const LoggedBooking& booking : added)
+            call.ids.insert(call.ids.end(), {id_of(booking), idle_mark_of(id_of(booking)), acceptance_mark_of(id_of(booking))});
         const auto found = look_up(std::move(call));
         if (!found) return found.error();
-        const std::set<std::string> committed(found->begin(), found->end());
+        const std::set<std::string> committed(found->committed.begin(), found->committed.end());
         for (LoggedBooking& booking : added) {
             booking.present = committed.contains(id_of(booking));
             if (booking.present) m_proven_lsn = std::max(m_proven_lsn, booking.prepared_lsn);
-            if (m_mark.empty() && committed.contains(mark_of(id_of(booking)))) m_mark = mark_of(id_of(booking)), m_mark_lsn = booking.lsn;
+            for (const std::string& mark : {idle_mark_of(id_of(booking)), acceptance_mark_of(id_of(booking))})
+                if (m_mark.empty() && committed.contains(mark)) m_mark = mark, m_mark_lsn = booking.lsn;
         }
         return base::Ok{};
     }
 
     bool has_proof() const { return m_proven_lsn != 0 || m_mark_lsn != 0; }
 
-    LostCommits result(const std::vector<ports::AccountsBranch>& prepared) const {
+    LostCommits result() const {
         LostCommits found{{}, {}, m_bookings.empty() ? "" : id_of(m_bookings.front()), m_in_doubt};
         if (m_mark_lsn > m_proven_lsn) found.newest.push_back(m_mark);
-        std::set<base::Xid> recoverable;
-        for (const ports::AccountsBranch& branch : prepared) recoverable.insert(branch.xid);
-        std::uint64_t oldest_present_lsn = std::numeric_limits<std::uint64_t>::max();
         for (auto booking = m_bookings.rbegin(); booking != m_bookings.rend(); ++booking) {
-            if (booking->present) oldest_present_lsn = std::min(oldest_present_lsn, booking->lsn);
-            if (booking->lsn <= m_mark_lsn) continue;
-            // Pruning leaves no gap. One appears if a branch that the store still had prepared is committed after the loss.
-            const bool is_newest = booking->lsn > m_proven_lsn, in_gap = oldest_present_lsn < booking->prepared_lsn;
-            if (booking->present && is_newest) found.newest.push_back(id_of(*booking));
-            if (!booking->present && (is_newest || in_gap) && (booking->forced || !recoverable.contains(booking->xid)))
-                found.lost.push_back(*booking);
+            if (booking->lsn <= std::max(m_mark_lsn, m_proven_lsn)) continue;
+            booking->present ? found.newest.push_back(id_of(*booking)) : found.lost.push_back(*booking);
         }
         return found;
     }
@@ -104,7 +93,7 @@ class Scan {
     std::vector<LoggedBooking> m_bookings;                    // newest first
     std::map<base::Xid, std::optional<std::size_t>> m_ended;  // until its PREPARED record is read, with the position of its booking
     std::size_t m_looked_up = 0;
-    std::uint64_t m_proven_lsn = 0, m_mark_lsn = 0;  // the store has had every earlier booking
+    std::uint64_t m_proven_lsn = 0, m_mark_lsn = 0;  // the store has reached these records
     std::string m_mark;
     bool m_in_doubt = false;
 };
@@ -125,23 +114,32 @@ base::Result<std::map<base::NodeId, base::Xid>> low_water_marks(const storage::S
 
 }  // namespace
 
+bool ends_branch(const events::Record& record) {
+    return record.kind == RecordKind::heuristic || (record.kind == RecordKind::decision && record.heuristic == events::Heuristic::none);
+}
+
+std::optional<LoggedBooking> booking_of(const events::Event& event) {
+    const events::Record& record = *event.record();
+    const bool compensates = events::compensates(record);
+    if (!compensates && !(ends_branch(record) && record.outcome == Outcome::commit)) return std::nullopt;
+    return LoggedBooking{record.xid, event.lsn, 0, compensates && record.outcome == Outcome::abort, record.kind == RecordKind::heuristic};
+}
+
 std::string booking_id(const adapter::BranchIds& ids, const base::Xid& xid, bool reversal) { return ids.id(xid) + (reversal ? "-r" : ""); }
-std::string mark_of(const std::string& booking_id) { return booking_id + "-m"; }
+std::string idle_mark_of(const std::string& booking_id) { return booking_id + "-i-m"; }
+std::string acceptance_mark_of(const std::string& booking_id) { return booking_id + "-m"; }
 bool is_mark(const std::string& id) { return id.ends_with("-m"); }
 
-base::Result<LostCommits> find_lost_commits(const storage::SqliteLog& log, const adapter::BranchIds& ids, const LookUp& look_up,
-                                            const std::vector<ports::AccountsBranch>& prepared) {
+base::Result<LostCommits> find_lost_commits(const storage::SqliteLog& log, const adapter::BranchIds& ids, const LookUp& look_up) {
     Scan scan(ids);
-    bool last_page = false;
-    for (std::uint64_t end_lsn = log.stats().synced_lsn + 1; end_lsn > 1 && !last_page;) {
-        last_page = scan.has_proof();  // One more page shows a gap.
+    for (std::uint64_t end_lsn = log.stats().synced_lsn + 1; end_lsn > 1 && !scan.has_proof();) {
         const auto page = page_before(log, end_lsn);
         if (!page) return page.error();
         std::for_each(page->rbegin(), page->rend(), [&scan](const events::Event& event) { scan.take(event); });
         if (const auto asked = scan.look_up_new(look_up); !asked) return asked.error();
         end_lsn -= page->size();
     }
-    return scan.result(prepared);
+    return scan.result();
 }
 
 base::Result<std::vector<base::Xid>> find_unknown_commits(const storage::SqliteLog& log, const adapter::BranchIds& ids,
@@ -151,10 +149,11 @@ base::Result<std::vector<base::Xid>> find_unknown_commits(const storage::SqliteL
     if (!marks) return marks.error();
     std::vector<base::Xid> unknown;
     for (std::string after = ids.first();;) {
-        const auto page = look_up({.method = ports::AccountsMethod::look_up, .id = after});
-        if (!page) return page.error();
-        if (page->empty() || page->back() <= after) break;
-        for (const std::string& id : *page) {
+        const auto answer = look_up({.method = ports::AccountsMethod::look_up, .id = after});
+        if (!answer) return answer.error();
+        const StoreIds& page = answer->committed;
+        if (page.empty() || page.back() <= after) break;
+        for (const std::string& id : page) {
             const auto xid = ids.parse(id);
             if (!xid) continue;
             after = id;
@@ -164,8 +163,7 @@ base::Result<std::vector<base::Xid>> find_unknown_commits(const storage::SqliteL
             if (!records->complete) return index_is_behind();
             if (records->events.empty()) unknown.push_back(*xid);
         }
-        if (page->size() < adapter::listed_ids_max || std::ranges::none_of(*page, [&](const std::string& id) { return id == after; }))
-            break;
+        if (page.size() < adapter::listed_ids_max || std::ranges::none_of(page, [&](const std::string& id) { return id == after; })) break;
     }
     std::ranges::sort(unknown);
     return unknown;
@@ -176,6 +174,7 @@ base::Result<events::StoreEntry> entry_of(const storage::SqliteLog& log, const a
     const auto records = log.payment(booking.xid);
     if (!records) return records.error();
     events::StoreEntry entry{booking_id(ids, booking.xid, booking.reversal), booking.xid};
+    entry.may_be_included = booking.may_be_included;
     for (const events::Event& event : records->events) {
         if (event.lsn > booking.lsn || event.record()->coordinator) continue;
         if (event.record()->payment) entry.payment = event.record()->payment;

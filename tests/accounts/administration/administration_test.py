@@ -1,20 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What administrators do to a real database or service behind a participant. The rows of the store show what happened to the money."""
-import shutil
 import sys
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
-from banks import OPENING, Banks, start_server
+from banks import OPENING, Pooler, run_cases, start_server
 from support.api import events, operator
-from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
 from support.failures import UNAVAILABLE
-from support.ports import free_port
-from support.requirements import require
 
 ALICE, BOB = "alice@BLACLUL0", "bob@KSTLNLA0"
 REASON = ("--reason", "test")
@@ -238,6 +235,7 @@ def a_store_can_be_ahead_of_a_restored_cluster(site):
     site.open()
     site.pay("known", 100)
     site.do("backup", "backup")
+    began = time.time()
     site.pay("unknown", 900, "alice", "shop")
     xid = site.json("tx", "show", "unknown")["xid"]
     site.do("restore", "backup", "--data", "restored")
@@ -245,6 +243,11 @@ def a_store_can_be_ahead_of_a_restored_cluster(site):
     site.data = site.directory / "restored"
     site.start("--attach-accounts")
     equal([entry["xid"] for entry in site.wait_for_state("ahead")["entries"]], [xid])
+    entry = site.compare()["entries"][0]
+    if site.server:
+        assert began - 1 <= entry["at"] / 1e9 <= time.time(), entry
+    else:
+        equal((entry["reference"], entry["legs"]), ("unknown", [{"account": "alice", "amount_minor": -900, "currency": "EUR"}]))
     site.alerts("1 payment that this copy of the cluster does not know")
     site.aborts("unknown", 900, "alice", "shop")
     site.pay("elsewhere", 1, "shop", "bob")
@@ -304,23 +307,7 @@ def a_commit_counts_only_when_it_is_replicated(site):
 
 
 def pgbouncer_in_transaction_mode(site):
-    require("pgbouncer")
-    server, port = site.server, free_port()
-    (server.directory / "users.txt").write_text(f'"bank" "{server.password}"\n')
-    (server.directory / "pgbouncer.ini").write_text(f"""[databases]
-* = host=127.0.0.1 port={server.port}
-[pgbouncer]
-listen_addr = 127.0.0.1
-listen_port = {port}
-unix_socket_dir =
-auth_type = scram-sha-256
-auth_file = users.txt
-pool_mode = transaction
-default_pool_size = 3
-""")
-    pooler = server.spawn(shutil.which("pgbouncer", path="/usr/sbin:/usr/bin"), "pgbouncer.ini")
-    site.stack.callback(pooler.wait)
-    site.stack.callback(pooler.kill)
+    server, port = site.server, Pooler(site, 3).port
     site.open(port=port)
     with ThreadPoolExecutor(8) as clients:
         replies = list(clients.map(lambda number: site.submit(f"k{number}", 10, *(("alice", "bob"), ("bert", "anna"))[number % 2]), range(80)))
@@ -465,19 +452,5 @@ POSTGRES = [pgbouncer_in_transaction_mode, an_old_copy_of_the_store_ends_no_bran
 MYSQL = [tables_without_transactions_are_refused]
 
 
-def main():
-    parser = argument_parser(__doc__, EVERYWHERE + DATABASES + POSTGRES + MYSQL)
-    parser.add_argument("kind", choices=["postgresql", "postgresql-18", "mariadb", "mysql-8", "mysql-9", "python", "node"])
-    arguments = parser.parse_args()
-    with ExitStack() as servers:
-        server = None if arguments.kind in ("python", "node") else start_server(servers, arguments.kind)
-        own = [] if not server else DATABASES + (POSTGRES if arguments.kind.startswith("postgresql") else MYSQL)
-        for case in arguments.only or EVERYWHERE + own:
-            report(case.__name__)
-            with ExitStack() as stack:
-                case(Banks(stack, arguments.bin, arguments.kind, server))
-    report("All cases have passed.")
-
-
 if __name__ == "__main__":
-    main()
+    run_cases(__doc__, {"": EVERYWHERE, "postgresql|mariadb|mysql": DATABASES, "postgresql": POSTGRES, "mariadb|mysql": MYSQL})

@@ -1,19 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A daemon whose participants B and C keep their accounts in two databases of one real server, or in two example services."""
 import itertools
+import re
 import shutil
 import sqlite3
 import subprocess
 import sys
-from contextlib import closing
+from contextlib import ExitStack, closing
 from pathlib import Path
 
 from accounts.end_to_end.stores import MariadbStore, PostgresStore, decoded
 from support.api import events, operator
-from support.cases import ROOT
+from support.cases import ROOT, argument_parser, report
 from support.checks import equal, eventually, matches
 from support.failures import STORE_ERROR, TRANSIENT
 from support.ports import free_port
+from support.requirements import require
 from xa.end_to_end.programs import Indoubt
 
 NUMBERS = itertools.count(1)
@@ -91,6 +93,50 @@ def start_server(stack, kind):
     return server
 
 
+class Pooler:
+    """PgBouncer in transaction mode."""
+
+    def __init__(self, site, size):
+        require("pgbouncer")
+        self.home, self.port, self.size = site.server, free_port(), size
+        (self.home.directory / "users.txt").write_text(f'"bank" "{self.home.password}"\n')
+        self.configure(self.home)
+        process = self.home.spawn(shutil.which("pgbouncer", path="/usr/sbin:/usr/bin"), "pgbouncer.ini")
+        site.stack.callback(process.wait)
+        site.stack.callback(process.kill)
+
+    def configure(self, server):
+        (self.home.directory / "pgbouncer.ini").write_text(f"""[databases]
+* = host=127.0.0.1 port={server.port}
+[pgbouncer]
+listen_addr = 127.0.0.1
+listen_port = {self.port}
+unix_socket_dir =
+auth_type = scram-sha-256
+auth_file = users.txt
+admin_users = bank
+pool_mode = transaction
+default_pool_size = {self.size}
+""")
+
+    def admin(self, *commands):
+        with closing(sys.modules["psycopg2"].connect(self.home.uri(self.port), dbname="pgbouncer")) as client:
+            client.autocommit = True
+            return self.home.sql(*commands, client=client)
+
+    def switch_to(self, server):
+        """The clients stay connected."""
+        def clients():
+            return {row[5] for row in self.admin("SHOW CLIENTS") if row[2] != "pgbouncer"}
+
+        self.configure(server)
+        before = clients()
+        self.admin("PAUSE", "RELOAD")
+        kept = before & clients()
+        self.admin("RESUME")
+        return kept
+
+
 class Database:
     accounts, journal = "indoubt_accounts", "indoubt_journal"
 
@@ -146,6 +192,9 @@ class Database:
     def ids(self):
         return [one for one, in self.sql("SELECT branch FROM indoubt_journal")]
 
+    def forget(self, xid):
+        self.sql(f"DELETE FROM indoubt_journal WHERE branch LIKE '%{xid}'")
+
     def forget_identity(self):
         self.sql("DELETE FROM indoubt_journal WHERE branch LIKE '%-store'")
 
@@ -174,8 +223,16 @@ class Service:
         examples = ROOT / "resources/examples/accounts"
         command = [sys.executable, "-B", examples / "python/service.py"] if language == "python" else [shutil.which("node"), examples / "node/service.js"]
         modules = {"NODE_PATH": str(site.programs.parent / "node-example/node_modules")}
-        site.spawn(self.file.stem, [*command, "--listen", f"127.0.0.1:{self.port}", "--db", self.file], modules).wait_for_line("listening")
+        self.spawn = lambda: site.spawn(f"service-{next(NUMBERS)}", [*command, "--listen", f"127.0.0.1:{self.port}", "--db", self.file], modules)
+        self.start()
         self.sql("DELETE FROM accounts")
+
+    def start(self):
+        self.process = self.spawn()
+        self.process.wait_for_line("listening")
+
+    def kill(self):
+        self.process.kill()
 
     def address(self):
         return f"grpc://127.0.0.1:{self.port}"
@@ -211,6 +268,9 @@ class Service:
 
     def ids(self):
         return [one for one, in self.sql("SELECT id FROM branches WHERE state = 'committed'")]
+
+    def forget(self, xid):
+        self.sql(f"DELETE FROM branches WHERE id LIKE '%{xid}'")
 
     def forget_identity(self):
         self.sql("DELETE FROM branches WHERE id LIKE '%-store'")
@@ -273,3 +333,17 @@ class Banks(Indoubt):
             return {name: balance - OPENING for store in (self.b, self.c) for name, balance in store.balances().items()
                     if balance != OPENING and name != "nostro"}
         eventually(lambda: equal(found(), changes), 60)
+
+
+def run_cases(description, cases):
+    """`cases` maps a pattern for the kinds of store to their cases."""
+    parser = argument_parser(description, sum(cases.values(), []))
+    parser.add_argument("kind", choices=["postgresql", "postgresql-18", "mariadb", "mysql-8", "mysql-9", "python", "node"])
+    arguments = parser.parse_args()
+    with ExitStack() as servers:
+        server = None if arguments.kind in ("python", "node") else start_server(servers, arguments.kind)
+        for case in arguments.only or [case for kinds, some in cases.items() if re.match(kinds, arguments.kind) for case in some]:
+            report(case.__name__)
+            with ExitStack() as stack:
+                case(Banks(stack, arguments.bin, arguments.kind, server))
+    report("All cases have passed.")

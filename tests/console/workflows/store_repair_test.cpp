@@ -78,6 +78,7 @@ class StoreRepairTest : public QObject {
         const auto dialog = std::make_unique<console::shell::StoreDialog>(m_parts->context, bank, nullptr);
         dialog->show();
         QTRY_COMPARE_WITH_TIMEOUT(column(*dialog, 2), QStringList({"FIRST", "BY-HAND", "LAST"}), patienceMs);
+        QVERIFY(dialog->findChild<console::widgets::TextLabel*>("storeWords")->text().contains("Commits looked up: 4"));
         dialog->findChild<console::widgets::DataTable*>()->selectRow(1);
         dialog->findChild<QPushButton*>("storeSkip")->click();
         QCOMPARE(column(*dialog, 0), QStringList({"book again", "skip", "book again"}));

@@ -97,42 +97,49 @@ void StoreDialog::showReport() {
     const bool behind = report.state == StoreState::behind, differs = report.state >= StoreState::foreign;
     QString state = feed::localized(report.text);
     if (!state.isEmpty()) state = tr("%1.").arg(state.left(1).toUpper() + state.mid(1));
-    m_words->setText(QStringList{state, adviceText(), m_problem}.join(u' ').trimmed());
+    QStringList lines{QStringList{state, adviceText(), m_problem}.join(u' ').trimmed()};
+    const auto time = [this](std::int64_t hlc) {
+        return hlc == 0 ? tr("unknown") : feed::timeText(hlc, m_context.session->zone(), feed::Precision::Seconds);
+    };
+    if (!report.server.empty()) lines << tr("Server: %1").arg(qs(report.server));
+    if (behind || report.state == StoreState::in_step) lines << tr("Commits looked up: %1").arg(feed::countText(report.audited));
+    if (report.pruned_hlc != 0) lines << tr("Pruned or accepted up to: %1").arg(time(report.pruned_hlc));
+    m_words->setText(lines.join(u'\n'));
     QList<widgets::CellRow> rows;
-    qsizetype booked = 0;
+    qsizetype booked = 0, left = 0;
     for (const events::StoreEntry& entry : report.entries) {
         const bool skipped = m_repair.skipped.contains(entry.id);
-        booked += skipped ? 0 : 1;
-        if (!entry.payment) {
-            rows << widgets::CellRow{
-                {{tr("reconcile")}, {tr("unknown")}, {tr("unknown")}, {qs(entry.id)}}, {}, qs(entry.id), {qs(entry.id)}};
-            continue;
-        }
+        if (!m_repair.needs_choice(entry)) ++(skipped ? left : booked);
         QStringList postings;
-        for (const events::Leg& leg : entry.payment->legs)
+        for (const events::Leg& leg : entry.payment ? entry.payment->legs : std::vector<events::Leg>())
             postings << qs(leg.name()) + u' ' + feed::amountText(leg.signed_minor(), leg.amount.currency, true);
-        rows << widgets::CellRow{
-            {{.text = skipped ? tr("skip") : tr("book again"), .tone = skipped ? widgets::Tone::Muted : widgets::Tone::Text},
-             {feed::timeText(entry.hlc, m_context.session->zone(), feed::Precision::Seconds)},
-             {qs(events::best_reference(*entry.payment))},
-             {feed::listed(postings)}},
-            {},
-            qs(entry.id)};
+        const QString action = !behind                        ? tr("reconcile")
+                               : skipped                      ? tr("skip")
+                               : m_repair.needs_choice(entry) ? tr("check first")
+                                                              : tr("book again");
+        rows << widgets::CellRow{{{.text = action, .tone = skipped ? widgets::Tone::Muted : widgets::Tone::Text},
+                                  {time(entry.hlc)},
+                                  {entry.payment ? qs(events::best_reference(*entry.payment)) : tr("unknown")},
+                                  {postings.isEmpty() ? qs(entry.id) : feed::listed(postings)}},
+                                 {},
+                                 qs(entry.id),
+                                 {qs(entry.id)}};
     }
     m_entries->setRows(rows);
     m_table->setVisible(!rows.isEmpty());
     m_skip->setVisible(behind);
     m_skipAll->setVisible(behind);
     m_reason->setEnabled(differs);
-    setActButton(behind ? tr("Book %1, skip %2").arg(booked).arg(rows.size() - booked) : tr("Accept the store"));
+    setActButton(behind ? tr("Book %1, skip %2").arg(booked).arg(left) : tr("Accept the store"));
     actButton()->setVisible(differs);
-    setBlockedWhy(differs ? m_context.session->whyNot(&view::Person::act) : QString());
+    const auto chosen = m_repair.check_choices();
+    setBlockedWhy(!chosen ? feed::errorText(chosen.error()) : differs ? m_context.session->whyNot(&view::Person::act) : QString());
 }
 
 void StoreDialog::toggleSkipped() {
     const std::string id = m_entries->keyAt(m_table->currentIndex().row()).toStdString();
     if (id.empty() || m_repair.preview.state != StoreState::behind) return;
-    if (m_repair.skipped.erase(id) == 0) m_repair.skipped.insert(id);
+    (m_repair.skipped.erase(id) == 0 ? m_repair.skipped : m_repair.confirmed).insert(id);
     showReport();
 }
 
