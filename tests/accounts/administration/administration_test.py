@@ -247,7 +247,8 @@ def a_store_can_be_ahead_of_a_restored_cluster(site):
     if site.server:
         assert began - 1 <= entry["at"] / 1e9 <= time.time(), entry
     else:
-        equal((entry["reference"], entry["legs"]), ("unknown", [{"account": "alice", "amount_minor": -900, "currency": "EUR"}]))
+        legs = [{"account": "alice", "amount_minor": -900, "currency": "EUR"}] if site.kind == "node" else []  # Only that example reports them.
+        equal((entry["reference"], entry["legs"]), ("unknown", legs))
     site.alerts("1 payment that this copy of the cluster does not know")
     site.aborts("unknown", 900, "alice", "shop")
     site.pay("elsewhere", 1, "shop", "bob")

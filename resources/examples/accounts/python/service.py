@@ -92,15 +92,11 @@ class Accounts:
     def list_committed(self, request: Any) -> Reply:
         if request.ids:
             committed = [branch for branch in request.ids if self.is_committed(branch)]
-            return {"committed": committed, "details": [self.details(branch) for branch in committed if request.describe]}
+            found = [self.db.execute("SELECT id, reference FROM branches WHERE id = ?", (one,)).fetchone() for one in committed if request.describe]
+            return {"committed": committed, "details": [{"branch_id": branch, "reference": reference} for branch, reference in found]}
         rows = self.db.execute("SELECT id FROM branches WHERE id > ? AND id < ? AND +state = 'committed' ORDER BY id LIMIT ?",
                                (request.after, request.before, request.limit))
         return {"committed": [branch for (branch,) in rows]}
-
-    def details(self, branch: str) -> Reply:
-        (reference,) = self.db.execute("SELECT reference FROM branches WHERE id = ?", (branch,)).fetchone()
-        legs = self.db.execute("SELECT account, amount, currency FROM legs JOIN accounts ON name = account WHERE branch = ?", (branch,))
-        return {"branch_id": branch, "reference": reference, "legs": [dict(zip(("account", "amount_minor", "currency"), leg)) for leg in legs]}
 
     def end(self, branch: str, state: str) -> Reply:
         self.db.execute("UPDATE branches SET state = ? WHERE id = ? AND state = 'prepared'", (state, branch))
