@@ -83,7 +83,7 @@ class StoreAuditTest : public QObject {
 
                 std::set<std::string> lost;
                 for (const auto& [id, began] : model.rows)
-                    if (began > cut + 120 * minute_ns && model.random() % 50 == 0) lost.insert(id);
+                    if (began > cut + 120 * minute_ns && began < model.now && model.random() % 50 == 0) lost.insert(id);
                 for (const std::string& id : lost) model.rows.erase(id);
                 QVERIFY2(model.audit(seed % 2 == 0) == lost, QByteArray::number(seed));
                 for (const std::string& id : lost) model.rows[id] = model.rows[cluster::repair_mark_of(id)] = INT64_MAX;

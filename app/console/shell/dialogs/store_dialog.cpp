@@ -36,7 +36,7 @@ StoreDialog::StoreDialog(const feed::Context& context, base::NodeId node, QWidge
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(820);
     m_words->setObjectName("storeWords");
-    m_table->setFixedHeight(theme::grid::tableHead + 8 * theme::grid::row + 1);
+    m_table->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
     body()->addWidget(m_table);
     m_skip->setObjectName("storeSkip");
     m_skip->setAutoDefault(false);
