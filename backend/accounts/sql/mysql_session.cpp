@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Branches as XA transactions of MySQL and MariaDB.
 #include <algorithm>
+#include <thread>
 #include <utility>
 
 #include "accounts/sql/schema.h"
@@ -144,14 +145,26 @@ class MysqlSession final : public Session {
         return base::Ok{};
     }
 
-    // The uptime is measured at the start of the statement, like unix_timestamp(), so their difference is constant.
+    // Creation times have whole seconds, so a journal can be told from its replacement only after its second has passed.
     Result<databases::Rows> read_identity() override {
+        constexpr int pauses_max = 11;
+        for (int pauses = 0;; ++pauses) {
+            auto rows = identity_and_time();
+            const bool just_created =
+                rows && !rows->empty() && databases::text(rows->front(), 2).ends_with(":" + databases::text(rows->front(), 3));
+            if (!just_created || !m_expected.empty() || pauses == pauses_max) return rows;
+            std::this_thread::sleep_for(std::chrono::milliseconds(100));
+        }
+    }
+
+    // The uptime is measured at the start of the statement, like unix_timestamp(), so their difference is constant.
+    Result<databases::Rows> identity_and_time() {
         return m_connection.ask(
             std::string("SELECT concat(@@hostname, ':', @@port, '/', database()), concat_ws('', ") + server_expression +
             ", (SELECT unix_timestamp() - CAST(variable_value AS SIGNED) FROM " +
             (m_mariadb ? "information_schema" : "performance_schema") +
             ".global_status WHERE variable_name = 'Uptime')), concat_ws(':', database(), (SELECT unix_timestamp(max(create_time)) "
-            "FROM information_schema.tables WHERE table_schema = database() AND table_name = 'indoubt_journal'))");
+            "FROM information_schema.tables WHERE table_schema = database() AND table_name = 'indoubt_journal')), unix_timestamp()");
     }
 
     // A restore takes longer than this, so a busier session runs during the restore and finds its required id missing.
