@@ -298,7 +298,11 @@ class Banks(Indoubt):
         return self.run("participant", "compare", node, "--json", "--limit", "1000").json
 
     def wait_for_state(self, state, node="B"):
-        return eventually(lambda: equal((report := self.compare(node)).get("state"), state) and report, 60)
+        def reached():
+            found = self.compare(node)
+            assert found.get("state") == state, f"expected {state}, but found {found}"
+            return found
+        return eventually(reached, 60)
 
     def submit(self, key, minor, payer="alice", payee="bob", wait=operator.WAIT_APPLIED):
         amount = {"minor": minor, "currency": "EUR"}
