@@ -16,7 +16,7 @@ indoubt_library(engine/runtime RUN_FAST ARROWS commit ledger ports events base L
 indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto PRIVATE_LIBRARIES OpenSSL::SSL)
 indoubt_library(net/hosts     PART_OF security ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
-indoubt_library(net/http      COMPILE_SOON ARROWS transport rpc security base PRIVATE_LIBRARIES PkgConfig::HTTPLIB OpenSSL::SSL nlohmann_json::nlohmann_json)
+indoubt_library(net/http      COMPILE_SOON ARROWS rpcs transport rpc security base PRIVATE_LIBRARIES api_descriptors PkgConfig::HTTPLIB OpenSSL::SSL nlohmann_json::nlohmann_json)
 indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_LIBRARIES transport etcd_messages fmt::fmt)
 
 indoubt_library(payments/types ARROWS events base)
@@ -40,6 +40,9 @@ indoubt_library(payments/camt     ARROWS statements files view)
 indoubt_library(alerts/rules    ARROWS summary view hosts wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
                 PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD nlohmann_json::nlohmann_json)
+
+# Carries a subscription to its destination, in the command line or in the daemon.
+indoubt_library(messaging/delivery PART_OF channels ARROWS channels outbox base PRIVATE_LIBRARIES CURL::libcurl OpenSSL::Crypto absl::strings fmt::fmt)
 
 # Prepared transactions in the users' own database servers.
 indoubt_library(xa/databases COMPILE_SOON ARROWS security base
@@ -66,7 +69,7 @@ indoubt_library(rpcs COMPILE_SOON ARROWS events base)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc
-                ARROWS rpcs outbox subscriptions clearing risk statements types rules channels summary advice view wire rpc transport http runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
+                ARROWS rpcs outbox delivery subscriptions clearing risk statements types rules channels summary advice view wire rpc transport http runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(cluster LAYERS config node repair history control xa COLD config repair history xa
                 ARROWS hosts factory recovery databases service transport storage runtime)
@@ -83,7 +86,7 @@ indoubt_library(client/load   PART_OF books ARROWS client files)
 indoubt_library(client/report PART_OF client ARROWS client batch advice statements summary databases view events base)
 
 # Clients of message brokers. Only the command line links them.
-indoubt_library(messaging/brokers COMPILE_SOON ARROWS outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL
+indoubt_library(messaging/brokers COMPILE_SOON ARROWS delivery outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL
                 nlohmann_json::nlohmann_json)
 
 indoubt_library(verify/checks     ARROWS events commit base)

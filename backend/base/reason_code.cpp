@@ -24,6 +24,7 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::port_in_use, "PORT_IN_USE"},
     {ReasonCode::token_unavailable, "TOKEN_UNAVAILABLE"},
 };
+constexpr std::string_view key_reused_name = "KEY_REUSED";
 
 // The names of gRPC's status codes, indexed by their numbers.
 // clang-format off
@@ -46,10 +47,12 @@ std::string_view reason_name(const Error& error) {
     return status_name(error.code);
 }
 
+std::string_view cause_name(const Error& error) { return error.reason == ReasonCode::key_reused ? key_reused_name : ""; }
+
 ReasonCode reason_named(std::string_view name) {
     for (const auto& [reason, known] : reason_names)
         if (known == name) return reason;
-    return ReasonCode::general;
+    return name == key_reused_name ? ReasonCode::key_reused : ReasonCode::general;
 }
 
 }  // namespace indoubt::base

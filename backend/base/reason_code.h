@@ -7,8 +7,8 @@
 
 namespace indoubt::base {
 
-// The names in reason_code.cpp are part of the API (gRPC error details, JSON): add to them, and never rename one. The numbers are not
-// stored.
+// The names in reason_code.cpp are part of the API (gRPC error details, JSON): add to them, and never rename one. Hosts exchange the
+// numbers, so add at the end.
 enum class ReasonCode : unsigned char {
     general,  // nothing more specific than Error::code
 
@@ -29,16 +29,21 @@ enum class ReasonCode : unsigned char {
     primary_lost,  // the primary did not respond, so the call may have taken effect
 
     // Starting a cluster, or connecting to one.
-    data_too_new,      // a newer version has written the data
-    data_in_use,       // another process has locked the data
-    port_in_use,       // another process listens on the TCP port
-    token_unavailable  // the client has no usable token
+    data_too_new,       // a newer version has written the data
+    data_in_use,        // another process has locked the data
+    port_in_use,        // another process listens on the TCP port
+    token_unavailable,  // the client has no usable token
+
+    // A cause: released clients know this error by its general reason, so the name is sent beside that.
+    key_reused  // the idempotency key belongs to a different request
 };
 
 // gRPC's name for a status code, such as "NOT_FOUND".
 std::string_view status_name(ErrorCode code);
 // The name of the error's reason, such as "APPROVAL_PENDING". A general reason is named after the status code.
 std::string_view reason_name(const Error& error);
+// "KEY_REUSED", or empty if the error has no cause.
+std::string_view cause_name(const Error& error);
 // A name that this version does not know is a general reason.
 ReasonCode reason_named(std::string_view name);
 

@@ -15,9 +15,11 @@ struct AccountSettings {  // unset fields stay unchanged
     std::optional<AccountState> state = {};
     std::optional<std::int64_t> floor_minor = {}, ceiling_minor = {}, day_limit_minor = {};  // as in AccountLine
     std::optional<std::string> aliases = {};                                                 // replaces all aliases; empty: none
+    std::optional<std::int64_t> limit_minor = {};                                            // for each payment; -1: none
     friend bool operator==(const AccountSettings&, const AccountSettings&) = default;
     // A change that affects what can be done with a customer's money requires a reason.
-    bool needs_reason() const { return state || floor_minor || ceiling_minor || day_limit_minor; }
+    bool needs_reason() const { return state || sets_limit(); }
+    bool sets_limit() const { return floor_minor || ceiling_minor || day_limit_minor || limit_minor; }
 };
 
 inline AccountLine with_settings(AccountLine line, const AccountSettings& settings) {
@@ -27,6 +29,7 @@ inline AccountLine with_settings(AccountLine line, const AccountSettings& settin
     if (settings.floor_minor) line.floor_minor = *settings.floor_minor;
     if (settings.ceiling_minor) line.ceiling_minor = *settings.ceiling_minor;
     if (settings.day_limit_minor) line.day_limit_minor = *settings.day_limit_minor;
+    if (settings.limit_minor) line.limit_minor = *settings.limit_minor;
     if (settings.aliases) line.aliases = *settings.aliases;
     return line;
 }

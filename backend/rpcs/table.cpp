@@ -11,8 +11,8 @@ namespace {
 using enum Retry;
 using enum ServedBy;
 
-// For Order, ControlNode, ReadFeed and loans, the permission also depends on the request (service/convert/attempts.cpp). Order and
-// ControlNode are audited under the name of their action.
+// For Order, ControlNode, ReadFeed, webhooks and loans, the permission also depends on the request (service/convert/attempts.cpp). Order
+// and ControlNode are audited under the name of their action.
 constexpr Policy rpc_table[] = {
     {"GetInfo", Right::look, any_gateway, safe},
     {"Watch", Right::look, any_gateway, safe},
@@ -23,6 +23,7 @@ constexpr Policy rpc_table[] = {
     {"ResolveReference", Right::look, any_gateway, safe},
     {"GetTransaction", Right::look, any_gateway, safe},
     {"GetPayment", Right::look, any_gateway, safe},
+    {"ListEvents", Right::look, any_gateway, safe},
     {"GetTimeline", Right::look, any_gateway, safe},
     {"ReadRecords", Right::look, any_gateway, safe},
     {"CutLogs", Right::look, any_gateway, safe},

@@ -9608,6 +9608,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Each debit waits for the decision on the previous one.</source>
         <translation>每笔扣款都会等待上一笔扣款的决定。</translation>
     </message>
+    <message>
+        <source>Payment limit</source>
+        <translation>单笔限额</translation>
+    </message>
+    <message>
+        <source>With a payment limit of zero, the account cannot pay. Clear the field to remove the limit.</source>
+        <translation>单笔限额为零时，该账户无法付款。清空此字段即可取消限额。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::CloseAccountDialog</name>
@@ -18304,6 +18312,34 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Keep a payment and its follow-ups in one partition</source>
         <translation>将一笔支付及其后续支付放在同一分区</translation>
     </message>
+    <message>
+        <source>Set the webhook</source>
+        <translation>设置 Webhook</translation>
+    </message>
+    <message>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>The cluster posts each event to a URL</source>
+        <translation>由集群将每个事件发送到一个 URL</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>接收地址</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <translation>签名密钥</translation>
+    </message>
+    <message>
+        <source>Copy this new secret to the receiver, or paste the receiver&apos;s secret here. It cannot be shown again.</source>
+        <translation>请将这个新密钥复制到接收方，或在此粘贴接收方的密钥。密钥之后不会再显示。</translation>
+    </message>
+    <message>
+        <source>Enter the URL of the webhook.</source>
+        <translation>请输入 Webhook 的 URL。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::SubscriptionsPage</name>
@@ -18364,8 +18400,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>请先选择订阅</translation>
     </message>
     <message>
-        <source>A subscription stores how far %1 has sent the events to another system.</source>
-        <translation>订阅记录了 %1 已将事件发送到其他系统的进度。</translation>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>A subscription sends the events to a webhook, or through %1 to a broker.</source>
+        <translation>订阅将事件发送到 Webhook，或通过 %1 发送到消息代理。</translation>
     </message>
 </context>
 <context>

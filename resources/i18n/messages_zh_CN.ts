@@ -28,32 +28,20 @@
         <translation>无法写入标准输出：%1</translation>
     </message>
     <message>
-        <source>the name of a subscription is required</source>
-        <translation>必须指定订阅名称</translation>
+        <source>--secret-file applies only to a webhook</source>
+        <translation>--secret-file 仅适用于 Webhook</translation>
     </message>
     <message>
         <source>the broker address needs either ?exchange=NAME or ?queue=NAME</source>
         <translation>消息代理地址需要 ?exchange=NAME 或 ?queue=NAME 二者之一</translation>
     </message>
     <message>
-        <source>some events may be missing, because these logs cannot be read to the end now: %1</source>
-        <translation>以下日志目前无法读到末尾，可能缺少部分事件：%1</translation>
+        <source>a webhook needs --secret-file, and takes no --password-file</source>
+        <translation>Webhook 需要 --secret-file，且不接受 --password-file</translation>
     </message>
     <message>
-        <source>publishing has resumed</source>
-        <translation>发布已恢复</translation>
-    </message>
-    <message>
-        <source>warning: %1</source>
-        <translation>警告：%1</translation>
-    </message>
-    <message>
-        <source>the broker has not confirmed the last events</source>
-        <translation>消息代理尚未确认最近的事件</translation>
-    </message>
-    <message>
-        <source>%1 (retrying)</source>
-        <translation>%1（正在重试）</translation>
+        <source>the name of a subscription is required</source>
+        <translation>必须指定订阅名称</translation>
     </message>
     <message>
         <source>not connected to a cluster</source>
@@ -1376,6 +1364,10 @@
         <translation>此守护进程只支持默认分区方式，订阅已按默认方式添加；请删除该订阅并升级守护进程</translation>
     </message>
     <message>
+        <source>the subscription was added without its webhook, because this daemon is too old; upgrade it</source>
+        <translation>守护进程版本过旧，订阅已添加但未设置 Webhook；请升级守护进程</translation>
+    </message>
+    <message>
         <source>cannot read the whole log of %1: %2</source>
         <translation>无法完整读取 %1 的日志：%2</translation>
     </message>
@@ -1386,6 +1378,10 @@
     <message>
         <source>this cluster runs an older version that does not support reminders; omit the reminder time, or upgrade it</source>
         <translation>此集群版本过旧，不支持提醒；请不填提醒时间，或升级集群</translation>
+    </message>
+    <message>
+        <source>the payment limit was not changed; upgrade all daemons of the cluster</source>
+        <translation>单笔限额未更改；请升级集群的所有守护进程</translation>
     </message>
     <message>
         <source>this cluster runs an older version that cannot list operator actions; upgrade it</source>
@@ -4302,6 +4298,10 @@
     <message>
         <source>%1. Look at its data there, and say how it ended</source>
         <translation>%1。请在该服务器上核对数据，然后记录实际结果</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>警告：%1</translation>
     </message>
     <message>
         <source>transaction %1 is not in the decision record</source>
@@ -8044,8 +8044,8 @@
         <translation>消息代理地址不能包含密码；请使用 --password-file，并将名称中的“@”写作 %1</translation>
     </message>
     <message>
-        <source>certificate files apply only to amqps:// and kafkas:// addresses</source>
-        <translation>证书文件仅适用于 amqps:// 和 kafkas:// 地址</translation>
+        <source>certificate files apply only to amqps://, kafkas:// and https:// addresses</source>
+        <translation>证书文件仅适用于 amqps://、kafkas:// 和 https:// 地址</translation>
     </message>
     <message>
         <source>--cert-file and --key-file must be given together</source>
@@ -8146,6 +8146,42 @@
     <message>
         <source>Redis at %1 reports: %2</source>
         <translation>%1 上的 Redis 报告：%2</translation>
+    </message>
+    <message>
+        <source>some events may be missing, because these logs cannot be read to the end now: %1</source>
+        <translation>以下日志目前无法读到末尾，可能缺少部分事件：%1</translation>
+    </message>
+    <message>
+        <source>publishing has resumed</source>
+        <translation>发布已恢复</translation>
+    </message>
+    <message>
+        <source>the destination has not confirmed the last events</source>
+        <translation>接收方尚未确认最近的事件</translation>
+    </message>
+    <message>
+        <source>%1 (retrying)</source>
+        <translation>%1（正在重试）</translation>
+    </message>
+    <message>
+        <source>a webhook needs a secret: whsec_ and 24 to 64 random bytes in base64. Two are allowed while you replace one</source>
+        <translation>Webhook 需要密钥：whsec_ 加上 24 至 64 个随机字节的 base64 编码。更换密钥期间可同时使用两个</translation>
+    </message>
+    <message>
+        <source>a webhook needs a URL such as https://shop.example.com/webhook, of at most %1 bytes</source>
+        <translation>Webhook 需要形如 https://shop.example.com/webhook 的 URL，最长 %1 字节</translation>
+    </message>
+    <message>
+        <source>a webhook on another machine needs https://</source>
+        <translation>其他机器上的 Webhook 必须使用 https://</translation>
+    </message>
+    <message>
+        <source>a webhook URL must not contain a password; the signature authenticates each request</source>
+        <translation>Webhook 的 URL 不得包含密码；每个请求由签名验证</translation>
+    </message>
+    <message>
+        <source>%1 must be saved as UTF-8</source>
+        <translation>%1 必须以 UTF-8 编码保存</translation>
     </message>
     <message>
         <source>unknown event type "%1"; the types are %2</source>
@@ -8624,24 +8660,8 @@
         <translation>etcd：端点 %1 不是回环地址，因此需要 TLS 及其 CA 证书</translation>
     </message>
     <message>
-        <source>the request is nested more than %1 levels deep</source>
-        <translation>请求的嵌套超过了 %1 层</translation>
-    </message>
-    <message>
-        <source>the field "%1" is given twice</source>
-        <translation>字段“%1”出现了两次</translation>
-    </message>
-    <message>
-        <source>the request is not valid JSON at byte %1</source>
-        <translation>请求在第 %1 字节处不是有效的 JSON</translation>
-    </message>
-    <message>
         <source>the body is not a valid %1</source>
         <translation>请求体不是有效的 %1</translation>
-    </message>
-    <message>
-        <source>the body is not a valid %1: %2</source>
-        <translation>请求体不是有效的 %1：%2</translation>
     </message>
     <message>
         <source>Connect-Protocol-Version must be 1</source>
@@ -8672,12 +8692,40 @@
         <translation>请发送请求头 Content-Type: application/json</translation>
     </message>
     <message>
+        <source>the request is nested more than %1 levels deep</source>
+        <translation>请求的嵌套超过了 %1 层</translation>
+    </message>
+    <message>
+        <source>the field "%1" is given twice</source>
+        <translation>字段“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>the request is not valid JSON at byte %1</source>
+        <translation>请求在第 %1 字节处不是有效的 JSON</translation>
+    </message>
+    <message>
+        <source>%1 is not an amount in minor units; write an integer, such as 12000 for 120.00 EUR</source>
+        <translation>%1 不是以最小货币单位表示的金额；请填写整数，例如用 12000 表示 120.00 EUR</translation>
+    </message>
+    <message>
+        <source>the body is not a valid %1: %2</source>
+        <translation>请求体不是有效的 %1：%2</translation>
+    </message>
+    <message>
+        <source>payment.amount: must not be null; give an amount, or omit the field to use the full remaining amount</source>
+        <translation>payment.amount：不得为 null；请给出金额，或省略此字段以使用全部剩余金额</translation>
+    </message>
+    <message>
         <source>the body of a request can have at most %1 bytes</source>
         <translation>请求体最多为 %1 字节</translation>
     </message>
     <message>
         <source>a request cannot be compressed</source>
         <translation>请求不能压缩</translation>
+    </message>
+    <message>
+        <source>the headers are ambiguous; send either one Content-Length or Transfer-Encoding: chunked</source>
+        <translation>请求头有歧义；请只发送一个 Content-Length，或 Transfer-Encoding: chunked</translation>
     </message>
     <message>
         <source>the request did not arrive within %1 seconds</source>
@@ -10384,6 +10432,10 @@
         <translation>ceiling_minor：%1 是银行内部账户，不能设置余额上限</translation>
     </message>
     <message>
+        <source>limit_minor: %1 is an internal account and cannot have a payment limit</source>
+        <translation>limit_minor：%1 是银行内部账户，不能设置单笔限额</translation>
+    </message>
+    <message>
         <source>day_limit_minor: %1 is an internal account and cannot have a daily limit</source>
         <translation>day_limit_minor：%1 是银行内部账户，不能设置日限额</translation>
     </message>
@@ -10454,10 +10506,6 @@
     <message>
         <source>kind: the name of an internal account must begin with %1/</source>
         <translation>kind：银行内部账户的名称必须以 %1/ 开头</translation>
-    </message>
-    <message>
-        <source>limit_minor: %1 is an internal account and cannot have a payment limit</source>
-        <translation>limit_minor：%1 是银行内部账户，不能设置单笔限额</translation>
     </message>
     <message>
         <source>%1 is an internal account and cannot be closed: payments and settlement need it</source>
@@ -10552,6 +10600,18 @@
         <translation>payment.legs：不能填写，类型 %1 会自动生成分录</translation>
     </message>
     <message>
+        <source>the account already exists for the holder "%1", and was not changed</source>
+        <translation>该账户已存在，持有人为“%1”，未作更改</translation>
+    </message>
+    <message>
+        <source>the account already exists with other settings, and was not changed</source>
+        <translation>该账户已存在且设置不同，未作更改</translation>
+    </message>
+    <message>
+        <source>the account cannot pay, because its payment limit is zero; SetAccount with limit_minor -1 removes the limit</source>
+        <translation>单笔限额为零，该账户无法付款；调用 SetAccount 并将 limit_minor 设为 -1 可取消限额</translation>
+    </message>
+    <message>
         <source>an account of the bank itself, for the first payment that needs it</source>
         <translation>银行内部账户，首次使用时自动开立</translation>
     </message>
@@ -10632,8 +10692,8 @@
         <translation>节点 %1 无响应；请重试，重试只会开立缺少的账户</translation>
     </message>
     <message>
-        <source>alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: specify at least one setting</source>
-        <translation>alone、bank、state、floor_minor、ceiling_minor、day_limit_minor、aliases：请至少指定一项</translation>
+        <source>alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, limit_minor, aliases: specify at least one setting</source>
+        <translation>alone、bank、state、floor_minor、ceiling_minor、day_limit_minor、limit_minor、aliases：请至少指定一项设置</translation>
     </message>
     <message>
         <source>reason: required for this account change</source>
@@ -11732,6 +11792,10 @@
         <translation>添加和重置位置需要 position 或 from_ns 之一；其他操作不接受这两项</translation>
     </message>
     <message>
+        <source>this action takes no webhook</source>
+        <translation>此操作不接受 Webhook</translation>
+    </message>
+    <message>
         <source>rewind subscription "%1" from %2 to %3</source>
         <translation>将订阅“%1”的位置从 %2 重置为 %3</translation>
     </message>
@@ -11748,12 +11812,24 @@
         <translation>恢复订阅“%1”</translation>
     </message>
     <message>
+        <source>remove the webhook of subscription "%1"</source>
+        <translation>移除订阅“%1”的 Webhook</translation>
+    </message>
+    <message>
+        <source>change subscription "%1"</source>
+        <translation>更改订阅“%1”</translation>
+    </message>
+    <message>
         <source>add unmasked subscription "%1" at %2</source>
         <translation>添加未脱敏的订阅“%1”，位置 %2</translation>
     </message>
     <message>
         <source>add subscription "%1" at %2</source>
         <translation>添加订阅“%1”，位置 %2</translation>
+    </message>
+    <message>
+        <source>the cluster's files were copied, moved or restored, so the webhook is not called; if they replace the original, pause and resume the subscription</source>
+        <translation>集群文件曾被复制、移动或从备份恢复，因此不调用 Webhook；如果它们取代了原集群，请先暂停再恢复该订阅</translation>
     </message>
     <message>
         <source>%1. No subscription can be used until %2 is repaired or removed</source>
@@ -11766,6 +11842,14 @@
     <message>
         <source>the limit of %1 subscriptions is reached; remove one first</source>
         <translation>已达到 %1 个订阅的上限；请先移除一个</translation>
+    </message>
+    <message>
+        <source>%1, with a webhook at %2</source>
+        <translation>%1，Webhook 位于 %2</translation>
+    </message>
+    <message>
+        <source>the cluster itself posts subscription "%1" to a webhook; add another subscription</source>
+        <translation>订阅“%1”由集群自行发送到 Webhook；请另外添加一个订阅</translation>
     </message>
     <message>
         <source>subscription "%1" already has a reader; stop that one, or add another subscription</source>
@@ -11806,6 +11890,10 @@
     <message>
         <source>state: must be open, no payments out, frozen, closing or closed</source>
         <translation>state：应为 open、no payments out、frozen、closing 或 closed</translation>
+    </message>
+    <message>
+        <source>limit_minor: specify a limit, or -1 for no limit</source>
+        <translation>limit_minor：请指定限额，或用 -1 表示不限</translation>
     </message>
     <message>
         <source>change: required</source>
@@ -11884,6 +11972,10 @@
         <translation>事件流已有 %1 个读取方，已达上限</translation>
     </message>
     <message>
+        <source>wait_ms: at most %1</source>
+        <translation>wait_ms：最大为 %1</translation>
+    </message>
+    <message>
         <source>the primary gateway at %1 did not respond, so it is unknown whether the request took effect; repeat the request to get its result</source>
         <translation>位于 %1 的主网关未响应，请求是否生效未知；请重复该请求以获取结果</translation>
     </message>
@@ -11912,8 +12004,8 @@
         <translation>现在无法读取节点 %1 的日志</translation>
     </message>
     <message>
-        <source>specify either xid or text</source>
-        <translation>请指定 xid 或 text 之一</translation>
+        <source>specify exactly one of idempotency_key, id, xid and text</source>
+        <translation>idempotency_key、id、xid 和 text 必须且只能指定一个</translation>
     </message>
     <message>
         <source>result: specify paid or unpaid</source>
@@ -12218,6 +12310,14 @@
     <message>
         <source>'%1' matches more than one payment; use one of their keys: %2</source>
         <translation>“%1”匹配多笔支付；请使用其中一个幂等键：%2</translation>
+    </message>
+    <message>
+        <source>no payment has the idempotency key "%1"</source>
+        <translation>没有幂等键为“%1”的付款</translation>
+    </message>
+    <message>
+        <source>no known attempt has paid "%1"</source>
+        <translation>已知的尝试均未支付“%1”</translation>
     </message>
     <message>
         <source>%1: has %2 bytes; the limit is %3</source>
@@ -15980,6 +16080,10 @@
         <translation>余额上限 %1</translation>
     </message>
     <message>
+        <source>limit %1 per payment</source>
+        <translation>单笔限额 %1</translation>
+    </message>
+    <message>
         <source>pays at most %1 a day</source>
         <translation>每日最多付款 %1</translation>
     </message>
@@ -17842,6 +17946,22 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the broker has not confirmed the last events</source>
+        <translation type="vanished">消息代理尚未确认最近的事件</translation>
+    </message>
+    <message>
+        <source>certificate files apply only to amqps:// and kafkas:// addresses</source>
+        <translation type="vanished">证书文件仅适用于 amqps:// 和 kafkas:// 地址</translation>
+    </message>
+    <message>
+        <source>alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: specify at least one setting</source>
+        <translation type="vanished">alone、bank、state、floor_minor、ceiling_minor、day_limit_minor、aliases：请至少指定一项</translation>
+    </message>
+    <message>
+        <source>specify either xid or text</source>
+        <translation type="vanished">请指定 xid 或 text 之一</translation>
     </message>
     <message>
         <source>the store no longer matches the log, and is being compared with it</source>

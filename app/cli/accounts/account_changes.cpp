@@ -15,9 +15,11 @@ namespace indoubt::cli {
 namespace {
 
 struct ChangeOptions {
-    std::string account, node, alone, bank, floor, ceiling, day_limit, to, reason, ticket;
+    std::string account, node, alone, bank, floor, ceiling, day_limit, payment_limit, to, reason, ticket;
     std::vector<std::string> aliases;
     bool outgoing = false, dry_run = false;
+
+    bool sets_limit() const { return !(floor + ceiling + day_limit + payment_limit).empty(); }
 };
 
 std::optional<client::AccountOrder> order_of(Context& context, const ChangeOptions& options) {
@@ -40,7 +42,7 @@ void carry_out(Context& context, client::OperatorClient& client, const client::A
 
 // Amounts are typed in the account's currency, so it has to be known first.
 bool take_bounds(Context& context, client::OperatorClient& client, const ChangeOptions& options, client::AccountOrder& order) {
-    if (options.floor.empty() && options.ceiling.empty() && options.day_limit.empty()) return true;
+    if (!options.sets_limit()) return true;
     const auto row = client::one_account(client, options.account, order.node);
     if (!context.take(row)) return false;
     using Bound = std::optional<std::int64_t> events::AccountSettings::*;
@@ -52,6 +54,11 @@ bool take_bounds(Context& context, client::OperatorClient& client, const ChangeO
         if (!context.take(minor)) return false;
         order.settings.*bound = *minor;
     }
+    if (options.payment_limit.empty()) return true;
+    const auto limit =
+        options.payment_limit == "none" ? base::Amount{-1, row->currency} : base::typed_amount(options.payment_limit, row->currency);
+    if (!context.take(limit)) return false;
+    order.settings.limit_minor = limit->minor;
     return true;
 }
 
@@ -65,7 +72,7 @@ void set(Context& context, const ChangeOptions& options, bool aliases_given) {
         for (const auto& alias : options.aliases)
             *order->settings.aliases += (order->settings.aliases->empty() || alias.empty() ? "" : " ") + alias;
     }
-    const bool bounds = !options.floor.empty() || !options.ceiling.empty() || !options.day_limit.empty();
+    const bool bounds = options.sets_limit();
     if (!bounds && order->settings == events::AccountSettings{})
         return context.fail(
             base::invalid_argument("no setting given; use, for example, --overdraft 500.00, --serial-debits on or --bank HAFBDEH0XXX"));
@@ -135,7 +142,7 @@ base::Result<std::int64_t> typed_bound(const std::string& written, base::Currenc
 
 std::string settings_text(const view::AccountRow& row) {
     events::AccountLine line = view::line_of(row);
-    if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return "";
+    if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor}) return "";
     return events::display_text(view::settings_words(line));
 }
 
@@ -170,6 +177,10 @@ void add_account_changes(CLI::App& account, Context& context) {
         command->add_option("account", options->account, "the account number or an alias")->required();
 
     add_account_limits(*change, options->floor, options->ceiling, options->day_limit);
+    change
+        ->add_option("--payment-limit", options->payment_limit,
+                     "the maximum debit of one payment; 0 allows no debit, and none removes the limit")
+        ->type_name("DECIMAL|none");
     auto* aliases = change
                         ->add_option("--alias", options->aliases,
                                      "an alias, such as phone:+4940123 or card:4471; replaces all existing aliases; '' removes them")

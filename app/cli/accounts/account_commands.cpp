@@ -196,8 +196,7 @@ void print_history(Context& context, const AccountOptions& options, const client
     if (at == 0)
         say("balance {}, on hold {}, available {}{}\n", money(row.posted_minor, row.currency), money(row.held_minor, row.currency),
                    available_text(row),
-                   (row.limit_minor < 0 ? "" : ", limit " + money(row.limit_minor, row.currency) + " per payment") +
-                       (settings_text(row).empty() ? "" : "; " + settings_text(row)));
+                   settings_text(row).empty() ? "" : "; " + settings_text(row));
     else
         say("balance at {}{}: {}\n", is_whole_day(options.at) ? "the start of " : "", options.at, at_minor ? money(*at_minor, row.currency) : why_not_known(row, at_minor));
     if (only_head) return context.message(missing_coverage(found.coverage));

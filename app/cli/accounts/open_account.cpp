@@ -88,6 +88,10 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     auto opened = lost ? restore() : client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;
     if (*opened == 0) context.fail_expectation();
+    if (*opened == 0 && others)
+        for (const auto& row : others->accounts)
+            if (row.account == line.name() && row.holder != line.holder)
+                context.message("the existing account has another holder: " + row.holder);
     if (lost && !(options.floor + options.ceiling + options.day_limit + line.aliases).empty())
         context.message("If another log had a copy of its limits and aliases, that was kept; to change them, use `account set`");
     if (context.json)

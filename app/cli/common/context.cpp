@@ -101,7 +101,9 @@ void Context::tell_of_others() const {
 }
 
 Json error_json(const base::Error& error) {
-    return {{"code", base::status_name(error.code)}, {"reason", base::reason_name(error)}, {"message", error.message}};
+    Json json{{"code", base::status_name(error.code)}, {"reason", base::reason_name(error)}, {"message", error.message}};
+    if (!base::cause_name(error).empty()) json["cause"] = base::cause_name(error);
+    return json;
 }
 
 void Context::fail(const base::Error& error) {

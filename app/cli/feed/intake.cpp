@@ -64,7 +64,7 @@ base::Result<> Intake::receive(brokers::QueueConsumer& queue, std::chrono::milli
 base::Result<> Intake::store(brokers::QueueConsumer& queue, std::vector<brokers::Delivery> batch) {
     std::vector<client::QueueMessage> messages;
     messages.reserve(batch.size());
-    for (const brokers::Delivery& delivery : batch) messages.push_back({delivery.id, delivery.body});
+    for (const brokers::Delivery& delivery : batch) messages.push_back({delivery.id, delivery.body, delivery.traceparent});
 
     // The call runs on another thread, so that this one can keep sending heartbeats.
     std::stop_source cancel;

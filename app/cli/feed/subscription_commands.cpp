@@ -8,6 +8,7 @@
 #include "cli/common/time_given.h"
 #include "cli/feed/feed_commands.h"
 #include "client/api/feed_calls.h"
+#include "messaging/delivery/webhook_sink.h"
 #include "messaging/outbox/position.h"
 #include "messaging/outbox/subscription_text.h"
 #include "view/fold/written_time.h"
@@ -19,7 +20,8 @@ using outbox::SubscriptionAction;
 
 struct SubscriptionOptions {
     outbox::SubscriptionChange change;
-    std::string start = "now", reason;
+    std::string start = "now", reason, secret_file;
+    bool removes_webhook = false;
 };
 
 Json subscription_json(const outbox::Subscription& subscription) {
@@ -29,6 +31,7 @@ Json subscription_json(const outbox::Subscription& subscription) {
             {"types", subscription.types},
             {"full", subscription.full},
             {"partition_by_payment", subscription.partition_by_payment},
+            {"webhook", nullable(subscription.webhook)},
             {"position", subscription.position},
             {"lag_ns", unknown ? Json() : Json(subscription.lag_ns)},
             {"records_behind", unknown ? Json() : Json(subscription.records_behind)},
@@ -54,6 +57,8 @@ void list_subscriptions(Context& context, client::OperatorClient& client) {
                    outbox::lag_unknown(one) ? "-" : count_text(one.records_behind), one.types.empty() ? "all" : join(one.types, ", "),
                    outbox::data_text(one).english(), one.last_error.empty() ? "-" : one.last_error.english()});
     table.print();
+    for (const auto& one : *list)
+        if (!one.webhook.empty()) say("The cluster posts {} to {}.\n", one.name, one.webhook);
 }
 
 base::Result<> set_subscription_start(outbox::SubscriptionChange& change, const std::string& text) {
@@ -75,6 +80,13 @@ void change_subscription(Context& context, client::OperatorClient& client, const
     outbox::SubscriptionChange change = options.change;
     const bool adds = change.action == SubscriptionAction::add;
     if ((adds || change.action == SubscriptionAction::rewind) && !context.take(set_subscription_start(change, options.start))) return;
+    if (change.action == SubscriptionAction::set_webhook && change.webhook.url.empty() != options.removes_webhook)
+        return context.fail(base::invalid_argument("give either --webhook or --no-webhook"));
+    if (!options.secret_file.empty()) {
+        const auto secret = delivery::read_webhook_secret(options.secret_file);
+        if (!context.take(secret)) return;
+        change.webhook.secret = *secret;
+    }
     const auto changed = client.feed().change(change, {context.actor, options.reason});
     if (!context.take(changed)) return;
     if (changed->state == outbox::SubscriptionState::blocked && change.action != SubscriptionAction::remove)
@@ -111,6 +123,15 @@ void add_subscription_commands(CLI::App& app, Context& context) {
     add->add_flag("--full", options->change.full, "include names and full account numbers; this is recorded in the audit log");
     add->add_flag("--partition-by-payment", options->change.partition_by_payment,
                   "give all events of a payment and of its follow-ups the same partition key");
+    auto* set = add_change("set", SubscriptionAction::set_webhook, "Changed", "replace or remove the webhook of a subscription");
+    for (auto* command : {add, set}) {
+        auto* url = command->add_option("--webhook", options->change.webhook.url, "the cluster itself posts the events to this URL")
+                        ->type_name("URL");
+        url->needs(command->add_option("--secret-file", options->secret_file, "a file with the secret that signs the requests")
+                       ->type_name("FILE")
+                       ->needs(url));
+    }
+    set->add_flag("--no-webhook", options->removes_webhook, "remove the webhook, and keep the position");
     group->add_subcommand("list", "list the subscriptions with their state and lag")->callback([&context] {
         context.connected(list_subscriptions);
     });

@@ -156,6 +156,7 @@ const std::map<std::string, std::string>& examples() {
         {"subscription pause", "subscription pause books --reason 'broker maintenance'"},
         {"subscription remove", "subscription remove books"},
         {"subscription resume", "subscription resume books"},
+        {"subscription set", "subscription set shop --webhook https://shop.example.com/webhook --secret-file webhook.secret"},
         {"subscription rewind", "subscription rewind books --to 2026-11-20T09:00:00Z"},
         {"risk", "risk list"},
         {"risk load", "risk load rules.txt --reason 'block a mule account'"},

@@ -45,6 +45,7 @@ Json payment_json(const view::Transaction& row, std::int64_t now_hlc) {
     json["execution_date"] = payment.execution_date.empty() ? Json() : Json(payment.execution_date);
     json["attempts"] = view::attempts_of(row);
     json["xid"] = xid_or_null(row.xid);
+    json["id"] = row.xid.text();
     json["follows"] = payment.follows.empty() ? Json() : Json(payment.follows);
     json["metadata"] = Json::object();
     for (const auto& [key, value] : payment.metadata) json["metadata"][key] = value;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One libcurl transfer with the timeout, cancellation and trust store that webhooks and SMTP share. Private to this library.
+// One libcurl transfer with the timeout, cancellation and trust store that webhooks and SMTP share.
 #pragma once
 #include <curl/curl.h>
 
@@ -20,6 +20,7 @@ class Transfer {
     }
     // Adds an item to a list option. A transfer has only one list.
     void append(CURLoption option, const std::string& item);
+    void clear_list() { m_list.reset(); }  // Call append() before the next transfer.
     // Sends nothing if an option could not be set.
     CURLcode perform() { return m_setup == CURLE_OK ? curl_easy_perform(m_curl.get()) : m_setup; }
     template <typename Value>

@@ -39,6 +39,10 @@ Text with_answer(const Text& problem, std::string answer, const std::string& add
 
 Attempt post(const std::string& address, const std::string& json, const std::atomic<bool>& stop) {
     Transfer transfer(address, "http,https", stop);
+    return post_with(transfer, address, json);
+}
+
+Attempt post_with(Transfer& transfer, const std::string& address, const std::string& json) {
     transfer.append(CURLOPT_HTTPHEADER, "Content-Type: application/json");
     transfer.set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(json.size()));
     transfer.set(CURLOPT_POSTFIELDS, json.c_str());

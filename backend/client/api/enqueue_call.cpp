@@ -13,6 +13,7 @@ Result<std::vector<EnqueueResult>> enqueue_messages(Target& target, const std::v
         v1::QueueMessage& added = *request.add_messages();
         added.set_id(message.id);
         added.set_body(message.body);
+        added.set_traceparent(message.traceparent);
     }
     const auto reply = target.ask(&Stub::Enqueue, request, std::chrono::seconds(60), nullptr, stop);
     if (!reply && reply.error().code == base::ErrorCode::unimplemented)

@@ -27,11 +27,13 @@ outbox::Subscription subscription_from(const v1::Subscription& message) {
             .records_behind = message.records_behind(),
             .acknowledged_ns = message.acknowledged_ns(),
             .unread_nodes = {message.unread_nodes().begin(), message.unread_nodes().end()},
-            .partition_by_payment = message.partition_by_payment()};
+            .partition_by_payment = message.partition_by_payment(),
+            .webhook = message.webhook()};
 }
 
-FeedBatch feed_batch_from(const v1::ReadFeedReply& reply) {
-    FeedBatch batch{{}, reply.position(), reply.caught_up(), {reply.unread_nodes().begin(), reply.unread_nodes().end()}, reply.reader()};
+outbox::Batch feed_batch_from(const v1::ReadFeedReply& reply) {
+    outbox::Batch batch{
+        {}, reply.position(), reply.caught_up(), {reply.unread_nodes().begin(), reply.unread_nodes().end()}, reply.reader()};
     for (const auto& event : reply.events())
         batch.events.push_back({event.id(), event.type(), event.partition_key(), event.json(), event.time_ns()});
     return batch;
@@ -47,6 +49,7 @@ class GrpcFeed final : public FeedCalls {
         message.set_position(request.position);
         for (const auto& type : request.types) message.add_types(type);
         message.set_follow(request.follow);
+        message.set_limit(static_cast<std::uint32_t>(request.limit));
         const auto take_reply = [&take](const v1::ReadFeedReply& reply) { return take(feed_batch_from(reply)); };
         return m_target->read(&Stub::ReadFeed, message, feed_stream_timeout, take_reply, stop);
     }
@@ -75,6 +78,8 @@ class GrpcFeed final : public FeedCalls {
         request.set_partition_by_payment(change.partition_by_payment);
         request.set_position(change.position);
         request.set_from_ns(change.from_ns);
+        request.set_webhook_url(change.webhook.url);
+        request.set_webhook_secret(change.webhook.secret);
         request.set_actor(by.actor);
         request.set_reason(by.reason);
         request.set_idempotency_key(key_or_fresh(by.idempotency_key, "subscription-"));
@@ -84,6 +89,9 @@ class GrpcFeed final : public FeedCalls {
             return base::failed_precondition(
                 msg("the subscription was added with the default partitioning, because this daemon supports no other; remove it, and "
                     "upgrade the daemon"));
+        if (!change.webhook.url.empty() && reply->subscription().webhook().empty())
+            return base::failed_precondition(
+                msg("the subscription was added without its webhook, because this daemon is too old; upgrade it"));
         return subscription_from(reply->subscription());
     }
 

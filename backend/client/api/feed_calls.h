@@ -17,20 +17,13 @@ struct FeedRequest {
     std::string position = {};
     std::vector<std::string> types = {};
     bool follow = false;
-};
-
-struct FeedBatch {
-    std::vector<outbox::Event> events;
-    std::string position;
-    bool caught_up = false;
-    std::vector<std::string> unread_nodes;
-    std::uint64_t reader = 0;
+    std::size_t limit = 0;
 };
 
 // Returned by OperatorClient::feed(). The base class is a source without a feed, and rejects every call.
 class FeedCalls {
   public:
-    using Take = std::function<Result<>(const FeedBatch&)>;
+    using Take = outbox::TakeBatch;
     virtual ~FeedCalls() = default;
     // `take` runs on the caller's thread, and may call acknowledge(). Its error ends the call and is returned. A broken stream is not
     // resumed. `stop` ends the call with UNAVAILABLE.

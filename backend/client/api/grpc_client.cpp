@@ -303,10 +303,13 @@ Result<view::AccountRow> GrpcClient::set_account(const AccountOrder& order, Cove
     if (order.settings.floor_minor) request.set_floor_minor(*order.settings.floor_minor);
     if (order.settings.ceiling_minor) request.set_ceiling_minor(*order.settings.ceiling_minor);
     if (order.settings.day_limit_minor) request.set_day_limit_minor(*order.settings.day_limit_minor);
+    if (order.settings.limit_minor) request.set_limit_minor(*order.settings.limit_minor);
     if (order.settings.aliases) request.set_aliases(*order.settings.aliases);
     if (order.settings.bank) request.set_bank(*order.settings.bank);
     const auto reply = m_target->ask(&Stub::SetAccount, request, act, coverage);
     if (!reply) return reply.error();
+    if (order.settings.limit_minor && reply->account().limit_minor() != *order.settings.limit_minor)
+        return base::failed_precondition(msg("the payment limit was not changed; upgrade all daemons of the cluster"));
     return from_message(reply->account());
 }
 

@@ -83,7 +83,7 @@ struct SubmitReply {
 
 // A payment request as a broker delivered it, and what to do with it (queue.proto).
 struct QueueMessage {
-    std::string id, body;
+    std::string id, body, traceparent = {};
 };
 struct EnqueueResult {
     enum class Disposition : std::uint8_t { retry, acknowledge, dead_letter } disposition = Disposition::retry;

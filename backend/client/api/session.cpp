@@ -135,7 +135,7 @@ class Session : public SingleStream {
                     waiting = &last.mapped();
                 }
             }
-            if (failed) waiting->done(base::Error{static_cast<base::ErrorCode>(result.code()), Text::decoded(result.error(), result.error_ids()), base::reason_named(result.reason())});
+            if (failed) waiting->done(base::Error{static_cast<base::ErrorCode>(result.code()), Text::decoded(result.error(), result.error_ids()), base::reason_named(result.cause().empty() ? result.reason() : result.cause())});
             else waiting->done(from_message(result.reply()));
         }
         std::lock_guard lock(m_mutex);
@@ -223,6 +223,7 @@ class Session : public SingleStream {
         m_writing = true;
         v1::PayRequest request;
         request.set_allow_duplicates(m_allow_duplicates);
+        request.set_omit_status(true);
         if (m_queued.compare_size() > 0) {
             take(*m_queued.mutable_compare(), *request.mutable_compare());
             request.set_compare_ends(m_queued.compare_ends() && m_queued.compare_size() == 0);

@@ -65,6 +65,7 @@ void Requests::deliver(const Pending& pending, const runtime::OutAnswer& answer)
     progress.duplicate = answer.duplicate;
     progress.parked_until = answer.parked_until;
     progress.held = answer.held;
+    if (answer.key_reused) progress.reason = base::ReasonCode::key_reused;
     pending.progress(progress);
 }
 

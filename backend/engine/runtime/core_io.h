@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "engine/commit/machine.h"
 #include "engine/ports/accounts.h"
@@ -168,7 +169,9 @@ struct OutAnswer {  // to a client or operator
     std::string parked_until = {};                               // it is kept, and begins on this day
     bool held = false;                                           // with parked_until: it begins only if a reviewer releases it
     std::shared_ptr<const events::StoreReport> store = nullptr;  // answers a StoreRequest, which the shell serves
+    bool key_reused = false;                                     // why it was rejected
     void reject(const base::Error& error) {
+        key_reused = error.reason == base::ReasonCode::key_reused;
         code = error.code;
         text = error.message;
     }

@@ -12,6 +12,7 @@
 
 #include "base/account_number.h"
 #include "base/limits.h"
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "events/clearing_leg.h"
@@ -139,15 +140,15 @@ bool repeats_stored(const events::Payment& stored, const events::Payment& asked)
 
 base::Error key_used_by(const std::string& idempotency_key, const base::Xid& other) {
     return base::invalid_argument(msg("idempotency_key: \"%1\" was already used for a different payment, %2; no money was moved. Use a "
-                                      "new key, or resend the original payment unchanged", idempotency_key, other.short_text()));
+                                      "new key, or resend the original payment unchanged", idempotency_key, other.short_text()), base::ReasonCode::key_reused);
 }
 
 base::Error key_stored_for(const events::Record& scheduled) {
     if (scheduled.payment->queued)
         return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to an earlier request from a queue; this payment was not accepted. "
-                                          "Use a new key", scheduled.idempotency_key));
+                                          "Use a new key", scheduled.idempotency_key), base::ReasonCode::key_reused);
     return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to a different payment, scheduled for %2; this payment was not "
-                                      "accepted. Use a new key, or resend the original payment unchanged", scheduled.idempotency_key, scheduled.parking->due));
+                                      "accepted. Use a new key, or resend the original payment unchanged", scheduled.idempotency_key, scheduled.parking->due), base::ReasonCode::key_reused);
 }
 
 std::string digest_text(const base::Digest128& digest) {

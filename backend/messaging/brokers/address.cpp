@@ -165,14 +165,19 @@ base::Result<Address> parse_address(std::string_view text) {
     return address;
 }
 
-base::Result<Credentials> load_credentials(const Address& address, const CredentialFiles& files) {
+base::Result<> check_certificate_files(const CredentialFiles& files, bool uses_tls) {
     for (const std::string& path : {files.ca, files.certificate, files.key}) {
         if (path.empty()) continue;
-        if (!address.tls) return base::invalid_argument(msg("certificate files apply only to amqps:// and kafkas:// addresses"));
+        if (!uses_tls) return base::invalid_argument(msg("certificate files apply only to amqps://, kafkas:// and https:// addresses"));
         if (const auto content = base::read_file(path, pem_bytes_max); !content) return content.error();
     }
     if (files.certificate.empty() != files.key.empty())
         return base::invalid_argument(msg("--cert-file and --key-file must be given together"));
+    return base::Ok{};
+}
+
+base::Result<Credentials> load_credentials(const Address& address, const CredentialFiles& files) {
+    if (const auto usable = check_certificate_files(files, address.tls); !usable) return usable.error();
     if (files.password.empty()) {
         if (!address.user.empty()) return base::invalid_argument(msg("the user %1 needs a password; use --password-file", address.user));
         return Credentials{{}, files};

@@ -38,6 +38,7 @@ struct Credentials {
     CredentialFiles files;
 };
 
+base::Result<> check_certificate_files(const CredentialFiles& files, bool uses_tls);
 // Reads the password, and checks that the files are readable and apply to the address.
 base::Result<Credentials> load_credentials(const Address& address, const CredentialFiles& files);
 

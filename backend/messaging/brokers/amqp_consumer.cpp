@@ -17,12 +17,22 @@ bool rejects_argument(const amqp_rpc_reply_t& reply) {
            static_cast<const amqp_channel_close_t*>(reply.reply.decoded)->reply_code == AMQP_PRECONDITION_FAILED;
 }
 
-bool has_stream_offset(const amqp_frame_t& frame) {
-    if (frame.frame_type != AMQP_FRAME_HEADER || frame.payload.properties.class_id != AMQP_BASIC_CLASS) return false;
+// Null if the frame has no such header.
+const amqp_field_value_t* header_of(const amqp_frame_t& frame, std::string_view name) {
+    if (frame.frame_type != AMQP_FRAME_HEADER || frame.payload.properties.class_id != AMQP_BASIC_CLASS) return nullptr;
     const auto* properties = static_cast<const amqp_basic_properties_t*>(frame.payload.properties.decoded);
-    return (properties->_flags & AMQP_BASIC_HEADERS_FLAG) != 0 &&
-           std::ranges::any_of(std::span(properties->headers.entries, static_cast<std::size_t>(properties->headers.num_entries)),
-                               [](const amqp_table_entry_t& entry) { return to_view(entry.key) == stream_offset; });
+    if ((properties->_flags & AMQP_BASIC_HEADERS_FLAG) == 0) return nullptr;
+    for (const amqp_table_entry_t& entry :
+         std::span(properties->headers.entries, static_cast<std::size_t>(properties->headers.num_entries)))
+        if (to_view(entry.key) == name) return &entry.value;
+    return nullptr;
+}
+
+std::string_view traceparent_of(const amqp_frame_t& frame) {
+    constexpr std::size_t bytes_max = 128;  // A longer one is invalid, or has fields of a later version that are not kept.
+    const auto* header = header_of(frame, "traceparent");
+    const bool is_text = header && (header->kind == AMQP_FIELD_KIND_UTF8 || header->kind == AMQP_FIELD_KIND_BYTES);
+    return is_text ? to_view(header->value.bytes).substr(0, bytes_max) : std::string_view();
 }
 
 // Assembles messages from frames, because amqp_consume_message() has neither a size limit nor a timeout for the body.
@@ -40,7 +50,7 @@ class AmqpConsumer final : public QueueConsumer {
             if (!frame) return complete;
             if (frame->frame_type == AMQP_FRAME_METHOD && frame->payload.method.id == AMQP_BASIC_CANCEL_METHOD)
                 return base::unavailable(msg("RabbitMQ has cancelled the consumer; the queue was deleted or is unavailable"));
-            if (m_may_be_stream && has_stream_offset(*frame))
+            if (m_may_be_stream && header_of(*frame, stream_offset))
                 return base::invalid_argument(msg("the queue is a stream, which does not remember what was consumed; use a quorum queue"));
             if (add(*frame)) complete.push_back(std::exchange(m_partial, {}));
         }
@@ -64,6 +74,7 @@ class AmqpConsumer final : public QueueConsumer {
                 const auto* properties = static_cast<const amqp_basic_properties_t*>(frame.payload.properties.decoded);
                 if (frame.payload.properties.class_id == AMQP_BASIC_CLASS && (properties->_flags & AMQP_BASIC_MESSAGE_ID_FLAG) != 0)
                     m_partial.id = to_view(properties->message_id);
+                m_partial.traceparent = traceparent_of(frame);
                 m_missing_bytes = frame.payload.properties.body_size;
                 return m_missing_bytes == 0;
             }

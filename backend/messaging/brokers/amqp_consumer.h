@@ -14,7 +14,7 @@ namespace indoubt::brokers {
 
 struct Delivery {
     std::uint64_t tag = 0;  // valid only for the consumer that received it
-    std::string id, body;
+    std::string id, body, traceparent;
 };
 
 class QueueConsumer {

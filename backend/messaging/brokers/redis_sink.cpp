@@ -31,18 +31,19 @@ class RedisSink final : public Sink {
         if (m_address.database != 0) append({"SELECT", std::to_string(m_address.database)});
         append({"PING"});
         auto connected = check_replies();
-        // Without this check, every retry would add its events again while a replica is missing.
-        return connected && m_address.replicas > 0 ? wait_for_replicas() : connected;
+        // Without this check, every new run would add its events again while a replica is missing.
+        return connected && m_address.replicas > 0 ? wait_for_replicas([](const Text& cause) { return base::unavailable(cause); })
+                                                   : connected;
     }
 
-    base::Result<> send(std::span<const outbox::Event>& messages, const WhileWaiting&) override {
+    base::Result<> send(std::span<const outbox::Event>& messages, const WhileWaiting& while_waiting) override {
         append({"MULTI"});
         if (auto begun = check_replies(); !begun) return begun;  // Otherwise the commands would run outside a transaction.
         for (const outbox::Event& message : messages)
             append({"XADD", m_address.path, "*", "id", message.id, "type", message.type, "event", message.json});
         append({"EXEC"});
         auto added = check_replies();
-        if (added && m_address.replicas > 0 && !messages.empty()) added = wait_for_replicas();
+        if (added && m_address.replicas > 0 && !messages.empty()) added = wait_for_replicas(while_waiting);
         if (added) messages = {};
         return added;
     }
@@ -72,14 +73,18 @@ class RedisSink final : public Sink {
 
   private:
     // Redis replicates asynchronously, so its own reply does not survive a failover.
-    base::Result<> wait_for_replicas() {
-        append({"WAIT", std::to_string(m_address.replicas), std::to_string(replica_timeout_ms)});
-        const RedisReply reply = next_reply();
-        if (!reply) return connection_error();
-        if (reply->type == REDIS_REPLY_ERROR) return server_error(*reply);
-        if (reply->integer >= m_address.replicas) return base::Ok{};
-        return base::unavailable(msg("only %1 of %2 replicas of Redis at %3 have confirmed the events", reply->integer, m_address.replicas,
-                                     m_address.hosts_text()));
+    // WAIT covers only the writes of its own connection, so it is repeated here. A new connection would have to add the events again.
+    base::Result<> wait_for_replicas(const WhileWaiting& while_waiting) {
+        for (;;) {
+            append({"WAIT", std::to_string(m_address.replicas), std::to_string(replica_timeout_ms)});
+            const RedisReply reply = next_reply();
+            if (!reply) return connection_error();
+            if (reply->type == REDIS_REPLY_ERROR) return server_error(*reply);
+            if (reply->integer >= m_address.replicas) return base::Ok{};
+            const Text cause = msg("only %1 of %2 replicas of Redis at %3 have confirmed the events", reply->integer, m_address.replicas,
+                                   m_address.hosts_text());
+            if (auto waits = while_waiting(cause); !waits) return waits;
+        }
     }
 
     void append(std::initializer_list<std::string_view> command) {

@@ -1,32 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A destination for events. Blocking; one thread. Discard a sink after any error. The program must ignore SIGPIPE.
-// UNAVAILABLE means that a retry may succeed. The other codes point to the configuration: credentials, certificates or names.
+// Opens the sinks of message brokers.
 #pragma once
-#include <functional>
-#include <memory>
-#include <span>
-
 #include "messaging/brokers/address.h"
-#include "messaging/outbox/event.h"
+#include "messaging/delivery/sink.h"
 
 namespace indoubt::brokers {
 
-// A sink calls this several times a second while it waits for its broker, with the cause if it knows one. An error ends the wait.
-using WhileWaiting = std::function<base::Result<>(const Text& cause)>;
-
-class Sink {
-  public:
-    virtual ~Sink() = default;
-
-    // Returns when the broker has confirmed all messages, or with an error. Removes the confirmed ones from the front of `messages`.
-    virtual base::Result<> send(std::span<const outbox::Event>& messages, const WhileWaiting& while_waiting) = 0;
-    // Call this every few seconds while there is nothing to send.
-    virtual base::Result<> keep_alive() { return base::Ok{}; }
-    // The broker's settings that can lose confirmed messages.
-    virtual std::vector<Text> warnings() { return {}; }
-};
-
-using OpenedSink = base::Result<std::unique_ptr<Sink>>;
+using delivery::OpenedSink;
+using delivery::Sink;
+using delivery::WhileWaiting;
 
 OpenedSink open_amqp_sink(const Address& address, const Credentials& credentials);
 OpenedSink open_kafka_sink(const Address& address, const Credentials& credentials);

@@ -103,17 +103,17 @@ class DataWriter {
         m_json.text("currency", currency.code());
         m_json.close('}');
     }
-    void account(NodeId node, const std::string& number, const std::string& bank) {
+    void account(NodeId node, const std::string& name, const std::string& number, const std::string& bank) {
         m_json.text("node", node.name());
         m_json.text("account", m_encoding.full ? number : masked_number(node, number));
-        m_json.text("account_id", m_encoding.account_id(node, events::account_name(number, bank)));
+        m_json.text("account_id", m_encoding.account_id(node, name));
         m_json.text("bic", bank);
     }
     void legs() {
         m_json.open("legs", '[');
         for (const events::Leg* leg : legs_of(m_fact)) {
             m_json.open({}, '{');
-            account(leg->node, leg->account, leg->bank);
+            account(leg->node, leg->name(), leg->account, leg->bank);
             m_json.text("kind", word(leg->kind));
             money("amount", leg->signed_minor(), leg->amount.currency);
             m_json.close('}');
@@ -158,7 +158,9 @@ class DataWriter {
     void account_change(const events::AccountLine& line) {
         const bool opened = m_record.kind == events::RecordKind::account;
         m_json.text("change", opened ? "opened" : m_record.kind == events::RecordKind::lost ? "recovered" : "updated");
-        account(m_fact.node, line.account, line.bank);
+        // A bank that is assigned later does not become a part of the name.
+        account(m_fact.node, m_record.kind == events::RecordKind::account_set ? m_record.text.english() : line.name(), line.account,
+                line.bank);
         personal("holder", line.holder);
         m_json.text("currency", line.currency.code());
         m_json.text("kind", word(line.kind));

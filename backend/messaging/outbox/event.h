@@ -2,6 +2,7 @@
 // The types of business events, and an event as it leaves the cluster.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -39,5 +40,15 @@ struct Event {
     std::string json;                     // a CloudEvent on one line, without a line break
     std::int64_t time_ns = 0;
 };
+
+// ReadFeedReply in feed.proto describes the fields.
+struct Batch {
+    std::vector<Event> events;
+    std::string position;
+    bool caught_up = false;
+    std::vector<std::string> unread_nodes;
+    std::uint64_t reader = 0;
+};
+using TakeBatch = std::function<base::Result<>(const Batch&)>;
 
 }  // namespace indoubt::outbox

@@ -10,7 +10,12 @@
 namespace indoubt::outbox {
 
 enum class SubscriptionState : std::uint8_t { unknown, disconnected, connected, failing, paused, blocked };
-enum class SubscriptionAction : std::uint8_t { unknown, add, rewind, remove, pause, resume };
+enum class SubscriptionAction : std::uint8_t { unknown, add, rewind, remove, pause, resume, set_webhook };
+
+struct Webhook {
+    std::string url, secret;  // Both are confidential. An empty URL means that there is no webhook.
+    bool operator==(const Webhook&) const = default;
+};
 
 struct Subscription {
     std::string name;
@@ -24,6 +29,7 @@ struct Subscription {
     std::int64_t acknowledged_ns = 0;
     std::vector<std::string> unread_nodes;
     bool partition_by_payment = false;
+    std::string webhook = {};
 };
 
 struct SubscriptionChange {
@@ -34,6 +40,7 @@ struct SubscriptionChange {
     std::string position = {};
     std::int64_t from_ns = 0;
     bool partition_by_payment = false;
+    Webhook webhook = {};
 };
 
 struct Acknowledgement {

@@ -13,7 +13,7 @@ namespace indoubt::subscriptions {
 namespace {
 
 using Json = nlohmann::ordered_json;
-constexpr int file_format = 1;
+constexpr int file_format = 2, format_without_webhooks = 1;
 
 base::Error damaged(const Text& why) { return base::data_loss(msg("cannot read %1: %2", file_name, why)); }
 
@@ -38,6 +38,11 @@ base::Result<Table> table_of(const Json& json) {
                        .acknowledged_ns = entry.at("acknowledged_ns").get<std::int64_t>(),
                        .last_error = entry.at("last_error").get<std::string>(),
                        .partition_by_payment = entry.value("partition_by_payment", false)};
+        if (!entry.contains("webhook")) continue;
+        const Json& webhook = entry.at("webhook");
+        table[name].webhook = {webhook.at("url").get<std::string>(), webhook.at("secret").get<std::string>()};
+        table[name].webhook_incarnation = webhook.at("incarnation").get<base::Incarnation>();
+        table[name].webhook_directory = webhook.at("directory").get<std::uint64_t>();
     }
     return table;
 }
@@ -56,7 +61,8 @@ base::Result<> check_name(std::string_view name) {
 
 std::string file_text(const Table& table) {
     Json entries = Json::object();
-    for (const auto& [name, stored] : table)
+    int format = format_without_webhooks;
+    for (const auto& [name, stored] : table) {
         entries[name] = {{"types", outbox::short_names(stored.types)},
                          {"full", stored.full},
                          {"paused", stored.paused},
@@ -64,7 +70,14 @@ std::string file_text(const Table& table) {
                          {"acknowledged_ns", stored.acknowledged_ns},
                          {"last_error", stored.last_error},
                          {"partition_by_payment", stored.partition_by_payment}};
-    return Json{{"format", file_format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+        if (stored.webhook.url.empty()) continue;
+        entries[name]["webhook"] = {{"url", stored.webhook.url},
+                                    {"secret", stored.webhook.secret},
+                                    {"incarnation", stored.webhook_incarnation},
+                                    {"directory", stored.webhook_directory}};
+        format = file_format;
+    }
+    return Json{{"format", format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 base::Result<Table> parse_file(std::string_view text) {

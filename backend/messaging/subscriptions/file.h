@@ -9,6 +9,7 @@
 #include "base/result.h"
 #include "messaging/outbox/event.h"
 #include "messaging/outbox/position.h"
+#include "messaging/outbox/subscription.h"
 
 namespace indoubt::subscriptions {
 
@@ -23,6 +24,10 @@ struct Stored {
     std::int64_t acknowledged_ns = 0;
     std::string last_error = {};
     bool partition_by_payment = false;
+    outbox::Webhook webhook = {};
+    // When the webhook was set or resumed: the highest incarnation of any node, and the identity of the data directory.
+    base::Incarnation webhook_incarnation = 0;
+    std::uint64_t webhook_directory = 0;
     friend bool operator==(const Stored&, const Stored&) = default;
 };
 using Table = std::map<std::string, Stored>;  // by name

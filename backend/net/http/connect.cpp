@@ -3,7 +3,6 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/escaping.h>
-#include <google/protobuf/unknown_field_set.h>
 #include <google/protobuf/util/json_util.h>
 #include <grpcpp/generic/generic_stub.h>
 
@@ -11,11 +10,11 @@
 #include <array>
 #include <charconv>
 #include <nlohmann/json.hpp>
-#include <set>
 
 #include "base/reason_code.h"
-#include "base/utf8.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
+#include "net/http/json_request.h"
+#include "net/http/openapi.h"
 #include "net/transport/channel.h"
 #include "net/transport/status.h"
 
@@ -27,7 +26,6 @@ using google::protobuf::Message;
 using Stub = grpc::TemplatedGenericStub<Message, Message>;
 
 constexpr std::string_view json_type = "application/json", binary_type = "application/proto";
-constexpr int json_depth_max = 32;
 constexpr std::int64_t default_timeout_ms = 60'000;
 
 struct Code {
@@ -55,79 +53,21 @@ constexpr std::array<Code, 17> codes{{{"unknown", 500},
 
 Response error_response(const base::Error& error, int status = 0) {
     const Code& code = codes.at(static_cast<std::size_t>(error.code) % codes.size());
-    google::protobuf::UnknownFieldSet fields;  // Debian has no C++ class for google.rpc.ErrorInfo.
-    fields.AddLengthDelimited(1, std::string(base::reason_name(error)));
-    fields.AddLengthDelimited(2, "indoubt");
-    std::string info;
-    fields.SerializeToString(&info);
-    info = absl::Base64Escape(info);
+    std::string info = absl::Base64Escape(transport::error_info(error));
     std::erase(info, '=');
-    const nlohmann::ordered_json detail{
+    nlohmann::ordered_json detail{
         {"type", "google.rpc.ErrorInfo"}, {"value", info}, {"debug", {{"reason", base::reason_name(error)}, {"domain", "indoubt"}}}};
+    if (!base::cause_name(error).empty()) detail["debug"]["metadata"]["cause"] = base::cause_name(error);
     const nlohmann::ordered_json body{
         {"code", code.name}, {"message", error.message.english()}, {"details", nlohmann::ordered_json::array({detail})}};
     return {status == 0 ? code.status : status, std::string(json_type),
             body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"};
 }
 
-// Protobuf's parser accepts sloppy JSON, and lets the second of two equal keys win.
-class StrictJson final : public nlohmann::json_sax<nlohmann::json> {
-  public:
-    const Text& problem() const { return m_problem; }
-
-    bool start_object(std::size_t) override {
-        m_keys.emplace_back();
-        m_in_map = m_last_key == "metadata";
-        return m_keys.size() <= json_depth_max || fail(msg("the request is nested more than %1 levels deep", json_depth_max));
-    }
-    bool end_object() override {
-        m_keys.pop_back();
-        m_in_map = false;
-        return true;
-    }
-    bool start_array(std::size_t size) override { return start_object(size); }
-    bool end_array() override { return end_object(); }
-    // A field has two names, such as idempotency_key and idempotencyKey. The keys of a map are compared as they are.
-    bool key(std::string& name) override {
-        m_last_key = m_in_map ? name : absl::AsciiStrToLower(name);
-        if (!m_in_map) std::erase(m_last_key, '_');
-        return m_keys.back().insert(m_last_key).second || fail(msg("the field \"%1\" is given twice", base::beginning(name, 100)));
-    }
-    bool parse_error(std::size_t position, const std::string&, const nlohmann::json::exception&) override {
-        return fail(msg("the request is not valid JSON at byte %1", position));
-    }
-    bool null() override { return true; }
-    bool boolean(bool) override { return true; }
-    bool number_integer(number_integer_t) override { return true; }
-    bool number_unsigned(number_unsigned_t) override { return true; }
-    bool number_float(number_float_t, const std::string&) override { return true; }
-    bool string(std::string&) override { return true; }
-    bool binary(binary_t&) override { return true; }
-
-  private:
-    bool fail(Text problem) {
-        m_problem = std::move(problem);
-        return false;
-    }
-
-    std::vector<std::set<std::string>> m_keys;
-    std::string m_last_key;
-    bool m_in_map = false;
-    Text m_problem;
-};
-
 base::Result<> parse_body(std::string_view body, bool json, Message& request) {
-    if (!json) {
-        if (request.ParseFromArray(body.data(), static_cast<int>(body.size()))) return base::Ok{};
-        return base::invalid_argument(msg("the body is not a valid %1", request.GetTypeName()));
-    }
-    if (body.starts_with("\xEF\xBB\xBF")) body.remove_prefix(3);
-    if (body.empty()) return base::Ok{};
-    if (StrictJson strict; !nlohmann::json::sax_parse(body, &strict)) return base::invalid_argument(strict.problem());
-    const auto parsed = google::protobuf::util::JsonStringToMessage({body.data(), body.size()}, &request);
-    if (parsed.ok()) return base::Ok{};
-    return base::invalid_argument(
-        msg("the body is not a valid %1: %2", request.GetTypeName(), base::beginning(parsed.message().as_string(), 300)));
+    if (json) return parse_json_request(body, request);
+    if (request.ParseFromArray(body.data(), static_cast<int>(body.size()))) return base::Ok{};
+    return base::invalid_argument(msg("the body is not a valid %1", request.GetTypeName()));
 }
 
 base::Result<> copy_headers(const Request& request, grpc::ClientContext& context) {
@@ -178,6 +118,8 @@ grpc::Status call(Stub& stub, grpc::ClientContext& context, const Request& reque
 }
 
 Response serve(Stub& stub, const Request& request) {
+    if (request.path == "/openapi.json" && (request.method == "GET" || request.method == "HEAD"))
+        return {200, std::string(json_type), openapi_description()};
     const auto* method = method_of(request.path);
     if (!method)
         return error_response({ErrorCode::unimplemented, msg("there is no such method; the path is /indoubt.v1.OperatorService/METHOD")},
@@ -204,7 +146,8 @@ Response serve(Stub& stub, const Request& request) {
 }
 
 Response refuse(int status, const Text& why) {
-    const ErrorCode code = status == 408   ? ErrorCode::deadline_exceeded
+    const ErrorCode code = status == 400   ? ErrorCode::invalid_argument
+                           : status == 408 ? ErrorCode::deadline_exceeded
                            : status == 415 ? ErrorCode::unimplemented
                            : status == 503 ? ErrorCode::unavailable
                                            : ErrorCode::resource_exhausted;

@@ -6,6 +6,7 @@
 #include <httplib.h>
 #include <netinet/tcp.h>
 #include <poll.h>
+#include <algorithm>
 
 #include <atomic>
 #include <charconv>
@@ -15,6 +16,7 @@
 #include <thread>
 
 #include "net/security/host_port.h"
+#include "net/security/token.h"
 
 namespace indoubt::http {
 namespace {
@@ -33,6 +35,19 @@ struct Refusal {
 };
 
 Refusal body_too_large() { return {413, msg("the body of a request can have at most %1 bytes", body_bytes_max)}; }
+
+// RFC 9112, sections 5.1 and 6.3: a proxy might see the end of such a request at another place.
+bool has_ambiguous_length(const httplib::Request& request) {
+    const auto has_space = [](const auto& header) { return header.first.find_first_of(" \t") != std::string::npos; };
+    if (std::ranges::any_of(request.headers, has_space)) return true;
+    if (const std::size_t encodings = request.headers.count("Transfer-Encoding"); encodings > 0)
+        return encodings > 1 || request.has_header("Content-Length") ||
+               ::strcasecmp(request.get_header_value("Transfer-Encoding").c_str(), "chunked") != 0;
+    const auto lengths = request.headers.equal_range("Content-Length");
+    return std::any_of(lengths.first, lengths.second, [&](const auto& length) {
+        return length.second != lengths.first->second || length.second.find_first_not_of("0123456789") != std::string::npos;
+    });
+}
 
 // Once it has a refusal, httplib can neither read nor write.
 class Connection final : public httplib::Stream {
@@ -66,6 +81,8 @@ class Connection final : public httplib::Stream {
             bytes > body_bytes_max)
             m_refusal = body_too_large();
         if (!encoding.empty() && encoding != "identity") m_refusal = {415, msg("a request cannot be compressed")};
+        if (has_ambiguous_length(request))
+            m_refusal = {400, msg("the headers are ambiguous; send either one Content-Length or Transfer-Encoding: chunked")};
     }
 
     bool abandoned() const {
@@ -233,6 +250,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
 
     void respond(const httplib::Request& request, httplib::Response& response) const {
         const auto header = [&](const char* name) { return request.get_header_value(name); };
+        if (m_serving->refusal()) return;
         const Refusal too_large = body_too_large();
         const Response answer =
             request.body.size() > body_bytes_max
@@ -240,7 +258,10 @@ class BoundedServer final : public http::Server, private httplib::Server {
                 : m_handlers.serve({request.method, request.path, request.body, header, [] { return m_serving->abandoned(); }});
         response.status = answer.status;
         response.set_content(answer.body, answer.content_type.c_str());
-        if (answer.status == 401) response.set_header("WWW-Authenticate", "Bearer");
+        if (answer.status == 401)
+            response.set_header("WWW-Authenticate",
+                                std::string(R"(Bearer realm="indoubt")") +
+                                    (security::bearer_token(header("Authorization")) ? R"(, error="invalid_token")" : ""));
         if (answer.status == 405) response.set_header("Allow", "POST");
     }
 
@@ -282,7 +303,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
         return true;
     }
 
-    static inline thread_local const Connection* m_serving = nullptr;  // httplib does not pass the connection to a handler.
+    static inline thread_local Connection* m_serving = nullptr;  // httplib does not pass the connection to a handler.
     TlsContext m_tls;
     http::Handlers m_handlers;
     std::string m_url;

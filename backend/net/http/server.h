@@ -28,7 +28,7 @@ struct Response {
 
 struct Handlers {
     std::function<Response(const Request&)> serve;
-    // For a request that exceeds a limit, with the status 408, 413, 431 or 503, or that is compressed, with 415.
+    // For a request that exceeds a limit, with the status 408, 413, 431 or 503, that is compressed (415), or ambiguous (400).
     std::function<Response(int status, const Text& why)> refuse;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/security/token.h"
 
+#include <cctype>
 #include <openssl/crypto.h>
 #include <openssl/rand.h>
 #include <openssl/sha.h>
@@ -72,6 +73,12 @@ base::Result<std::string> read_token_file(const std::filesystem::path& path) {
 bool same_token(std::string_view given, std::string_view expected) {
     // The length of a token is no secret; its content is.
     return given.size() == expected.size() && !expected.empty() && CRYPTO_memcmp(given.data(), expected.data(), expected.size()) == 0;
+}
+
+std::optional<std::string_view> bearer_token(std::string_view authorization) {
+    const auto lower = [](unsigned char c) { return std::tolower(c); };
+    if (!std::ranges::equal(authorization.substr(0, token_scheme.size()), token_scheme, {}, lower, lower)) return std::nullopt;
+    return authorization.substr(std::min(authorization.find_first_not_of(' ', token_scheme.size()), authorization.size()));
 }
 
 }  // namespace indoubt::security

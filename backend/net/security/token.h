@@ -5,6 +5,7 @@
 #pragma once
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -31,5 +32,7 @@ bool same_token(std::string_view given, std::string_view expected);
 // "authorization: Bearer TOKEN" in the metadata of every call.
 inline constexpr std::string_view token_header = "authorization";
 inline constexpr std::string_view token_scheme = "Bearer ";
+// The token in that header, whose scheme is not case-sensitive. Nothing if it has another scheme.
+std::optional<std::string_view> bearer_token(std::string_view authorization);
 
 }  // namespace indoubt::security

@@ -12,4 +12,6 @@ grpc::Status to_status(const base::Error& error);
 // The reason is general if the status has no details, or none that this version knows.
 base::Error to_error(const grpc::Status& status);
 
+std::string error_info(const base::Error& error);  // a serialized google.rpc.ErrorInfo
+
 }  // namespace indoubt::transport

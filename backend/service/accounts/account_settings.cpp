@@ -39,6 +39,8 @@ Result<> kind_allows(events::AccountKind kind, NodeId node, const std::string& n
             msg("floor_minor: %1 is an internal account and cannot have an overdraft or a minimum balance", name));
     if (changes.ceiling_minor.value_or(0) != 0 && !may_have_ceiling)
         return base::failed_precondition(msg("ceiling_minor: %1 is an internal account and cannot have a maximum balance", name));
+    if (changes.limit_minor.value_or(-1) >= 0)
+        return base::failed_precondition(msg("limit_minor: %1 is an internal account and cannot have a payment limit", name));
     if (changes.day_limit_minor.value_or(0) != 0)
         return base::failed_precondition(msg("day_limit_minor: %1 is an internal account and cannot have a daily limit", name));
     return base::Ok{};
@@ -120,21 +122,20 @@ Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
     if (is_of_bank(line.kind) && types::purpose_of(node, line.account).empty())
         return base::invalid_argument(msg("kind: the name of an internal account must begin with %1/", node.name()));
     if (auto none = names_no_card(line.aliases); !none) return none;
-    if (is_of_bank(line.kind) && line.limit_minor >= 0)
-        return base::failed_precondition(msg("limit_minor: %1 is an internal account and cannot have a payment limit", line.account));
     return kind_allows(line.kind, node, line.account,
                        {.state = line.state,
                         .floor_minor = line.floor_minor,
                         .ceiling_minor = line.ceiling_minor,
                         .day_limit_minor = line.day_limit_minor,
-                        .aliases = line.aliases});
+                        .aliases = line.aliases,
+                        .limit_minor = line.limit_minor});
 }
 
 Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
     if (is_of_bank(row.kind) && closes(settings))
         return base::failed_precondition(
             msg("%1 is an internal account and cannot be closed: payments and settlement need it", row.account));
-    if (row.state == events::AccountState::closed && (settings.floor_minor || settings.ceiling_minor || settings.day_limit_minor))
+    if (row.state == events::AccountState::closed && settings.sets_limit())
         return base::failed_precondition(msg("account %1 is closed, so its limits cannot be changed", view::full_name(row)));
     if (auto none = names_no_card(settings.aliases.value_or("")); !none) return none;
     return kind_allows(row.kind, row.node, row.account, settings);

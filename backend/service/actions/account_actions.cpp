@@ -114,8 +114,8 @@ Result<> check_new_identity(const view::View& view, const view::AccountRow& row,
 
 }  // namespace
 
-Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts,
-                                    bool restores_zero) {
+Result<OpenedAccounts> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts,
+                                     bool restores_zero) {
     if (accounts.size() > open_lines_max) return base::invalid_argument(msg("lines: at most %1", open_lines_max));
     auto note = note_of(by, msg("open accounts"));
     if (!note) return note.error();
@@ -128,6 +128,7 @@ Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node
         lines.push_back(std::move(line).value());
     }
     if (auto fits = fit_to_open(host, node, lines); !fits) return fits.error();
+    OpeningWarnings warnings = opening_warnings(host.hub().snapshot(), node, lines);
     auto first = first_answer();
     if (auto sent = host.open_accounts(node, std::move(lines), *note, std::move(first.callback)); !sent) return sent.error();
     const Text late = msg("node %1 did not respond; retry the call, which opens only the missing accounts", node.name());
@@ -135,14 +136,14 @@ Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node
     if (!opened) return opened.error();
     if (auto copied = await_second_copy(host, node); !copied) return copied.error();
     host.hub().catch_up();
-    return std::uint64_t{std::strtoull(opened->english().c_str(), nullptr, 10)};
+    return OpenedAccounts{std::strtoull(opened->english().c_str(), nullptr, 10), std::move(warnings)};
 }
 
 Result<view::AccountRow> set_account(Host& host, PaymentAdmission& admission, const Requester& by, const std::string& account,
                                      const std::string& node, const events::AccountSettings& settings) {
     if (settings == events::AccountSettings{})
         return base::invalid_argument(
-            msg("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: specify at least one setting"));
+            msg("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, limit_minor, aliases: specify at least one setting"));
     if (settings.needs_reason() && by.reason.empty()) return base::invalid_argument(msg("reason: required for this account change"));
     const auto note = signed_note_of(by, action_of(settings));
     if (!note) return note.error();

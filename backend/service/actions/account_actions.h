@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "events/account_settings.h"
+#include "service/accounts/opening_warnings.h"
 #include "service/host/act_parts.h"
 #include "service/payments/admission.h"
 
@@ -16,10 +17,15 @@ struct RequestedAccount {
     std::string currency;
     bool known_kind = true;  // false if the request names a kind that this version does not have
 };
-// Leaves existing accounts unchanged, and returns the number of new ones. An account whose opening balance is lost counts as new,
+struct OpenedAccounts {
+    std::uint64_t count = 0;
+    OpeningWarnings warnings;
+};
+
+// Leaves existing accounts unchanged, and counts the new ones. An account whose opening balance is lost counts as new,
 // but for a balance of zero only with `restores_zero`.
-Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts,
-                                    bool restores_zero = false);
+Result<OpenedAccounts> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts,
+                                     bool restores_zero = false);
 // Returns the changed account. `node` may be empty if only one participant has the account.
 Result<view::AccountRow> set_account(Host& host, PaymentAdmission& admission, const Requester& by, const std::string& account,
                                      const std::string& node, const events::AccountSettings& settings);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "events/notes.h"
 #include "service/host/operator_notes.h"
@@ -73,7 +74,8 @@ bool same_words(const events::OperatorNote& a, const events::OperatorNote& b) {
 base::Error another_order(const events::OperatorNote& known) {
     return base::invalid_argument(
         msg("idempotency_key: already used for another action on this payment, \"%1\" by %2; use a new key for each action", known.action,
-            known.actor));
+            known.actor),
+        base::ReasonCode::key_reused);
 }
 
 // The kind of step of `action` that is logged as `words`.

@@ -9,6 +9,7 @@
 #include <string>
 #include <unordered_map>
 
+#include "base/reason_code.h"
 #include "base/result.h"
 #include "base/text.h"
 
@@ -33,7 +34,7 @@ class OnceTable {
                 if (fresh) break;
                 if (known->second.request != hash(request))
                     return {base::invalid_argument(msg("idempotency_key: already used for another request; use a new key for each "
-                                                       "request")), true};
+                                                       "request"), base::ReasonCode::key_reused), true};
                 if (known->second.done) return known->second.answer;
                 m_changed.wait(lock);
             }

@@ -17,7 +17,7 @@ http::Handlers metrics_handlers(std::function<bool(std::string_view)> accepts, s
             return stall.empty() ? plain(200, base::verbatim("ok")) : plain(503, stall);
         }
         const std::string header = request.header("Authorization");
-        if (!header.starts_with(security::token_scheme) || !accepts(std::string_view(header).substr(security::token_scheme.size())))
+        if (const auto token = security::bearer_token(header); !token || !accepts(*token))
             return plain(401, base::verbatim("authentication required: send a user's token in the header Authorization: Bearer TOKEN"));
         if (!reads || request.path != "/metrics") return plain(404, base::verbatim("not found: use GET /metrics or GET /healthz"));
         return http::Response{200, "text/plain; version=0.0.4; charset=utf-8", render()};

@@ -62,6 +62,9 @@ Requirement requirement_of(const Message& request) {
         return {Right::administer};
     // A subscription has one reader at a time, so reading it affects its publisher.
     if (const auto* feed = request_as<v1::ReadFeedRequest>(request); feed && !feed->subscription().empty()) return {Right::publish};
+    if (const auto* set = request_as<v1::SetSubscriptionRequest>(request);
+        set && (!set->webhook_url().empty() || set->action() == v1::SUBSCRIPTION_ACTION_SET_WEBHOOK))
+        return {Right::administer};
     return {policy->permission, opens_loan(request) || policy->method == "PayOffLoan"};
 }
 

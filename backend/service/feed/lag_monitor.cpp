@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/feed/lag_monitor.h"
+#include "messaging/delivery/webhook_sink.h"
 
 #include <algorithm>
 #include <chrono>
@@ -58,6 +59,7 @@ outbox::Subscription LagMonitor::measure(const SubscriptionStore::Entry& entry) 
     result.types = outbox::short_names(stored.types);
     result.full = stored.full;
     result.partition_by_payment = stored.partition_by_payment;
+    result.webhook = delivery::webhook_origin(stored.webhook.url);
     result.position = outbox::position_text(stored.position);
     result.acknowledged_ns = stored.acknowledged_ns;
     result.last_error = base::verbatim(stored.last_error);

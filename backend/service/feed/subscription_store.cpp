@@ -6,12 +6,15 @@
 #include <filesystem>
 #include <utility>
 
+#include "base/utf8.h"
+#include "messaging/delivery/webhook_sink.h"
 #include "messaging/outbox/logs.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "service/host/act_parts.h"
 #include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
+#include "storage/disk/file_lock.h"
 
 namespace indoubt::operators {
 namespace {
@@ -35,6 +38,8 @@ base::Error reader_replaced(const std::string& name) {
 
 bool sets_position(SubscriptionAction action) { return action == SubscriptionAction::add || action == SubscriptionAction::rewind; }
 
+bool sets_webhook(SubscriptionAction action) { return action == SubscriptionAction::add || action == SubscriptionAction::set_webhook; }
+
 Result<> check_subscription_change(const outbox::SubscriptionChange& change) {
     if (change.action == SubscriptionAction::unknown) return base::invalid_argument(msg("action: a known action is required"));
     if (change.action != SubscriptionAction::add && (change.full || change.partition_by_payment || !change.types.empty()))
@@ -42,6 +47,10 @@ Result<> check_subscription_change(const outbox::SubscriptionChange& change) {
     const int starts = (change.position.empty() ? 0 : 1) + (change.from_ns == 0 ? 0 : 1);
     if (starts != (sets_position(change.action) ? 1 : 0))
         return base::invalid_argument(msg("adding and rewinding require either position or from_ns; other actions take neither"));
+    if (change.webhook != outbox::Webhook()) {
+        if (!sets_webhook(change.action)) return base::invalid_argument(msg("this action takes no webhook"));
+        if (auto valid = delivery::check_webhook(change.webhook); !valid) return valid;
+    }
     return subscriptions::check_name(change.name);
 }
 
@@ -57,10 +66,32 @@ Text subscription_audit_text(const outbox::SubscriptionChange& change, const out
             return msg("pause subscription \"%1\"", change.name);
         case SubscriptionAction::resume:
             return msg("resume subscription \"%1\"", change.name);
+        case SubscriptionAction::set_webhook:
+            return after.webhook.url.empty() ? msg("remove the webhook of subscription \"%1\"", change.name)
+                                             : msg("change subscription \"%1\"", change.name);
         default:
             return after.full ? msg("add unmasked subscription \"%1\" at %2", change.name, position)
                               : msg("add subscription \"%1\" at %2", change.name, position);
     }
+}
+
+base::Incarnation highest_incarnation(Host& host) {
+    base::Incarnation highest = 0;
+    for (const NodeFacts& node : host.nodes()) highest = std::max(highest, node.incarnation);
+    return highest;
+}
+
+// Gateways share the subscriptions, but not a directory.
+std::uint64_t directory_identity(Host& host) { return host.hosts().empty() ? storage::FileLock::place_of(host.facts().data_directory) : 0; }
+
+// A webhook needs no operator to start it, so a copy that is started for a rehearsal would report its payments to the real receiver.
+Result<> require_original(Host& host, const subscriptions::Stored& stored) {
+    if (stored.webhook.url.empty()) return base::Ok{};
+    const bool restored = outbox::begins_copy(stored.webhook_incarnation, highest_incarnation(host));
+    if (!restored && stored.webhook_directory == directory_identity(host)) return base::Ok{};
+    return base::failed_precondition(
+        msg("the cluster's files were copied, moved or restored, so the webhook is not called; if they replace the original, pause and "
+            "resume the subscription"));
 }
 
 // The original may have run, and published, beside this copy. Its announcements would then be later than those of the copy's first start.
@@ -68,8 +99,7 @@ Text subscription_audit_text(const outbox::SubscriptionChange& change, const out
 Result<> announce_takeover(Host& host, SubscriptionAction action) {
     const bool resumes = action == SubscriptionAction::resume;
     if (!keeps_safeguards(host) || (!resumes && action != SubscriptionAction::add)) return base::Ok{};
-    base::Incarnation highest = 0;
-    for (const NodeFacts& node : host.nodes()) highest = std::max(highest, node.incarnation);
+    const base::Incarnation highest = highest_incarnation(host);
     const auto earlier = newest_safeguard(host, events::Safeguard::Kind::takeover);
     const base::Incarnation resumed_in = earlier ? earlier->incarnation : 0;
     const bool resumes_first = resumes && outbox::begins_copy(resumed_in, highest);
@@ -177,26 +207,39 @@ Result<SubscriptionStore::Entry> SubscriptionStore::change(const outbox::Subscri
     subscriptions::Stored after = *before;
     after.last_error.clear();
     if (sets_position(action)) after.position = *start;
+    if (sets_webhook(action)) after.webhook = change.webhook;
+    if (sets_webhook(action) || action == SubscriptionAction::resume) {
+        after.webhook_incarnation = highest_incarnation(m_host);
+        after.webhook_directory = directory_identity(m_host);
+    }
     if (action == SubscriptionAction::pause || action == SubscriptionAction::resume) after.paused = action == SubscriptionAction::pause;
 
     if (const auto possible = m_host.check_settings(); !possible) return possible.error();
     by.action = subscription_audit_text(change, before->position, after);
+    if (!change.webhook.url.empty())
+        by.action = msg("%1, with a webhook at %2", by.action,
+                        base::beginning(delivery::webhook_origin(change.webhook.url), base::limits::text_bytes_max));
     if (const auto logged = write_down(m_host, {}, nullptr, std::move(by)); !logged) return logged.error();
     if (const auto announced = announce_takeover(m_host, action); !announced) return announced.error();
     if (const auto saved = save(name, action == SubscriptionAction::remove ? std::nullopt : std::optional(after)); !saved)
         return saved.error();
 
-    if (action == SubscriptionAction::rewind) disconnect(name, reader_replaced(name));
+    if (action == SubscriptionAction::rewind || action == SubscriptionAction::set_webhook) disconnect(name, reader_replaced(name));
     if (action == SubscriptionAction::remove) disconnect(name, subscription_missing(name));
     if (action == SubscriptionAction::pause) disconnect(name, subscription_paused(name));
     return Entry{name, after, connected(name)};
 }
 
-Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::string& user) {
+Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::string& user, const outbox::Webhook& webhook) {
     const std::lock_guard lock(m_mutex);
     const auto stored = find(name);
     if (!stored) return stored.error();
     if (stored->paused) return subscription_paused(name);
+    if (stored->webhook != webhook)
+        return base::invalid_argument(msg("the cluster itself posts subscription \"%1\" to a webhook; add another subscription", name));
+    // An older file may have a URL or a secret that was withdrawn.
+    if (const auto current = webhook.url.empty() ? base::Ok{} : m_host.settings().check(std::string(subscriptions::file_name)); !current)
+        return current.error();
     // A frozen reader keeps its connection, so it is detected by its missing acknowledgements.
     if (const auto stream = m_readers[name].stream.lock(); stream && m_host.clock().now() - stream->last_heard > reader_silence_max)
         disconnect(name, reader_replaced(name));
@@ -220,9 +263,10 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
     stream->last_heard = m_host.clock().now();
     reader.id = *id;
     reader.stream = stream;
-    return FeedLease{stored->position, stored->types, stored->full, stored->partition_by_payment, *id, [stream] {
-                         return stream->ended ? stream->why : Result<>(base::Ok{});
-                     }};
+    return FeedLease{
+        stored->position, stored->types, stored->full, stored->partition_by_payment, *id, [stream, &host = m_host, opened = *stored] {
+            return stream->ended ? stream->why : require_original(host, opened);
+        }};
 }
 
 Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowledgement) {

@@ -31,7 +31,8 @@ class SubscriptionStore {
     // Logs the change and then stores it. Returns the subscription after the change, or before its removal.
     Result<Entry> change(const outbox::SubscriptionChange& change, events::OperatorNote by);
     // Errors: NOT_FOUND, FAILED_PRECONDITION if it is paused, ALREADY_EXISTS if it has a reader. The lease may outlive the store.
-    Result<FeedLease> open(const std::string& name, const std::string& user);
+    // INVALID_ARGUMENT: `webhook` is not that of the subscription.
+    Result<FeedLease> open(const std::string& name, const std::string& user, const outbox::Webhook& webhook = {});
     // The position is durable on return. UNAVAILABLE: the reader has been replaced, and must open the subscription again.
     Result<> acknowledge(const outbox::Acknowledgement& acknowledgement);
     // Call this when the file has been replaced. It ends all streams, because their positions may have changed.

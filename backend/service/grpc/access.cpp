@@ -25,10 +25,10 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
     if (found == metadata.end())
         return turn_away(msg("the call has no token; send the metadata 'authorization: Bearer TOKEN' with the content of the cluster's "
                              "token file"));
-    const std::string_view given(found->second.data(), found->second.size());
-    if (!given.starts_with(security::token_scheme))
+    const auto given = security::bearer_token({found->second.data(), found->second.size()});
+    if (!given)
         return turn_away(msg("the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file"));
-    const std::string_view token = given.substr(security::token_scheme.size());
+    const std::string_view token = *given;
     if (m_hashed ? security::same_token(security::hash_of_token(token), m_token) : security::same_token(token, m_token)) return {grpc::Status::OK, Users::owner()};
     if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid)
         return turn_away(msg("only the owner token is valid now, because %1", valid.error().message));

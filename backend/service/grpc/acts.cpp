@@ -31,6 +31,8 @@ Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& reque
     if (request.has_floor_minor()) settings.floor_minor = request.floor_minor();
     if (request.has_ceiling_minor()) settings.ceiling_minor = request.ceiling_minor();
     if (request.has_day_limit_minor()) settings.day_limit_minor = request.day_limit_minor();
+    if (request.limit_minor() < -1) return base::invalid_argument(msg("limit_minor: specify a limit, or -1 for no limit"));
+    if (request.has_limit_minor()) settings.limit_minor = request.limit_minor();
     if (request.has_aliases()) settings.aliases = request.aliases();
     return settings;
 }
@@ -75,7 +77,15 @@ Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::O
     for (const auto& line : request.lines()) accounts.push_back(from_message(line));
     const auto opened = open_accounts(host, requester_of(request), *node, std::move(accounts), request.restore_zero());
     if (!opened) return opened.error();
-    reply.set_opened(*opened);
+    reply.set_opened(opened->count);
+    reply.set_warning_count(opened->warnings.count);
+    for (const OpeningWarning& warning : opened->warnings.listed) {
+        v1::AccountWarning& message = *reply.add_warnings();
+        message.set_kind(static_cast<v1::AccountWarning::Kind>(warning.kind));
+        message.set_account(warning.account);
+        message.mutable_fields()->Assign(warning.fields.begin(), warning.fields.end());
+        message.set_text(warning.text.english());
+    }
     cover(host, *node, *reply.mutable_coverage());
     return base::Ok{};
 }

@@ -24,6 +24,7 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
     lag.emplace(host, subscriptions);
     alerts.emplace(host, &*lag, &admission->risk());
     recovery.emplace(host, true, reload_file);
+    webhooks.emplace(host, subscriptions);
     intents.start();
 }
 
@@ -53,9 +54,12 @@ void Components::stop() {
     if (recovery) recovery->stop();
     if (alerts) alerts->stop();
     if (lag) lag->stop();
+    if (webhooks) webhooks->stop();
+    feed_pages.worker().stop();
     if (settlement) settlement->stop();
     queued.stop();
     if (admission) admission->stop();
+    statuses->stop();
     for (Worker* worker : {&clock, &queries, &payments, &searches, &exports, &records, &past, &causes, &trials, &subscription_calls,
                            &reports, &rule_calls, &settling, &audit, &differences, &accounts, &orders, &control, &backups})
         worker->stop();

@@ -10,11 +10,14 @@
 #include "service/alerts/alert_evaluator.h"
 #include "service/feed/lag_monitor.h"
 #include "service/feed/subscription_store.h"
+#include "service/feed/webhook_publishers.h"
 #include "service/grpc/access.h"
+#include "service/grpc/feed_stream.h"
 #include "service/grpc/service.h"
 #include "service/grpc/shared_endpoint.h"
 #include "service/history/last_fold.h"
 #include "service/history/payment_history.h"
+#include "service/history/reply_statuses.h"
 #include "service/host/worker.h"
 #include "service/payments/admission.h"
 #include "service/settlement/settlement_scheduler.h"
@@ -36,14 +39,17 @@ struct Components {
     SharedEndpoint sharing{host};
     ActionPipeline actions{host, users};
     std::optional<PaymentHistory::Running> following;
-    LastFold last_fold;  // used only by jobs of `past`
+    const std::shared_ptr<ReplyStatuses> statuses = std::make_shared<ReplyStatuses>(host);  // A node may answer after the service is gone.
+    LastFold last_fold;                                                                     // used only by jobs of `past`
 
-    // A standby has no admission, settlement, lag, alerts or intents, so it writes nothing in the background. It forwards the calls that
-    // need them.
+    // A standby has no admission, settlement, lag, webhooks, alerts or intents, so it writes nothing in the background. It forwards the
+    // calls that need them.
     std::optional<PaymentAdmission> admission;
     std::optional<SettlementScheduler> settlement;
     SubscriptionStore subscriptions{host};
     std::optional<LagMonitor> lag;
+    std::optional<WebhookPublishers> webhooks;
+    FeedPages feed_pages{host};
 
     // Each kind of call has its own queue, so that a blocked node or a long scan does not delay unrelated calls.
     Worker clock{"operator-clock"};                // never queues behind another kind of call

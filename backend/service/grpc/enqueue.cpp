@@ -54,7 +54,8 @@ Result<> check_unambiguous(std::string_view json) {
     return result;
 }
 
-Result<QueuedPayment> parse_queue_message(std::string_view json, const Caller& caller) {
+Result<QueuedPayment> parse_queue_message(const v1::QueueMessage& message, const Caller& caller) {
+    std::string_view json = message.body();
     if (json.size() > base::limits::queue_message_bytes_max)
         return base::invalid_argument(msg("the message is larger than %1 bytes", base::limits::queue_message_bytes_max));
     if (!base::valid_utf8(json)) return base::invalid_argument(msg("the message is not UTF-8 text"));
@@ -68,6 +69,7 @@ Result<QueuedPayment> parse_queue_message(std::string_view json, const Caller& c
     if (body.payment().idempotency_key().empty()) return base::invalid_argument(msg("the message has no payment.idempotency_key"));
     auto payment = wire::decode_payment(body.payment().SerializeAsString());
     if (!payment) return base::invalid_argument(payment.error().message);
+    if (payment->traceparent.empty()) payment->traceparent = events::parse_traceparent(message.traceparent());
     const auto expiry = parse_request_expiry(body.expires_at());
     if (!expiry) return expiry.error();
     QueuedPayment queued{{.payment = std::move(payment).value(), .has_amount = body.payment().has_amount()}, *expiry};
@@ -92,7 +94,7 @@ grpc::Status enqueue(Host& host, PaymentAdmission& admission, Refusals& refusals
     if (static_cast<std::size_t>(request.messages_size()) > base::limits::queue_batch_messages_max)
         return to_status(base::invalid_argument(msg("messages: send at most %1 in one call", base::limits::queue_batch_messages_max)));
     std::vector<Result<QueuedPayment>> requests;
-    for (const v1::QueueMessage& message : request.messages()) requests.push_back(parse_queue_message(message.body(), caller));
+    for (const v1::QueueMessage& message : request.messages()) requests.push_back(parse_queue_message(message, caller));
     for (const auto& stored : store_queued(host, admission, requests)) {
         const std::string& id = request.messages(reply.results_size()).id();
         v1::EnqueueResult& result = *reply.add_results();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The ReadFeed streams of a service. Each has a thread, which reads the logs no faster than its client takes the events.
+// Serves ReadFeed and ListEvents. Each call has a thread, which reads the logs no faster than its client takes the events.
 #pragma once
 #include <grpcpp/server_context.h>
 #include <grpcpp/support/server_callback.h>
@@ -26,6 +26,19 @@ class FeedStreams {
     Host& m_host;
     std::atomic<int> m_subscribed{0}, m_unsubscribed{0};
     Worker m_worker{"operator-feed", 2 * streams_max + 1};  // The additional thread rejects the streams beyond the limit.
+};
+
+class FeedPages {
+  public:
+    explicit FeedPages(Host& host) : m_host(host) {}
+    Worker& worker() { return m_worker; }  // for list()
+    Result<> list(const v1::ListEventsRequest& request, v1::ListEventsReply& reply, const std::function<bool()>& cancelled);
+
+  private:
+    static constexpr int calls_max = 32;  // Waiting calls must leave HTTP connections for payments.
+    Host& m_host;
+    std::atomic<int> m_calls{0};
+    Worker m_worker{"operator-events", calls_max + 1};
 };
 
 }  // namespace indoubt::operators

@@ -58,6 +58,11 @@ void fill(const Progress& progress, v1::SubmitReply& reply) {
     to_fields(progress.suspicion, earlier.mutable_suspicion(), earlier.mutable_suspicion_ids());
 }
 
+void fill(const ReplyStatus& found, v1::SubmitReply& reply) {
+    reply.set_status(static_cast<v1::PaymentStatus>(found.status));
+    if (!found.id.empty()) reply.set_id(found.id.text());
+}
+
 bool last_answer(const Progress& progress, v1::Wait wait) {
     if (progress.stage == Progress::Stage::accepted) return wait == v1::WAIT_NONE;
     return progress.stage != Progress::Stage::decided || wait != v1::WAIT_APPLIED;
@@ -83,11 +88,13 @@ Result<PaymentRequest> payment_request(const Item& item, const Caller& caller, b
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
-    SubmitCall(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent, v1::SubmitReply& reply)
+    SubmitCall(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent, v1::SubmitReply& reply)
         : m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->reply = &reply;
         m_shared->wait = request.wait();
+        m_shared->statuses = std::move(statuses);
+        m_shared->key = request.payment().idempotency_key();
         auto asked = payment_request(request, caller, request.allow_duplicate());
         if (asked && asked->payment.traceparent.empty()) asked->payment.traceparent = std::move(traceparent);
         PaymentAdmission::Session session(payments);
@@ -99,7 +106,10 @@ class SubmitCall : public grpc::ServerUnaryReactor {
     void OnDone() override { delete this; }
 
   private:
-    struct Shared {
+    struct Shared : std::enable_shared_from_this<Shared> {
+        std::shared_ptr<ReplyStatuses> statuses;
+        std::string key;
+        bool answered = false;
         std::mutex mutex;
         SubmitCall* reactor = nullptr;  // null: finished
         v1::SubmitReply* reply = nullptr;
@@ -110,9 +120,10 @@ class SubmitCall : public grpc::ServerUnaryReactor {
         void progress(const Progress& progress) {
             {
                 std::lock_guard lock(mutex);
-                if (!reactor) return;
+                if (!reactor || answered) return;
                 if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
-                if (!last_answer(progress, wait)) return;
+                answered = last_answer(progress, wait);
+                if (!answered) return;
                 if (progress.stage != Progress::Stage::failed || !progress.xid.empty()) {
                     fill(progress, *reply);
                     reply->set_decided_us(decided_us);
@@ -121,7 +132,13 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             }
             // An interrupted payment that has an XID is an answer (outcome unknown as yet), not an error.
             const bool failed = progress.stage == Progress::Stage::failed && progress.xid.empty();
-            finish(failed ? to_status(progress.error()) : grpc::Status::OK);
+            if (failed) return finish(to_status(progress.error()));
+            if (!needs_history(progress)) return finish_with(status_by_itself(progress));
+            statuses->look_up(key, progress, std::bind_front(&Shared::finish_with, shared_from_this()));
+        }
+        void finish_with(const ReplyStatus& found) {
+            if (const std::lock_guard lock(mutex); reactor) fill(found, *reply);
+            finish(grpc::Status::OK);
         }
         void finish(const grpc::Status& status) {
             SubmitCall* call = nullptr;
@@ -137,9 +154,10 @@ class SubmitCall : public grpc::ServerUnaryReactor {
 
 class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
-    PayStream(PaymentAdmission& payments, std::function<Admission(const v1::PayRequest&)> admit)
+    PayStream(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit)
         : m_session(payments), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
+        m_shared->statuses = std::move(statuses);
         read_next();
     }
     void OnReadDone(bool ok) override {
@@ -165,6 +183,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
   private:
     struct Shared : std::enable_shared_from_this<Shared> {
         std::mutex mutex;
+        std::shared_ptr<ReplyStatuses> statuses;
         PayStream* reactor = nullptr;  // null: finished
         v1::PayReply queued, writing;
         bool busy = false, closing = false;
@@ -243,8 +262,9 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             std::lock_guard lock(m_shared->mutex);
             ++m_shared->open;
         }
+        const bool with_status = admit == &PaymentAdmission::Session::submit && !m_request->omit_status();
         auto asked = payment_request(item, m_caller, m_request->allow_duplicates());
-        const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item)) : asked.error();
+        const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item, with_status)) : asked.error();
         if (accepted) return;
         v1::PayResult result;
         result.set_id(item.id());
@@ -255,9 +275,11 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         result.set_code(static_cast<std::uint32_t>(error.code));
         to_fields(error.message, result.mutable_error(), result.mutable_error_ids());
         result.set_reason(std::string(base::reason_name(error)));
+        result.set_cause(std::string(base::cause_name(error)));
     }
-    ProgressCallback answer_to(const v1::PayItem& item) {
-        return [shared = m_shared, id = item.id(), wait = item.wait(), start = Clock::now(), decided_us = std::int64_t{0}, done = false](const Progress& progress) mutable {
+    ProgressCallback answer_to(const v1::PayItem& item, bool with_status) {
+        return [shared = m_shared, with_status, key = with_status ? item.payment().idempotency_key() : std::string(),
+                id = item.id(), wait = item.wait(), start = Clock::now(), decided_us = std::int64_t{0}, done = false](const Progress& progress) mutable {
             if (done || !wanted(progress, wait)) return;
             if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
             done = last_answer(progress, wait);
@@ -267,6 +289,12 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             result.mutable_reply()->set_decided_us(decided_us);
             if (progress.stage == Progress::Stage::applied) result.mutable_reply()->set_applied_us(micros_since(start));
             if (progress.stage == Progress::Stage::failed) set_failure(result, progress.error());
+            if (with_status && done && needs_history(progress))
+                return shared->statuses->look_up(key, progress, [shared, result](const ReplyStatus& found) mutable {
+                    fill(found, *result.mutable_reply());
+                    shared->answer(std::move(result), true);
+                });
+            if (with_status) fill(status_by_itself(progress), *result.mutable_reply());
             shared->answer(std::move(result), done);
         };
     }
@@ -282,13 +310,13 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
 
 }  // namespace
 
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::function<Admission(const v1::PayRequest&)> admit) {
-    return new PayStream(payments, std::move(admit));
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit) {
+    return new PayStream(payments, std::move(statuses), std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
+grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
                                       v1::SubmitReply& reply) {
-    return new SubmitCall(payments, request, caller, std::move(traceparent), reply);
+    return new SubmitCall(payments, std::move(statuses), request, caller, std::move(traceparent), reply);
 }
 
 }  // namespace indoubt::operators

@@ -17,21 +17,43 @@ Result<view::PaymentStory> story_of_row(Host& host, const v1::Xid& message, cons
     return row ? story_of(host, *row, given_up) : row.error();
 }
 
+Result<view::PaymentStory> story_of_id(Host& host, const std::string& id, const GivenUp& given_up) {
+    const auto row = Xid::parse(id);
+    return row ? story_of(host, *row, given_up) : in_field("id", row.error());
+}
+
+Result<view::PaymentStory> story_of_text(Host& host, const std::string& text, const GivenUp& given_up) {
+    if (const auto row = Xid::parse(text); row && view::is_request(*row)) return story_of(host, *row, given_up);
+    auto story = story_of(host, text, given_up);
+    if (story || story.error().code == base::ErrorCode::failed_precondition) return story;
+    // The text may be the XID of an attempt that does not lead its payment.
+    v1::ResolveReferenceRequest lookup;
+    lookup.set_text(text);
+    v1::ResolveReferenceReply found;
+    return resolve_reference(host, lookup, found, given_up).ok() ? story_of_row(host, found.xid(), given_up) : story;
+}
+
+bool is_key_or_id(const view::PaymentStory& story, const std::string& text) {
+    return std::ranges::any_of(story.rows, [&](const view::Transaction& row) {
+        return row.xid.text() == text || (row.payment && row.payment->idempotency_key == text);
+    });
+}
+
 }  // namespace
 
 grpc::Status get_payment(Host& host, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply, const GivenUp& given_up) {
-    if (request.has_xid() != request.text().empty()) return to_status(base::invalid_argument(msg("specify either xid or text")));
+    const bool by_key = !request.idempotency_key().empty(), by_id = !request.id().empty(), by_text = !request.text().empty();
+    if (std::ranges::count(std::array{by_key, by_id, by_text, request.has_xid()}, true) != 1)
+        return to_status(base::invalid_argument(msg("specify exactly one of idempotency_key, id, xid and text")));
     if (const auto current = await_barrier(host); !current) return to_status(current.error());
-    auto story = request.has_xid() ? story_of_row(host, request.xid(), given_up) : story_of(host, request.text(), given_up);
-    // The text may be the XID of an attempt that does not lead its payment.
-    if (!story && story.error().code != base::ErrorCode::failed_precondition && !request.has_xid()) {
-        v1::ResolveReferenceRequest lookup;
-        lookup.set_text(request.text());
-        if (v1::ResolveReferenceReply found; resolve_reference(host, lookup, found, given_up).ok())
-            story = story_of_row(host, found.xid(), given_up);
-    }
+    const auto story = by_key    ? story_of_key(host, request.idempotency_key(), given_up)
+                       : by_id   ? story_of_id(host, request.id(), given_up)
+                       : by_text ? story_of_text(host, request.text(), given_up)
+                                 : story_of_row(host, request.xid(), given_up);
     if (!story) return to_status(story.error());
     wire::to_generated(*story, reply);
+    reply.set_id(story->payment->xid.text());
+    reply.set_matched_loosely(by_text && !is_key_or_id(*story, request.text()));
     reply.set_status(static_cast<v1::PaymentStatus>(view::status_of(*story->payment, story->now_hlc)));
     return grpc::Status::OK;
 }

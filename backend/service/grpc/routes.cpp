@@ -254,8 +254,17 @@ void add_subscription_routes(UnaryCalls& calls, Components& c) {
     calls.add<v1::ListSubscriptionsRequest, v1::ListSubscriptionsReply>(
         c.subscription_calls, [&c](const auto&, auto& reply, const Call&) { return list_subscriptions(*c.lag, reply); });
     calls.add_change<v1::SetSubscriptionRequest, v1::SetSubscriptionReply>(
-        c.subscription_calls,
-        [&c](const auto& request, auto& reply, const Call&) { return set_subscription(c.subscriptions, *c.lag, request, reply); });
+        c.subscription_calls, [&c](const auto& request, auto& reply, const Call&) {
+            auto changed = set_subscription(c.subscriptions, *c.lag, request, reply);
+            c.webhooks->wake();
+            return changed;
+        });
+    calls.add<v1::ListEventsRequest, v1::ListEventsReply>(
+        c.feed_pages.worker(), [&c](const auto& request, auto& reply, const Call& call) -> Result<> {
+            auto listed = c.feed_pages.list(request, reply, call.cancelled);
+            const Text revoked = c.users.why_gone(call.caller);
+            return revoked.empty() ? listed : base::Error{base::ErrorCode::unauthenticated, revoked};
+        });
 }
 
 }  // namespace

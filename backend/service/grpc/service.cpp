@@ -93,12 +93,12 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
         const auto admit = [this, context](const v1::PayRequest& request) { return m_components.gate.admit(*context, request); };
         if (auto admitted = admit(v1::PayRequest::default_instance()); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
-        return make_pay_stream(*m_components.admission, admit);
+        return make_pay_stream(*m_components.admission, m_components.statuses, admit);
     }
     grpc::ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
         const auto admitted = m_components.gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<grpc::ServerUnaryReactor>(admitted.status);
-        return make_submit(*m_components.admission, *request, admitted.caller, traceparent_of(*context), *reply);
+        return make_submit(*m_components.admission, m_components.statuses, *request, admitted.caller, traceparent_of(*context), *reply);
     }
     Stream<v1::WatchReply>* Watch(CallbackServerContext* context, const v1::WatchRequest* request) override {
         return admit(*context, *request, [&](const Caller&) { return make_watcher(m_host.hub(), *request); });

@@ -13,6 +13,7 @@ void fill_subscription(const outbox::Subscription& subscription, v1::Subscriptio
     for (const auto& type : subscription.types) message.add_types(type);
     message.set_full(subscription.full);
     message.set_partition_by_payment(subscription.partition_by_payment);
+    message.set_webhook(subscription.webhook);
     message.set_position(subscription.position);
     message.set_state(static_cast<v1::SubscriptionState>(subscription.state));
     to_fields(subscription.last_error, message.mutable_last_error(), message.mutable_last_error_ids());
@@ -48,7 +49,8 @@ Result<> set_subscription(SubscriptionStore& store, LagMonitor& monitor, const v
                                      request.full(),
                                      request.position(),
                                      request.from_ns(),
-                                     request.partition_by_payment()},
+                                     request.partition_by_payment(),
+                                     {request.webhook_url(), request.webhook_secret()}},
                                     *by);
     if (!entry) return entry.error();
     fill_subscription(monitor.measure(*entry), *reply.mutable_subscription());

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "base/reason_code.h"
 #include "service/history/past.h"
 #include "service/host/operator_notes.h"
 #include "storage/read_model/actions.h"
@@ -34,7 +35,7 @@ Result<NodeId> write_note_on_request(Host& host, const Xid& request, events::Ope
         const events::OperatorNote& logged = *event.record()->order;
         if (note.idempotency_key.empty() || logged.idempotency_key != note.idempotency_key) continue;
         if (logged.actor == note.actor && logged.reason == note.reason && logged.ticket == note.ticket) return event.node;
-        return base::failed_precondition(msg("this idempotency key was already used for another note"));
+        return base::failed_precondition(msg("this idempotency key was already used for another note"), base::ReasonCode::key_reused);
     }
     note.evidence = base::verbatim(request.text());
     return write_down(host, {}, nullptr, std::move(note));

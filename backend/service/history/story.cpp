@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "base/utf8.h"
 #include "service/history/past.h"
 #include "service/history/range_source.h"
 #include "service/history/request_notes.h"
@@ -244,6 +245,21 @@ Result<view::PaymentStory> story_of(Host& host, const Xid& row, const GivenUp& g
     if (!found) return found.error();
     if (!*found) return no_story(*reading, unknown_payment(row).message);
     return with_incident(host, StoryReader(host, *reading).read(*found), given_up);
+}
+
+Result<view::PaymentStory> story_of_key(Host& host, const std::string& key, const GivenUp& given_up) {
+    auto reading = read_payments(host, given_up);
+    if (!reading) return reading.error();
+    const auto rows = reading->related(key);
+    if (!rows) return rows.error();
+    const auto is_unpaid = [](const view::TransactionPtr& row) { return !row || view::is_unpaid(view::status_of(*row, 0)); };
+    view::TransactionPtr meant;
+    for (const view::PaymentGroup& payment : view::payments_with_key(*rows, key))
+        if (is_unpaid(meant) || !is_unpaid(payment.lead)) meant = payment.lead;
+    const std::string_view shown = base::beginning(key, base::limits::text_bytes_max);
+    if (!meant) return no_story(*reading, msg("no payment has the idempotency key \"%1\"", shown));
+    if (is_unpaid(meant) && !reading->has_every_payment()) return no_story(*reading, msg("no known attempt has paid \"%1\"", shown));
+    return with_incident(host, StoryReader(host, *reading).read(meant), given_up);
 }
 
 Result<view::PaymentStory> story_of(Host& host, const std::string& text, const GivenUp& given_up) {

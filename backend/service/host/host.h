@@ -55,6 +55,7 @@ struct Progress {
     bool held = false;              // with parked_until: it begins only if a reviewer releases it
     events::RiskForecast risk = {};  // of a previewed row
     bool unsent = false;             // failed: this submission has certainly not reached a coordinator
+    view::PaymentStatus once_committed = view::PaymentStatus::paid;  // set by admission
     base::Error error() const { return {code, text, reason}; }
 };
 using ProgressCallback = std::function<void(const Progress&)>;

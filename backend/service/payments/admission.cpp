@@ -18,6 +18,7 @@
 #include "service/payments/account_resolver.h"
 #include "service/payments/series_admission.h"
 #include "view/fold/causes/reachability.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::operators {
 namespace {
@@ -259,6 +260,11 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
     Text contradiction = by == LegsBy::client ? contradiction_in(m_host, *payment, *named->payment) : Text();
     payment = m_cleared.with_positions(std::move(named->payment));
     if (auto fits = check_leg_count(*payment); !fits) return fits;
+    if (const auto status = view::status_of_committed(*payment); status != view::PaymentStatus::paid)
+        progress = [status, next = std::move(progress)](Progress answer) {
+            answer.once_committed = status;
+            next(answer);
+        };
     return m_keys.submit(std::move(payment), std::move(protocol), std::move(progress), std::move(contradiction));
 }
 

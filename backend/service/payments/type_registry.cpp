@@ -9,6 +9,7 @@
 
 #include "base/account_number.h"
 #include "base/nearest.h"
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "events/likeness.h"
 #include "events/loan.h"
@@ -95,7 +96,8 @@ base::Error key_was_used(const std::string& key, const Xid& other) {
     return base::invalid_argument(
         msg("idempotency_key: \"%1\" was already used for a different payment, %2; no new payment was made. Check that payment before you "
             "retry with a new key",
-            key, other.short_text()));
+            key, other.short_text()),
+        base::ReasonCode::key_reused);
 }
 
 // The type that releases authorisations of the given type, or null.
@@ -142,6 +144,11 @@ void name_the_scheme(types::Type& type, const events::ClusterShape& shape) {
     }
 }
 
+bool all_nodes_are_up(const view::View& view) {
+    return !view.nodes().empty() &&
+           std::ranges::all_of(view.nodes(), [](const view::NodeRow& row) { return row.state == view::NodeState::up; });
+}
+
 // A future that becomes ready at the first answer, and the callback that passes every answer on to `progress`.
 std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback progress) {
     auto answered = std::make_shared<std::promise<void>>();
@@ -163,6 +170,7 @@ TypeRegistry::TypeRegistry(Host& host, NextStep next)
 void TypeRegistry::reload() {
     std::lock_guard lock(m_mutex);
     m_loaded.reset();
+    m_all.reset();
     (void)read();
 }
 
@@ -185,13 +193,19 @@ Result<types::Book> TypeRegistry::read() {
 }
 
 Result<types::Book> TypeRegistry::book() {
+    const auto all = shared_book();
+    return all ? Result<types::Book>(**all) : all.error();
+}
+
+Result<std::shared_ptr<const types::Book>> TypeRegistry::shared_book() {
     std::lock_guard lock(m_mutex);
+    if (m_all) return m_all;
     const auto loaded = read();
     if (!loaded) return loaded.error();
     types::Book all = types::with_built_in(*loaded);
     for (types::Type& type : all.types)
         if (!loaded->find(type.name)) name_the_scheme(type, m_host.facts().shape);
-    return all;
+    return m_all = std::make_shared<const types::Book>(std::move(all));
 }
 
 bool TypeRegistry::is_loaded(std::string_view type) {
@@ -210,13 +224,15 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
     std::lock_guard lock(m_mutex);
     if (auto kept = m_host.save_setting(storage::types_file, text); !kept) return kept;
     m_loaded = std::move(loaded).value();
+    m_all.reset();
     return base::Ok{};
 }
 
 void TypeRegistry::expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     const auto valid = m_host.settings().check(storage::types_file);
-    const auto types = book();
-    if (!types) return progress(failed_with(types.error()));
+    const auto current = shared_book();
+    if (!current) return progress(failed_with(current.error()));
+    const auto& types = *current;
     if (!valid) return progress(rejected_with(valid.error()));
     const types::Type* type = types->find(payment.type);
     if (!type) {
@@ -258,15 +274,18 @@ void TypeRegistry::begin_waiting() {
     std::vector<std::string> keys;
     keys.reserve(batch.size());
     for (const Waiting& request : batch) keys.push_back(request.payment.idempotency_key);
-    m_host.hub().catch_up();
     const std::vector<bool> unused = m_host.keys_are_unused(keys);
-    const auto types = book();
+    // A new key needs only the accounts, and the service catches up before it confirms a change to one. Nodes that start add accounts too.
+    if (!m_host.hosts().empty() || std::ranges::count(unused, false) > 0 || m_host.clock().now() >= m_view_current_until)
+        if (m_host.hub().catch_up() && m_host.hub().with_view(all_nodes_are_up))
+            m_view_current_until = m_host.clock().now() + std::chrono::milliseconds(100);
+    const auto types = shared_book();
     std::unordered_set<std::string_view> seen;
     for (std::size_t i = 0; i < batch.size(); ++i) {
         auto& [payment, protocol, progress] = batch[i];
         const bool repeated = !seen.insert(keys[i]).second;
         if (repeated) m_host.hub().catch_up();
-        const auto done = types ? begin(*types, std::move(payment), unused[i] && !repeated, std::move(protocol), progress) : types.error();
+        const auto done = types ? begin(**types, std::move(payment), unused[i] && !repeated, std::move(protocol), progress) : types.error();
         if (!done) progress(failed_with(done.error()));
     }
 }
@@ -467,6 +486,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
 Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, types::Asked asked,
                            std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     using Of = types::Place::Of;
+    bool renamed = false;
     for (types::LegRule& rule : type.legs) {
         types::Place& place = rule.place;
         if (place.own.empty()) {  // the original payment may name any account as its payer or payee
@@ -479,6 +499,7 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
         if (std::ranges::none_of(payment.legs, [&](const events::Leg& leg) { return leg.account == name; })) continue;
         const auto own = own_account(m_host, bank, place.own, payment.amount.currency);
         if (!own) return own.error();
+        renamed = renamed || *own != name;
         place.own = types::purpose_of(bank, *own);
         // A follow-up may debit only the money that its original payment has reserved there. The rest belongs to other customers.
         if (!events::takes(rule.kind) || !types::is_for_authorisations(place.own)) continue;
@@ -486,7 +507,7 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
         if (!asked.left || std::ranges::none_of(asked.left->payment->legs, reserves))
             return base::failed_precondition(msg("%1 debits %2, but does not follow a payment that reserved funds there", type.name, *own));
     }
-    auto filled = types::fill(type, std::move(asked));
+    auto filled = renamed ? types::fill(type, std::move(asked)) : payment;
     if (!filled) return filled.error();
     return m_next(std::make_shared<const events::Payment>(std::move(filled).value()), std::move(protocol), progress);
 }

@@ -48,6 +48,7 @@ class TypeRegistry {
         ProgressCallback progress;
     };
 
+    Result<std::shared_ptr<const types::Book>> shared_book();
     void begin_waiting();
     Result<> begin(const types::Book& types, events::Payment payment, bool key_is_unused, std::optional<events::ProtocolChoice> protocol,
                    const ProgressCallback& progress);
@@ -68,7 +69,9 @@ class TypeRegistry {
     const std::string m_path;  // empty: nothing is stored
     const std::int64_t m_started_ns;
     std::mutex m_mutex;
-    std::optional<types::Book> m_loaded;  // guarded by m_mutex; empty if not read yet, or unreadable
+    std::optional<types::Book> m_loaded;       // guarded by m_mutex; empty if not read yet, or unreadable
+    std::shared_ptr<const types::Book> m_all;  // guarded by m_mutex; null until it is made from m_loaded
+    base::Clock::Time m_view_current_until;    // Only m_worker uses it.
     // Follow-ups that the coordinator had not yet accepted when the wait ended, by the key of the original payment. Only m_follow_ups uses
     // it.
     std::map<std::string, std::future<void>> m_unaccepted;

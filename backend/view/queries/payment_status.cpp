@@ -29,6 +29,8 @@ PaymentStatus status_of_request(const StoredRequest& request) {
     return PaymentStatus::rejected;
 }
 
+}  // namespace
+
 // An authorisation reserves money for the payee, and a release gives reserved money back to the payer.
 PaymentStatus status_of_committed(const events::Payment& payment) {
     const auto has_reserved = [&](bool given) {
@@ -40,8 +42,6 @@ PaymentStatus status_of_committed(const events::Payment& payment) {
     if (payment.follows.empty()) return has_reserved(true) ? PaymentStatus::authorised : PaymentStatus::paid;
     return has_reserved(false) && !types::paid_its_payee(payment) ? PaymentStatus::released : PaymentStatus::paid;
 }
-
-}  // namespace
 
 std::string_view word(PaymentStatus status) {
     static constexpr std::array<std::string_view, payment_statuses + 1> words{

@@ -14,6 +14,11 @@ Text label(PaymentStatus status);             // for people: "partly refunded"
 
 // `now_hlc` only tells a stuck payment from one in progress.
 PaymentStatus status_of(const Transaction& row, std::int64_t now_hlc);
+PaymentStatus status_of_committed(const events::Payment& payment);  // before any follow-up
+// It has ended without moving money.
+constexpr bool is_unpaid(PaymentStatus status) {
+    return status == PaymentStatus::failed || (status >= PaymentStatus::rejected && status <= PaymentStatus::expired);
+}
 // It has no attempt under way, and will get one.
 constexpr bool is_waiting(PaymentStatus status) { return status == PaymentStatus::scheduled || status == PaymentStatus::held; }
 // Its money has reached the payee. A later refund is a payment of its own.

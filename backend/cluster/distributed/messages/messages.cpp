@@ -83,6 +83,7 @@ void visit_fields(V& v, In<V, events::AccountSettings>& x) {
     v.optional(5, "ceiling_minor", x.ceiling_minor);
     v.optional(6, "day_limit_minor", x.day_limit_minor);
     maybe_text(v, 7, "aliases", x.aliases);
+    v.optional(8, "limit_minor", x.limit_minor);
 }
 
 template <class V>
@@ -153,6 +154,7 @@ void visit_fields(V& v, In<V, runtime::OutAnswer>& x) {
     v.bytes(9, "parked_until", x.parked_until);
     v.flag(10, "held", x.held);
     v.shared(11, "store", x.store);
+    v.flag(12, "key_reused", x.key_reused);
 }
 
 template <class V>
@@ -167,6 +169,7 @@ void visit_fields(V& v, In<V, operators::Progress>& x) {
     v.flag(8, "duplicate", x.duplicate);
     v.bytes(9, "parked_until", x.parked_until);
     v.flag(10, "held", x.held);
+    v.word(11, "reason", x.reason, any_word);
 }
 
 template <class V>

@@ -45,6 +45,7 @@ Text settings_words(const events::AccountLine& line) {
     if (line.floor_minor < 0) add(msg("credit line %1", amount(-line.floor_minor)));
     if (line.floor_minor > 0) add(msg("keeps at least %1", amount(line.floor_minor)));
     if (line.ceiling_minor != 0) add(msg("holds at most %1", amount(line.ceiling_minor)));
+    if (line.limit_minor >= 0) add(msg("limit %1 per payment", amount(line.limit_minor)));
     if (line.day_limit_minor != 0) add(msg("pays at most %1 a day", amount(line.day_limit_minor)));
     if (line.alone) add(msg("one debit at a time"));
     if (!line.bank.empty()) add(msg("belongs to %1", line.bank));

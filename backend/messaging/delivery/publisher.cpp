@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/feed/publisher.h"
+#include "messaging/delivery/publisher.h"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 
 #include "base/reason_code.h"
 
-namespace indoubt::cli {
+namespace indoubt::delivery {
 namespace {
 
 constexpr std::chrono::seconds confirm_warning_time{10}, confirm_timeout_once{60}, previous_reader_timeout{5};
@@ -24,17 +24,17 @@ bool feed_may_recover(const base::Error& error) {
            code == already_exists || code == failed_precondition;
 }
 
-// Like FeedCalls::read, but merges the batches that arrive while `take` runs. Each batch costs a confirmation and a stored position, so a
+// Like Options::read, but merges the batches that arrive while `take` runs. Each batch costs a confirmation and a stored position, so a
 // slow broker would otherwise fall ever further behind a feed of small batches.
-base::Result<> read_merged(client::FeedCalls& feed, const client::FeedRequest& request, const client::FeedCalls::Take& take) {
+base::Result<> read_merged(const Publisher::Options& options, const outbox::TakeBatch& take) {
     std::mutex mutex;
     std::condition_variable_any changed;
-    std::optional<client::FeedBatch> pending;
+    std::optional<outbox::Batch> pending;
     std::optional<base::Result<>> ended;
     const std::jthread reader([&](const std::stop_token& stop) {
-        const auto merge = [&](client::FeedBatch batch) -> base::Result<> {
+        const auto merge = [&](outbox::Batch batch) -> base::Result<> {
             std::unique_lock lock(mutex);
-            const auto fits = [&] { return !pending || pending->events.size() + batch.events.size() <= outbox::batch_events_max; };
+            const auto fits = [&] { return !pending || pending->events.size() + batch.events.size() <= options.batch_events; };
             if (!changed.wait(lock, stop, fits)) return base::unavailable({});
             if (pending)
                 batch.events.insert(batch.events.begin(), std::move_iterator(pending->events.begin()),
@@ -43,7 +43,7 @@ base::Result<> read_merged(client::FeedCalls& feed, const client::FeedRequest& r
             changed.notify_all();
             return base::Ok{};
         };
-        auto result = feed.read(request, merge, stop);
+        auto result = options.read(merge, stop);
         const std::lock_guard lock(mutex);
         ended = std::move(result);
         changed.notify_all();
@@ -62,10 +62,9 @@ base::Result<> read_merged(client::FeedCalls& feed, const client::FeedRequest& r
 }  // namespace
 
 base::Result<> Publisher::run() {
-    const client::FeedRequest request{.subscription = m_options.subscription, .follow = !m_options.once};
     const auto started = Clock::now();
     while (m_stop_signal == 0) {
-        auto read = read_merged(m_feed, request, [this](const client::FeedBatch& batch) { return publish(batch); });
+        auto read = read_merged(m_options, [this](const outbox::Batch& batch) { return publish(batch); });
         if (m_stop_signal != 0) break;
         if (read && m_options.once && !m_unread_nodes.empty())
             return base::failed_precondition(msg("some events may be missing, because these logs cannot be read to the end now: %1",
@@ -88,15 +87,16 @@ base::Result<> Publisher::run() {
     return base::Ok{};
 }
 
-base::Result<> Publisher::publish(const client::FeedBatch& batch) {
+base::Result<> Publisher::publish(const outbox::Batch& batch) {
     m_reader = batch.reader;
     m_unread_nodes = batch.unread_nodes;
     m_reported = base::Ok{};
+    m_reported_at = Clock::now();
     Events events = batch.events;
     while (!interrupted()) {
         auto sent = send(events);
         if (sent) {
-            auto stored = m_feed.acknowledge({m_options.subscription, m_reader, batch.position});
+            auto stored = m_options.acknowledge({m_options.subscription, m_reader, batch.position});
             if (!stored) return stored;
             if (!m_problem.empty()) m_options.log(msg("publishing has resumed"));
             m_problem.clear();
@@ -129,7 +129,7 @@ base::Result<> Publisher::open_sink() {
 base::Result<> Publisher::send(Events& events) {
     if (auto connected = m_sink ? m_sink->keep_alive() : open_sink(); !connected) return connected;
     while (!events.empty()) {
-        const std::size_t count = std::min(m_window, events.size());
+        const std::size_t count = std::min({m_window, events.size(), m_sink->events_per_send()});
         Events unconfirmed = events.first(count);
         auto sent = m_sink->send(unconfirmed, [this, since = Clock::now()](const Text& cause) { return while_waiting(cause, since); });
         const std::size_t confirmed = count - unconfirmed.size();
@@ -138,6 +138,10 @@ base::Result<> Publisher::send(Events& events) {
         if (confirmed > 0 && !events.empty()) m_delay = first_delay;
         m_window = sent ? std::min(m_window + confirmed, outbox::batch_events_max) : 1;
         if (!sent) return sent;
+        // During a slow batch, the cluster must still hear from its reader, and a pause must take effect.
+        if (events.empty() || Clock::now() - m_reported_at < std::chrono::seconds(1)) continue;
+        report({});
+        if (interrupted()) return base::unavailable({});
     }
     return base::Ok{};
 }
@@ -145,15 +149,15 @@ base::Result<> Publisher::send(Events& events) {
 base::Result<> Publisher::while_waiting(const Text& cause, Clock::time_point since) {
     const auto now = Clock::now();
     if (now - since < std::chrono::seconds(1)) return base::Ok{};
-    const Text problem = cause.empty() ? msg("the broker has not confirmed the last events") : cause;
+    const Text problem = cause.empty() ? msg("the destination has not confirmed the last events") : cause;
     if ((!cause.empty() || now - since >= confirm_warning_time) && now - m_reported_at >= std::chrono::seconds(1)) report(problem);
     if (interrupted() || (m_options.once && now - since >= confirm_timeout_once)) return base::unavailable(problem);
     return base::Ok{};
 }
 
 void Publisher::report(const Text& problem) {
-    if (!m_sink_failed) log_problem(problem);
-    m_reported = m_feed.acknowledge({.subscription = m_options.subscription, .reader = m_reader, .error = problem.english()});
+    if (!m_sink_failed && !problem.empty()) log_problem(problem);
+    m_reported = m_options.acknowledge({.subscription = m_options.subscription, .reader = m_reader, .error = problem.english()});
     m_reported_at = Clock::now();
 }
 
@@ -167,4 +171,4 @@ void Publisher::back_off() {
     m_delay = std::min(2 * m_delay, longest_delay);
 }
 
-}  // namespace indoubt::cli
+}  // namespace indoubt::delivery

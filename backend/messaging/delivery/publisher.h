@@ -4,11 +4,12 @@
 #pragma once
 #include <atomic>
 #include <chrono>
+#include <stop_token>
 
-#include "client/api/feed_calls.h"
-#include "messaging/brokers/sink.h"
+#include "messaging/delivery/sink.h"
+#include "messaging/outbox/subscription.h"
 
-namespace indoubt::cli {
+namespace indoubt::delivery {
 
 class Publisher {
   public:
@@ -16,12 +17,15 @@ class Publisher {
         std::string subscription;
         bool once = false;  // Ends with the existing events, and at the first error.
         bool retry_sink = true;
-        std::function<brokers::OpenedSink()> open_sink;
+        std::function<OpenedSink()> open_sink;
         std::function<void(const Text&)> log;
+        // Reads the subscription in batches of at most `batch_events`. It follows the feed unless `once` is set.
+        std::function<base::Result<>(const outbox::TakeBatch&, const std::stop_token&)> read;
+        std::function<base::Result<>(const outbox::Acknowledgement&)> acknowledge;
+        std::size_t batch_events = outbox::batch_events_max;
     };
 
-    Publisher(client::FeedCalls& feed, Options options, const std::atomic<int>& stop_signal)
-        : m_feed(feed), m_options(std::move(options)), m_stop_signal(stop_signal) {}
+    Publisher(Options options, const std::atomic<int>& stop_signal) : m_options(std::move(options)), m_stop_signal(stop_signal) {}
 
     base::Result<> run();
     std::uint64_t published() const { return m_published; }
@@ -32,7 +36,7 @@ class Publisher {
     using Events = std::span<const outbox::Event>;
     static constexpr std::chrono::milliseconds first_delay{100}, longest_delay{5000};
 
-    base::Result<> publish(const client::FeedBatch& batch);
+    base::Result<> publish(const outbox::Batch& batch);
     base::Result<> open_sink();
     base::Result<> send(Events& events);
     base::Result<> while_waiting(const Text& cause, Clock::time_point since);
@@ -41,11 +45,10 @@ class Publisher {
     void back_off();
     bool interrupted() const { return m_stop_signal != 0 || !m_reported; }
 
-    client::FeedCalls& m_feed;
     Options m_options;
     const std::atomic<int>& m_stop_signal;
 
-    std::unique_ptr<brokers::Sink> m_sink;
+    std::unique_ptr<Sink> m_sink;
     bool m_was_connected = false, m_sink_failed = false;
     std::size_t m_window = outbox::batch_events_max;
     std::chrono::milliseconds m_delay = first_delay;
@@ -57,4 +60,4 @@ class Publisher {
     Clock::time_point m_reported_at;
 };
 
-}  // namespace indoubt::cli
+}  // namespace indoubt::delivery

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/history/reply_statuses.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "service/history/past.h"
+#include "view/queries/payment_rows.h"
+#include "view/queries/payment_status.h"
+
+namespace indoubt::operators {
+namespace {
+
+// Different payments can have used one key, and an answer without an XID must not be taken for another one's.
+bool is_answered_by(const view::PaymentGroup& payment, const Progress& answer) {
+    if (!answer.xid.empty()) return std::ranges::count(payment.rows, answer.xid, &view::Transaction::xid) > 0;
+    if (answer.outcome == events::Outcome::abort) return payment.lead->stored && view::is_unpaid(view::status_of(*payment.lead, 0));
+    return std::ranges::any_of(payment.rows, [](const view::TransactionPtr& row) { return row->stored && !row->stored->outage; });
+}
+
+ReplyStatus status_in(HistoryReading& reading, const std::string& key, const Progress& answer) {
+    ReplyStatus found = status_by_itself(answer);
+    const auto rows = reading.related(key);
+    if (!rows) return found;
+    for (const view::PaymentGroup& payment : view::payments_with_key(*rows, key))
+        if (is_answered_by(payment, answer)) found = {view::status_of(*payment.lead, reading.now_hlc()), payment.lead->xid};
+    // A presumed outcome is not acknowledged, so the answer can be a moment ahead of the banks.
+    const bool is_ahead =
+        found.id == answer.xid && found.status == view::PaymentStatus::in_progress && answer.stage == Progress::Stage::applied;
+    if (is_ahead) found.status = answer.outcome == events::Outcome::commit ? answer.once_committed : view::PaymentStatus::failed;
+    return found;
+}
+
+}  // namespace
+
+ReplyStatus status_by_itself(const Progress& answer) {
+    using enum view::PaymentStatus;
+    if (answer.stage == Progress::Stage::failed) return {none, answer.xid};
+    if (answer.stage != Progress::Stage::applied) return {answer.duplicate ? none : in_progress, answer.xid};
+    if (!answer.parked_until.empty()) return {answer.held ? held : scheduled};
+    if (answer.outcome == events::Outcome::commit && !answer.duplicate) return {answer.once_committed, answer.xid};
+    // Otherwise, it may have been refunded since, or another attempt may still commit.
+    return {answer.outcome == events::Outcome::abort && answer.xid.empty() ? rejected : none, answer.xid};
+}
+
+bool needs_history(const Progress& answer) {
+    if (answer.stage == Progress::Stage::failed) return !answer.xid.empty();
+    return answer.duplicate || (answer.stage == Progress::Stage::applied && answer.outcome != events::Outcome::commit);
+}
+
+void ReplyStatuses::look_up(const std::string& key, const Progress& answer, const Done& done) {
+    if (const std::lock_guard lock(m_mutex); !m_waiting.empty() || m_worker.run([this] { answer_waiting(); }))
+        return m_waiting.push_back({key, answer, done});
+    done(status_by_itself(answer));
+}
+
+void ReplyStatuses::answer_waiting() {
+    std::unique_lock lock(m_mutex);
+    const std::vector<Waiting> batch = std::exchange(m_waiting, {});
+    lock.unlock();
+    auto reading = m_host.history().read(PaymentHistory::Needs::actions, {}, std::chrono::seconds(2));
+    const bool complete = reading && reading->has_every_payment() && reading->group();
+    for (const auto& [key, answer, done] : batch) done(complete ? status_in(*reading, key, answer) : status_by_itself(answer));
+}
+
+}  // namespace indoubt::operators
