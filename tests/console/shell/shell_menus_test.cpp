@@ -162,6 +162,13 @@ class ShellMenusTest : public QObject {
         QCOMPARE(added.types.size(), 2U);
         QVERIFY(begin(Action::pause) && tests::confirm(*m_console, "subscription"));
         QTRY_VERIFY_WITH_TIMEOUT(listed().at(0).state == outbox::SubscriptionState::paused, patienceMs);
+        QVERIFY(begin(Action::set_webhook) && m_console->type("subscription.url", "shop.invalid") &&
+                tests::confirm(*m_console, "subscription") && tests::resultOf(*m_console).contains("needs a URL"));
+        QVERIFY(m_console->type("subscription.url", "https://shop.invalid/events") && tests::confirm(*m_console, "subscription"));
+        QTRY_VERIFY_WITH_TIMEOUT(listed().at(0).webhook == "https://shop.invalid", patienceMs);
+        QVERIFY(begin(Action::set_webhook) && m_console->press("subscription.webhook", patienceMs) &&
+                tests::confirm(*m_console, "subscription"));
+        QTRY_VERIFY_WITH_TIMEOUT(listed().at(0).webhook.empty(), patienceMs);
         QVERIFY(begin(Action::rewind) && tests::confirm(*m_console, "subscription") &&
                 tests::resultOf(*m_console).contains("Enter a date"));
         QVERIFY(m_console->type("subscription.time", "2020-01-01 09:00") && tests::confirm(*m_console, "subscription"));

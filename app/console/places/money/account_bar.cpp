@@ -18,7 +18,7 @@ namespace indoubt::console::money {
 
 QString settingsText(const view::AccountRow& row) {
     const events::AccountLine line = view::line_of(row);
-    if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return {};
+    if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor}) return {};
     return feed::localized(view::settings_words(line), {{"%1; %2", translatable("%1, %2")}});
 }
 

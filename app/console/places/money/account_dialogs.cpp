@@ -70,6 +70,8 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     m_credit = addBound(tr("Overdraft limit"), "account.credit", -std::min<std::int64_t>(row.floor_minor, 0));
     m_ceiling = addBound(tr("Maximum balance"), "account.ceiling", row.ceiling_minor);
     m_dayLimit = addBound(tr("Daily limit"), "account.dayLimit", row.day_limit_minor);
+    m_paymentLimit = addBound(tr("Payment limit"), "account.paymentLimit", std::max<std::int64_t>(row.limit_minor, 0));
+    if (row.limit_minor == 0) m_paymentLimit->setText(QStringLiteral("0"));
     endRow();
     m_alone = new QCheckBox(tr("One debit at a time"), this);
     m_alone->setObjectName(QStringLiteral("alone"));
@@ -93,7 +95,7 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     actButton()->setObjectName(QStringLiteral("account.confirm"));
     connect(m_state, &widgets::SegmentedControl::currentChanged, this, &ChangeAccountDialog::review);
     connect(m_alone, &QCheckBox::toggled, this, &ChangeAccountDialog::review);
-    for (auto* field : {m_credit, m_ceiling, m_dayLimit, m_aliases})
+    for (auto* field : {m_credit, m_ceiling, m_dayLimit, m_paymentLimit, m_aliases})
         connect(field, &QLineEdit::textChanged, this, &ChangeAccountDialog::review);
     connect(this, &DialogFrame::acted, this, &ChangeAccountDialog::carryOut);
     review();
@@ -114,11 +116,13 @@ base::Result<events::AccountSettings> ChangeAccountDialog::wanted() const {
     if (state != m_row.state) settings.state = state;
     const auto credit = typedMinor(m_credit, m_row.currency), ceiling = typedMinor(m_ceiling, m_row.currency),
                dayLimit = typedMinor(m_dayLimit, m_row.currency);
-    for (const auto* one : {&credit, &ceiling, &dayLimit})
+    const auto limit = m_paymentLimit->text().trimmed().isEmpty() ? std::int64_t{-1} : typedMinor(m_paymentLimit, m_row.currency);
+    for (const auto* one : {&credit, &ceiling, &dayLimit, &limit})
         if (!*one) return one->error();
     if (*credit != -std::min<std::int64_t>(m_row.floor_minor, 0)) settings.floor_minor = -*credit;
     if (*ceiling != m_row.ceiling_minor) settings.ceiling_minor = *ceiling;
     if (*dayLimit != m_row.day_limit_minor) settings.day_limit_minor = *dayLimit;
+    if (*limit != m_row.limit_minor) settings.limit_minor = *limit;
     if (m_alone->isChecked() != m_row.alone) settings.alone = m_alone->isChecked();
     if (const std::string aliases = m_aliases->text().simplified().toStdString(); aliases != m_row.aliases) settings.aliases = aliases;
     return settings;
@@ -139,7 +143,9 @@ void ChangeAccountDialog::review() {
     if (after.state == AccountState::frozen) words << tr("The account can neither send nor receive payments.");
     if (after.state == AccountState::no_payments_out) words << tr("The account can receive payments, but cannot send any.");
     if (after.state != AccountState::open && m_row.held_minor != 0) words << tr("Payments with money on hold will still finish.");
-    if (after.state == AccountState::open && events::has_floor(after.kind)) {
+    if (settings->limit_minor.value_or(m_row.limit_minor) == 0) {
+        words << tr("With a payment limit of zero, the account cannot pay. Clear the field to remove the limit.");
+    } else if (after.state == AccountState::open && events::has_floor(after.kind)) {
         const std::int64_t can = after.available_minor();
         words << (can >= 0 ? tr("%1 is available.").arg(amount(can))
                            : tr("The overdraft exceeds this limit. Debits are blocked until %1 is repaid.").arg(amount(-can)));

@@ -32,7 +32,7 @@ class ChangeAccountDialog : public widgets::DialogFrame {
     widgets::SegmentedControl* m_state;
     widgets::TextLabel* m_consequence;
     QCheckBox* m_alone;
-    QLineEdit *m_credit, *m_ceiling, *m_dayLimit, *m_aliases, *m_reason, *m_ticket;
+    QLineEdit *m_credit, *m_ceiling, *m_dayLimit, *m_paymentLimit, *m_aliases, *m_reason, *m_ticket;
 };
 
 class CloseAccountDialog : public widgets::DialogFrame {

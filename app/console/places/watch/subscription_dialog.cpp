@@ -6,9 +6,11 @@
 #include <QDateTime>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QRandomGenerator>
 #include <QRegularExpression>
 
 #include "client/api/feed_calls.h"
+#include "feed/actions/may_order.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
 
@@ -26,6 +28,8 @@ QString SubscriptionDialog::verb(SubscriptionAction action) {
             return tr("Pause publishing");
         case SubscriptionAction::resume:
             return tr("Resume publishing");
+        case SubscriptionAction::set_webhook:
+            return tr("Set the webhook");
         default:
             return tr("Remove the subscription");
     }
@@ -45,6 +49,7 @@ SubscriptionDialog::SubscriptionDialog(const feed::Context& context, Subscriptio
     if (action == SubscriptionAction::rewind)
         form()->addRow(new widgets::TextLabel(tr("An earlier position publishes events again, and a later one skips events.")));
     if (action == SubscriptionAction::remove) form()->addRow(new widgets::TextLabel(tr("Its position is lost, and its publisher stops.")));
+    if (action == SubscriptionAction::add || action == SubscriptionAction::set_webhook) addWebhook();
     m_reason = addLine("reason", tr("Reason"), tr("optional"));
     setActButton(verb(action), action == SubscriptionAction::rewind || action == SubscriptionAction::remove);
     connect(this, &DialogFrame::acted, this, &SubscriptionDialog::save);
@@ -60,6 +65,27 @@ void SubscriptionDialog::addStart() {
     if (m_change.action == SubscriptionAction::add) m_start->setCurrentIndex(2);
 }
 
+void SubscriptionDialog::addWebhook() {
+    constexpr qsizetype secretBytes = 24;
+    m_posts = addRow("webhook", tr("Webhook"), new QCheckBox(tr("The cluster posts each event to a URL")));
+    feed::allow(m_posts, feed::whyNoOrder(context(), &view::Person::administer));
+    m_url = addLine("url", tr("URL"), QStringLiteral("https://shop.example.com/webhook"));
+    m_secret = addLine("secret", tr("Signing secret"));
+    QByteArray secret(secretBytes, 0);
+    for (char& byte : secret) byte = static_cast<char>(QRandomGenerator::system()->generate());
+    m_secret->setText(QString::fromLatin1("whsec_" + secret.toBase64()));
+    auto* hint = addRow(
+        "secretHint", QStringLiteral(" "),
+        new widgets::TextLabel(tr("Copy this new secret to the receiver, or paste the receiver's secret here. It cannot be shown again.")));
+    hint->setWordWrap(true);
+    const auto showFields = [this, hint](bool posts) {
+        for (QWidget* field : std::initializer_list<QWidget*>{m_url, m_secret, hint}) setRowVisible(field, posts);
+    };
+    connect(m_posts, &QCheckBox::toggled, this, showFields);
+    m_posts->setChecked(m_change.action == SubscriptionAction::set_webhook);
+    showFields(m_posts->isChecked());
+}
+
 void SubscriptionDialog::save() {
     outbox::SubscriptionChange change = m_change;
     if (m_name) {
@@ -68,6 +94,10 @@ void SubscriptionDialog::save() {
         change.partition_by_payment = m_byPayment->isChecked();
         for (const QString& type : m_types->text().split(QRegularExpression(QStringLiteral("[,\\s]+")), Qt::SkipEmptyParts))
             change.types.push_back(type.toStdString());
+    }
+    if (m_posts && m_posts->isChecked()) {
+        change.webhook = {typed(m_url), typed(m_secret)};
+        if (change.webhook.url.empty()) return showResult(tr("Enter the URL of the webhook."), true);
     }
     if (m_start) change.position = m_start->currentData().toString().toStdString();
     if (m_start && change.position.empty()) {

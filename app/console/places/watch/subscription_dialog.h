@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Adds, moves, pauses, resumes or removes a subscription.
+// Adds, moves, pauses, resumes or removes a subscription, or sets its webhook.
 #pragma once
 #include "feed/actions/job_dialog.h"
 #include "messaging/outbox/subscription.h"
@@ -17,12 +17,13 @@ class SubscriptionDialog : public feed::JobDialog {
 
   private:
     void addStart();
+    void addWebhook();
     void save();
 
     outbox::SubscriptionChange m_change;
-    QLineEdit *m_name = nullptr, *m_types = nullptr, *m_time = nullptr, *m_reason = nullptr;
+    QLineEdit *m_name = nullptr, *m_types = nullptr, *m_time = nullptr, *m_reason = nullptr, *m_url = nullptr, *m_secret = nullptr;
     QComboBox* m_start = nullptr;
-    QCheckBox *m_full = nullptr, *m_byPayment = nullptr;
+    QCheckBox *m_full = nullptr, *m_byPayment = nullptr, *m_posts = nullptr;
 };
 
 }  // namespace indoubt::console::watch

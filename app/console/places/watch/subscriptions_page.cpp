@@ -57,6 +57,7 @@ SubscriptionsPage::SubscriptionsPage(const feed::Context& context, QWidget* pare
                                       {"behind", tr("Records behind"), 130, Qt::AlignRight},
                                       {"types", tr("Event types"), 170},
                                       {"data", tr("Data"), 150},
+                                      {"webhook", tr("Webhook"), 190},
                                       {"error", tr("Last error"), -1}},
                                      this);
     m_table = new widgets::DataTable("subscriptionsTable", tr("Subscriptions"), m_rows, this);
@@ -80,7 +81,7 @@ SubscriptionsPage::SubscriptionsPage(const feed::Context& context, QWidget* pare
 
 void SubscriptionsPage::addButtons() {
     using Action = outbox::SubscriptionAction;
-    for (const Action action : {Action::add, Action::pause, Action::resume, Action::rewind, Action::remove}) {
+    for (const Action action : {Action::add, Action::set_webhook, Action::pause, Action::resume, Action::rewind, Action::remove}) {
         auto* button = widgets::secondaryButton(SubscriptionDialog::verb(action) + QStringLiteral("..."), m_head, true);
         button->setObjectName(QStringLiteral("subscriptions.action.%1").arg(static_cast<int>(action)));
         m_head->addRight(button);
@@ -100,9 +101,13 @@ void SubscriptionsPage::showButtons() {
     const auto selected =
         std::ranges::find(m_list, m_rows->keyAt(m_table->currentIndex().row()).toStdString(), &outbox::Subscription::name);
     const bool paused = selected != m_list.end() && selected->state == outbox::SubscriptionState::paused;
-    const QString off = feed::whyNoOrder(m_context, &view::Person::act);
-    for (const auto& [action, button] : m_buttons)
+    const QString mayNotAct = feed::whyNoOrder(m_context, &view::Person::act),
+                  mayNotAdminister = feed::whyNoOrder(m_context, &view::Person::administer);
+    for (const auto& [action, button] : m_buttons) {
+        const bool asAdministrator = action == Action::set_webhook || (action == Action::add && mayNotAdminister.isEmpty());
+        const QString& off = asAdministrator ? mayNotAdminister : mayNotAct;
         feed::allow(button, !off.isEmpty() || action == Action::add || selected != m_list.end() ? off : tr("Select a subscription first"));
+    }
     m_buttons.at(Action::pause)->setVisible(!paused);
     m_buttons.at(Action::resume)->setVisible(paused);
 }
@@ -135,6 +140,7 @@ void SubscriptionsPage::showList() {
               .number = static_cast<qint64>(one.records_behind)},
              {types.isEmpty() ? tr("all") : feed::listed(types), widgets::Tone::Muted},
              {feed::localized(outbox::data_text(one)), widgets::Tone::Muted},
+             {feed::qs(one.webhook), widgets::Tone::Muted},
              {feed::localized(one.last_error)}},
             needsAttention(one) ? widgets::RowTint::Blocked : widgets::RowTint::None,
             feed::qs(one.name)};
@@ -146,7 +152,7 @@ void SubscriptionsPage::showList() {
         m_head->setRemark(tr("current state"));
         m_empty->setText(
             tr("No subscriptions."),
-            tr("A subscription stores how far %1 has sent the events to another system.").arg(QStringLiteral("indoubtctl publish")));
+            tr("A subscription sends the events to a webhook, or through %1 to a broker.").arg(QStringLiteral("indoubtctl publish")));
     } else {
         m_head->setRemark(rows.isEmpty() ? QString() : tr("last known state; cannot refresh"));
         m_empty->setText(tr("Cannot list the subscriptions."), m_problem);

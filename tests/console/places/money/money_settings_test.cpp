@@ -100,11 +100,13 @@ class MoneySettingsTest : public QObject {
         QVERIFY2(!dialog->actButton()->isEnabled(), "a reason is wanted");
         dialog->findChild<QLineEdit*>(QStringLiteral("account.reason"))->setText(QStringLiteral("court order 17"));
         dialog->findChild<QLineEdit*>(QStringLiteral("account.credit"))->setText(QStringLiteral("500"));
+        dialog->findChild<QLineEdit*>(QStringLiteral("account.paymentLimit"))->setText(QStringLiteral("9000"));
         QVERIFY(dialog->actButton()->isEnabled());
         emit dialog->acted();
         QTRY_VERIFY_WITH_TIMEOUT(!dialog, 5000);
         QTRY_COMPARE(of("Mara Lindholm").state, events::AccountState::frozen);
         QCOMPARE(of("Mara Lindholm").floor_minor, std::int64_t{-50'000});
+        QCOMPARE(of("Mara Lindholm").limit_minor, std::int64_t{900'000});
         QTRY_VERIFY(
             place.findChild<widgets::ElidedLabel*>(QStringLiteral("account.settings"))->text().startsWith(QStringLiteral("frozen")));
         auto* history = place.findChild<widgets::DataTable*>(QStringLiteral("accountHistoryTable"))->model();
