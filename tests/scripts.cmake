@@ -111,6 +111,12 @@ indoubt_script(brokers.publish.benchmark brokers/publish_benchmark.py ${bin} LAB
 indoubt_script(http.daemon service/http/http_test.py ${bin} daemon)
 indoubt_script(http.connect_client service/http/http_test.py ${bin} connect_client)
 indoubt_script(http.hosts service/http/http_test.py ${bin} hosts LABELS nightly HOSTS)
+foreach(part replies webhook)
+  indoubt_script(http.${part}.daemon service/http/${part}_test.py ${bin} daemon)
+  indoubt_script(http.${part}.hosts service/http/${part}_test.py ${bin} hosts LABELS nightly HOSTS)
+endforeach()
+indoubt_script(http.webhook.alert service/http/webhook_test.py ${bin} alert LABELS nightly)
+indoubt_script(http.shop service/http/shop_test.py ${bin})
 indoubt_script(caller_context.daemon service/http/caller_context_test.py ${bin} daemon)
 indoubt_script(caller_context.hosts service/http/caller_context_test.py ${bin} hosts LABELS nightly HOSTS)
 

@@ -8,8 +8,8 @@ indoubt_label(outside
   "cli\\.(branches_.*|database_.*|xa_advice_test)"
   "hosts\\.(commands|client|backup|fence|guards|lease|operations|jepsen\\.short|model\\.short)" "growth\\.(move|hosts)"
   "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)\\..*" "notifications\\.daemon" "access\\.metrics\\.daemon"
-  "docs\\.(install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
-  "http\\.connect_client" "lessons\\.html_export_test" "packaging\\.(bundle|completion|package)_test")
+  "docs\\.(build-a-shop|install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
+  "http\\.(connect_client|shop)" "lessons\\.html_export_test" "packaging\\.(bundle|completion|package)_test")
 
 # Without `--all`, test.sh leaves out the tests that take more than about five seconds, except a few that are central to their layer.
 indoubt_label(long
@@ -24,7 +24,7 @@ indoubt_label(long
   "console\\.(log_(past|sort)|money_waits|pay_file|watch_history|working_day)_test"
   "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
   "(model|recovery|intents|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(closing|loans|review|sums)" "forced\\.closing" "outbox\\.(stream_test|books\\.daemon)"
-  "(subscriptions|http|caller_context)\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.tls_link_test" "compatibility\\.release" "docs\\.command_reference"
+  "(subscriptions|http.*|caller_context)\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.tls_link_test" "compatibility\\.release" "docs\\.command_reference"
   "packaging\\.(run_script|subproject)_test"
   # These executables take long to compile for the few tests that they have.
   "(external|external_accounts|formats|gateway|gateways|queued|standby|subscriptions)\\..*_test")
@@ -49,6 +49,7 @@ indoubt_label(backend/client "(cli|growth|mapping|series|statements|workbook)\\.
 indoubt_label(backend/service "(model|forced)\\..*")
 indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
 indoubt_label(backend/messaging/subscriptions "subscriptions\\..*")
+indoubt_label(backend/messaging/delivery "brokers\\..*" "http\\.(shop|webhook.*)")
 indoubt_label(backend/net/etcd "hosts\\..*")
 indoubt_label(backend/net/hosts "hosts\\..*")
 indoubt_label(backend/net/http "(http|caller_context)\\..*")

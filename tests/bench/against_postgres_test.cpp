@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: label=bench timeout=1500 serial
+// ctest: label=bench timeout=3000 serial
 // Committed payments over three participants, beside three PostgreSQL servers that commit the same payment in two phases: by turns, in the
 // same minutes, on the same disk, so that the ratio holds where a figure alone would not. resources/docs/reference/benchmarks.md has the
 // figures. It prints them, and fails only where money or counts are wrong, or the subscriber has missed events.
@@ -8,6 +8,7 @@
 #include "accounts/sql/schema.h"
 #include "bench/postgres_servers.h"
 #include "bench/postgres_transfers.h"
+#include "bench/submit_transfers.h"
 #include "cli/process.h"
 #include "support/test_main.h"
 #include "xa/databases/postgres_connection.h"
@@ -94,6 +95,29 @@ class AgainstPostgresTest : public QObject {
     // The warm-up fills every cache and lets snapshots and checkpoints begin, so that no work is postponed beyond the measurement.
     void sustained_rate_by_turns() { by_turns({.clients = 32, .warm_up_s = 50, .seconds = 40, .rounds = 3}); }
     void one_client_by_turns() { by_turns({.clients = 1, .warm_up_s = 1, .seconds = 5, .rounds = 5}); }
+
+    // A plain transfer has two participants, so two PostgreSQL servers make it.
+    void submit_by_turns() {
+        const auto [clients, warm_up_s, seconds, rounds] = Turns{.clients = 32, .warm_up_s = 20, .seconds = 30, .rounds = 3};
+        const PostgresServers servers(PostgresServers::programs(), 2);
+        QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
+        const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
+        QVERIFY2(opened.empty(), opened.c_str());
+        const Daemon user(QStringList{"--version"});
+        const auto show = [count = clients](const char* who, const TransferLoad& load) {
+            QVERIFY2(load.problem.empty(), load.problem.c_str());
+            fmt::print("{:24} {:3} clients  {:7.0f} committed/s  p99 {:6.2f} ms\n", who, count, load.per_second, static_cast<double>(load.applied_p99_us) / 1000);
+            std::fflush(stdout);
+        };
+        for (int round = 0; round < rounds; ++round) {
+            QByteArray problem;
+            show("Submit, gRPC", run_submit_transfers(SubmitOver::grpc, accounts, clients, warm_up_s, seconds));
+            show("Pay stream", indoubt_transfers(user, clients, seconds, problem, {"--warm-up", QString::number(warm_up_s)}));
+            QVERIFY2(problem.isEmpty(), problem);
+            show("Submit, HTTP", run_submit_transfers(SubmitOver::http, accounts, clients, warm_up_s, seconds));
+            show("PostgreSQL, two servers", run_postgres_transfers(servers.loopback(), user.file("decisions").toStdString(), accounts, clients, warm_up_s, seconds));
+        }
+    }
 
     // Indoubt's participants keep their accounts in the servers that the plain client uses.
     void postgres_participants_by_turns() {

@@ -123,7 +123,7 @@ class Load {
         self.decided = false;
         self.began = Clock::now();
         ask_all(client, [&](std::size_t server) {
-            const int amount = server == 0 ? -100 : server + 1 == self.servers.size() ? 100 - 99 : 99;
+            const int amount = server == 0 ? -100 : self.servers.size() == 2 ? 100 : server + 1 == self.servers.size() ? 100 - 99 : 99;
             const int account = m_account(m_random);
             return fmt::format("BEGIN; EXECUTE move({1}, {2}); EXECUTE note('{0}', {2}, {1}); PREPARE TRANSACTION '{0}'", xid(client), amount, account);
         });

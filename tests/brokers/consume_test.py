@@ -36,6 +36,15 @@ def stop_in_mid_batch(source, sender):
     return consumer, proxy
 
 
+def trace_context_comes_from_a_header(source, server, name):
+    sender, (header, own) = Sender(server, name, source.client), (f"00-{digit * 32}-{digit * 16}-01" for digit in "ab")
+    cases = [(header, "", header), (header.encode(), "", header), (header, own, own), ("x" * 100_000, "", None), (b"\xff", "", None), (7, "", None)]
+    for value, field, _ in cases:
+        sender.send([sender.expect("paid", traceparent=field)], {"traceparent": value})
+    sender.verify(source.client, consume(source, sender))
+    equal([source.json("payment", "show", key)["traceparent"] for key in sender.answers], [case[2] for case in cases])
+
+
 def bad_options(source, server, name):
     for address, message in [("-", "RabbitMQ queue"), (server.address("exchange=x"), "RabbitMQ queue"),
                              (server.address(f"queue={name}"), "no queue")]:
@@ -229,7 +238,8 @@ def killed_gateway(source, server, name):
         sender.verify(client, consumer)
 
 
-QUICK = [bad_options, a_stream_is_refused_and_a_classic_queue_is_not, revoked_token, answers_and_dead_letters, final_rejections, killed_consumer, killed_daemon]
+QUICK = [bad_options, trace_context_comes_from_a_header,
+         a_stream_is_refused_and_a_classic_queue_is_not, revoked_token, answers_and_dead_letters, final_rejections, killed_consumer, killed_daemon]
 SLOW = [killed_broker, long_outage, restored_backup, killed_under_load, replicated_protocols, killed_gateway]
 
 

@@ -41,11 +41,11 @@ class Sender:
             channel.confirm_delivery()
             yield channel
 
-    def send(self, bodies):
+    def send(self, bodies, headers=None):
         with self.channel() as channel:
             for number, body in enumerate(bodies):
                 channel.basic_publish("", self.name, body if isinstance(body, bytes) else json.dumps(body),
-                                      pika.BasicProperties(delivery_mode=2, message_id=f"message-{number}"), mandatory=True)
+                                      pika.BasicProperties(delivery_mode=2, message_id=f"message-{number}", headers=headers), mandatory=True)
 
     def expect(self, answer, debtor="A-000001", creditor="B-000001", minor=100, **fields):
         """Returns a new request, whose answer must be "paid" or the given reason code."""

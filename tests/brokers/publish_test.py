@@ -195,6 +195,13 @@ def redis_failover(source, server, name):
         stream.address += "?replicas=1"
         publisher = source.publish(stream)
         wait_until_published(source.client, name)
+        replica.process.freeze()
+        source.pay(5)
+        source.wait_for_error(name, "only 0 of 1 replicas")
+        server.client.config_resetstat()
+        eventually(lambda: server.client.info("commandstats").get("cmdstat_wait", {"calls": 0})["calls"] >= 2)
+        replica.process.thaw()
+        source.verify(stream)
         proxy.hold_after(0)
         source.pay(5)
         source.wait_for_error(name, "only 0 of 1 replicas")

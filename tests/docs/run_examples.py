@@ -28,7 +28,7 @@ SERVERS = {"indoubtd": ("ready", "{"), "indoubtctl database drill": ("Two tempor
 REDIS_LOG_PREFIX = re.compile(r"^\d+:M .*? \* ", re.MULTILINE)
 
 # A cluster reaches some states a moment after a command returns. These commands change nothing, so they are repeated until they match.
-READ_ONLY = re.compile(r"^indoubtctl (alerts|audit|events|report|\S+ (list|show|advise|timeline|history|positions|verify|try))\b")
+READ_ONLY = re.compile(r"^node shop.js orders|^indoubtctl (alerts|audit|events|report|\S+ (list|show|advise|timeline|history|positions|verify|try))\b")
 
 # What differs from one run to the next.
 VOLATILE = [
@@ -136,6 +136,10 @@ class Terminal:
     def run(self, command: str) -> tuple[int, list[str]]:
         # The scripts would rebuild the tree under test, and installing needs root.
         command = re.sub(r"^(packaging/\w+\.sh).*", r"\1 --help", command).replace("sudo apt install", "apt-get --simulate install")
+        if command == "npm install":
+            command = "ln -s ~/indoubt/build/release/shop-example/node_modules"
+        if command.startswith("cd ~/") and len(command.split()) == 2:
+            self.checkout = self.home / command.removeprefix("cd ~/")
         ready = next((ready for start, ready in SERVERS.items() if command.startswith(start)), None)
         with tempfile.NamedTemporaryFile(dir=self.home) as output:
             if not ready and command.endswith(" &"):

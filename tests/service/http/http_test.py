@@ -8,6 +8,7 @@ import sys
 from contextlib import ExitStack
 from pathlib import Path
 from urllib.parse import urlsplit
+from urllib.request import ProxyHandler, build_opener
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from hosts.harness import running_cluster
@@ -36,8 +37,32 @@ def curl(url, token, method, body, *options, content_type="application/json"):
 
 
 class HttpDaemon(Daemon):
-    def __init__(self, programs):
-        super().__init__(programs, "--http", "127.0.0.1:0")
+    def __init__(self, programs, port=0):
+        super().__init__(programs, "--http", f"127.0.0.1:{port}")
+
+    def post(self, method, **fields):
+        return post(self.ready["http"], method, fields, f"Bearer {self.owner_token}")
+
+    def ok(self, method, **fields):
+        status, reply = self.post(method, **fields)
+        assert status == 200, reply
+        return reply
+
+    def description(self):
+        return build_opener(ProxyHandler({})).open(self.ready["http"] + "/openapi.json").read()
+
+    def load_rules(self, text):
+        (self.directory / "rules.txt").write_text(text)
+        self.ctl("risk", "load", "rules.txt", "--reason", "test")
+
+    def make_certificate(self):
+        """Returns the files of a certificate for 127.0.0.1, and of its key together with it."""
+        require("openssl")
+        key, certificate, identity = (self.directory / name for name in ("key.pem", "certificate.pem", "identity.pem"))
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test", "-addext",
+                        "subjectAltName=IP:127.0.0.1", "-out", certificate, "-keyout", key], check=True, capture_output=True)
+        identity.write_text(key.read_text() + certificate.read_text())
+        return certificate, identity
 
     def curl(self, *arguments, **options):
         return curl(self.ready["http"], self.owner_token, *arguments, **options)
@@ -151,11 +176,7 @@ def abandoned_calls_release_their_connections(daemon):
 
 
 def other_addresses_need_tls(daemon):
-    require("openssl")
-    key, certificate, identity = (daemon.directory / name for name in ("key.pem", "certificate.pem", "identity.pem"))
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test", "-addext",
-                    "subjectAltName=IP:127.0.0.1", "-out", certificate, "-keyout", key], check=True, capture_output=True)
-    identity.write_text(key.read_text() + certificate.read_text())
+    certificate, identity = daemon.make_certificate()
     taken = urlsplit(daemon.ready["http"]).netloc
     for pattern, *options in [("needs --http-tls", "0.0.0.0:0"), ("cannot read", "127.0.0.1:0", "--http-tls", certificate), ("in use", taken), ("port", "localhost")]:
         refused = daemon.execute([daemon.daemon_program, "--data", daemon.directory / "other", "--hidden", "--http", *options])
