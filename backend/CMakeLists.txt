@@ -42,7 +42,7 @@ indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
                 PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD nlohmann_json::nlohmann_json)
 
 # Carries a subscription to its destination, in the command line or in the daemon.
-indoubt_library(messaging/delivery PART_OF channels ARROWS channels outbox base PRIVATE_LIBRARIES CURL::libcurl OpenSSL::Crypto absl::strings fmt::fmt)
+indoubt_library(messaging/delivery PART_OF channels ARROWS channels outbox security base PRIVATE_LIBRARIES CURL::libcurl fmt::fmt)
 
 # Prepared transactions in the users' own database servers.
 indoubt_library(xa/databases COMPILE_SOON ARROWS security base

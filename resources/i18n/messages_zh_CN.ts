@@ -5540,6 +5540,10 @@
         <translation>idempotency_key：“%1”属于较早的队列请求；此支付未被受理。请使用新的键</translation>
     </message>
     <message>
+        <source>idempotency_key: "%1" belongs to a different payment that was held for review; this payment was not accepted</source>
+        <translation>idempotency_key：“%1”属于另一笔曾被暂扣待审的支付；本次支付未受理</translation>
+    </message>
+    <message>
         <source>idempotency_key: "%1" belongs to a different payment, scheduled for %2; this payment was not accepted. Use a new key, or resend the original payment unchanged</source>
         <translation>idempotency_key：“%1”属于另一笔预约在 %2 执行的支付，本次支付未被受理。请使用新的幂等键，或原样重发原支付</translation>
     </message>
@@ -10600,16 +10604,20 @@
         <translation>payment.legs：不能填写，类型 %1 会自动生成分录</translation>
     </message>
     <message>
-        <source>the account already exists for the holder "%1", and was not changed</source>
-        <translation>该账户已存在，持有人为“%1”，未作更改</translation>
+        <source>the account already exists for the holder "%1"</source>
+        <translation>该账户已存在，户名为“%1”</translation>
     </message>
     <message>
-        <source>the account already exists with other settings, and was not changed</source>
-        <translation>该账户已存在且设置不同，未作更改</translation>
+        <source>the account already exists with other settings, which it keeps</source>
+        <translation>该账户已存在且设置不同，原有设置保持不变</translation>
     </message>
     <message>
         <source>the account cannot pay, because its payment limit is zero; SetAccount with limit_minor -1 removes the limit</source>
         <translation>单笔限额为零，该账户无法付款；调用 SetAccount 并将 limit_minor 设为 -1 可取消限额</translation>
+    </message>
+    <message>
+        <source>%1 also has an account of this name, so payments must name the bank</source>
+        <translation>%1 也有同名账户，因此支付必须指明银行</translation>
     </message>
     <message>
         <source>an account of the bank itself, for the first payment that needs it</source>
@@ -12313,7 +12321,7 @@
     </message>
     <message>
         <source>no payment has the idempotency key "%1"</source>
-        <translation>没有幂等键为“%1”的付款</translation>
+        <translation>没有幂等键为“%1”的支付</translation>
     </message>
     <message>
         <source>no known attempt has paid "%1"</source>
@@ -12436,8 +12444,8 @@
         <translation>节点 %1 尚未记录账户 %2 所属的银行；请重试</translation>
     </message>
     <message>
-        <source>%1; this submission was not accepted. To pay anyway, submit it with another key</source>
-        <translation>%1；本次未受理。如仍需支付，请使用另一个幂等键提交</translation>
+        <source>%1; this submission was not accepted. If the key has not been paid since, use another key to pay</source>
+        <translation>%1；本次未受理。如果该幂等键此后未被支付，请使用另一个幂等键支付</translation>
     </message>
     <message>
         <source>%1, so the account %2 cannot be checked; the payment was not accepted</source>
@@ -16060,6 +16068,10 @@
         <translation>BE23：多个账户使用此别名（%1）；请使用账号</translation>
     </message>
     <message>
+        <source>account %1 exists at both %2 and %3, and the bank %4 fits either; give them different banks with `account set --node --bank`</source>
+        <translation>账户 %1 同时存在于 %2 和 %3，银行 %4 与两者都匹配；请用 `account set --node --bank` 为它们指定不同的银行</translation>
+    </message>
+    <message>
         <source>%1@%2 for %3</source>
         <translation>%3 使用 %1@%2</translation>
     </message>
@@ -17946,6 +17958,18 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the account already exists for the holder "%1", and was not changed</source>
+        <translation type="vanished">该账户已存在，持有人为“%1”，未作更改</translation>
+    </message>
+    <message>
+        <source>the account already exists with other settings, and was not changed</source>
+        <translation type="vanished">该账户已存在且设置不同，未作更改</translation>
+    </message>
+    <message>
+        <source>%1; this submission was not accepted. To pay anyway, submit it with another key</source>
+        <translation type="vanished">%1；本次未受理。如仍需支付，请使用另一个幂等键提交</translation>
     </message>
     <message>
         <source>the broker has not confirmed the last events</source>

@@ -63,7 +63,7 @@ class Client:
         self.channel = grpc.intercept_channel(channel, FailureRecorder())
         self.metadata = [("authorization", f"Bearer {token}")]
 
-    def call(self, name, timeout=30, **fields):
+    def call(self, name, /, timeout=30, **fields):
         """Calls a unary method."""
         method, message_class = SERVICE.methods_by_name[name], symbol_database.Default().GetSymbol
         request = message_class(method.input_type.full_name)(**fields).SerializeToString()

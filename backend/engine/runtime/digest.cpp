@@ -147,6 +147,9 @@ base::Error key_stored_for(const events::Record& scheduled) {
     if (scheduled.payment->queued)
         return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to an earlier request from a queue; this payment was not accepted. "
                                           "Use a new key", scheduled.idempotency_key), base::ReasonCode::key_reused);
+    if (scheduled.parking->reason == events::ParkingReason::review)
+        return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to a different payment that was held for review; this payment was not "
+                                          "accepted", scheduled.idempotency_key), base::ReasonCode::key_reused);
     return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to a different payment, scheduled for %2; this payment was not "
                                       "accepted. Use a new key, or resend the original payment unchanged", scheduled.idempotency_key, scheduled.parking->due), base::ReasonCode::key_reused);
 }

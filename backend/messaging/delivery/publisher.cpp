@@ -110,6 +110,7 @@ base::Result<> Publisher::publish(const outbox::Batch& batch) {
         report(sent.error().message);
         if (m_sink_failed) return sent;
         back_off();
+        report(sent.error().message);  // The subscription may have been paused or changed meanwhile.
     }
     return m_reported ? base::unavailable({}) : m_reported.error();
 }

@@ -1,48 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "messaging/delivery/webhook_sink.h"
 
-#include <absl/strings/escaping.h>
-#include <absl/strings/match.h>
-#include <absl/strings/str_split.h>
-#include <openssl/hmac.h>
-
-#include <array>
+#include <algorithm>
+#include <cctype>
 #include <thread>
 
 #include "alerts/channels/send.h"
 #include "alerts/channels/transfer.h"
 #include "base/bounded_read.h"
 #include "base/utf8.h"
+#include "net/security/webhook_signer.h"
 
 namespace indoubt::delivery {
 namespace {
 
-using SigningKeys = std::vector<std::string>;
-
-base::Result<SigningKeys> signing_keys(const std::string& secrets) {
-    constexpr std::size_t key_bytes_min = 24, key_bytes_max = 64, keys_max = 2;
-    const base::Error invalid = base::invalid_argument(
-        msg("a webhook needs a secret: whsec_ and 24 to 64 random bytes in base64. Two are allowed while you replace one"));
-    if (secrets.size() > webhook_text_bytes_max) return invalid;
-    SigningKeys keys;
-    for (auto secret : absl::StrSplit(secrets, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty())) {
-        std::string& key = keys.emplace_back();
-        if (!absl::ConsumePrefix(&secret, "whsec_") || !absl::Base64Unescape(secret, &key) || key.size() < key_bytes_min ||
-            key.size() > key_bytes_max)
-            return invalid;
-    }
-    if (keys.empty() || keys.size() > keys_max) return invalid;
-    return keys;
-}
-
-std::string signature(const std::string& key, const std::string& content) {
-    std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
-    unsigned size = 0;
-    const std::vector<unsigned char> bytes(content.begin(), content.end());
-    const auto* done = HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), bytes.data(), bytes.size(), digest.data(), &size);
-    INDOUBT_CHECK(done != nullptr, "out of memory");
-    return "v1," + absl::Base64Escape(std::string(digest.begin(), digest.begin() + size));
-}
+using security::WebhookSigner;
 
 // Empty if the URL is invalid or lacks that part.
 std::string url_part(const std::string& text, CURLUPart part) {
@@ -56,7 +28,7 @@ std::string url_part(const std::string& text, CURLUPart part) {
 
 class WebhookSink final : public Sink {
   public:
-    WebhookSink(std::string url, SigningKeys keys, const TlsFiles& files) : m_url(std::move(url)), m_keys(std::move(keys)) {
+    WebhookSink(std::string url, WebhookSigner signer, const TlsFiles& files) : m_url(std::move(url)), m_signer(std::move(signer)) {
         constexpr long timeout_s = 20;
         m_transfer.set(CURLOPT_TIMEOUT, timeout_s);
         m_transfer.set(CURLOPT_XFERINFOFUNCTION, &WebhookSink::gives_up);
@@ -88,18 +60,15 @@ class WebhookSink final : public Sink {
         return static_cast<WebhookSink*>(self)->m_while_waiting({}) ? 0 : 1;
     }
 
-    // An event's id has no full stop, which separates the signed parts.
     void set_headers(const outbox::Event& event) {
-        const std::string timestamp = std::to_string(std::time(nullptr)), content = event.id + "." + timestamp + "." + event.json;
-        std::string signatures;
-        for (const std::string& key : m_keys) signatures += " " + signature(key, content);
+        const std::string timestamp = std::to_string(std::time(nullptr)), signatures = m_signer.sign(event.id, timestamp, event.json);
         m_transfer.clear_list();
-        for (const std::string& header : {"webhook-id: " + event.id, "webhook-timestamp: " + timestamp, "webhook-signature:" + signatures})
+        for (const std::string& header : {"webhook-id: " + event.id, "webhook-timestamp: " + timestamp, "webhook-signature: " + signatures})
             m_transfer.append(CURLOPT_HTTPHEADER, header);
     }
 
     const std::string m_url;
-    const SigningKeys m_keys;
+    const WebhookSigner m_signer;
     WhileWaiting m_while_waiting;
     const std::atomic<bool> m_never = false;  // gives_up() replaces this flag.
     channels::Transfer m_transfer{m_url, "http,https", m_never};
@@ -108,8 +77,9 @@ class WebhookSink final : public Sink {
 }  // namespace
 
 bool is_webhook_url(std::string_view text) {
-    return absl::StartsWithIgnoreCase({text.data(), text.size()}, "https://") ||
-           absl::StartsWithIgnoreCase({text.data(), text.size()}, "http://");
+    std::string scheme(text.substr(0, text.find("://")));
+    std::ranges::transform(scheme, scheme.begin(), [](unsigned char c) { return std::tolower(c); });
+    return scheme.size() < text.size() && (scheme == "https" || scheme == "http");
 }
 
 base::Result<> check_webhook(const outbox::Webhook& webhook) {
@@ -121,8 +91,8 @@ base::Result<> check_webhook(const outbox::Webhook& webhook) {
         return base::invalid_argument(msg("a webhook on another machine needs https://"));
     if (!url_part(url, CURLUPART_PASSWORD).empty())
         return base::invalid_argument(msg("a webhook URL must not contain a password; the signature authenticates each request"));
-    const auto keys = signing_keys(webhook.secret);
-    return keys ? base::Result<>(base::Ok{}) : keys.error();
+    const auto signer = WebhookSigner::parse(webhook.secret);
+    return signer ? base::Result<>(base::Ok{}) : signer.error();
 }
 
 std::string webhook_origin(const std::string& url) {
@@ -135,13 +105,13 @@ base::Result<std::string> read_webhook_secret(const std::string& path) {
     if (!secret) return secret;
     if (secret->starts_with("\xEF\xBB\xBF")) secret->erase(0, 3);
     if (secret->find('\0') != std::string::npos) return base::invalid_argument(msg("%1 must be saved as UTF-8", path));
-    const auto keys = signing_keys(*secret);
-    return keys ? secret : base::invalid_argument(msg("%1: %2", path, keys.error().message));
+    const auto signer = WebhookSigner::parse(*secret);
+    return signer ? secret : base::invalid_argument(msg("%1: %2", path, signer.error().message));
 }
 
 OpenedSink open_webhook_sink(const outbox::Webhook& webhook, const TlsFiles& files) {
     if (const auto valid = check_webhook(webhook); !valid) return valid.error();
-    return {std::make_unique<WebhookSink>(webhook.url, signing_keys(webhook.secret).value(), files)};
+    return {std::make_unique<WebhookSink>(webhook.url, WebhookSigner::parse(webhook.secret).value(), files)};
 }
 
 }  // namespace indoubt::delivery

@@ -6,8 +6,8 @@
 #include <httplib.h>
 #include <netinet/tcp.h>
 #include <poll.h>
-#include <algorithm>
 
+#include <algorithm>
 #include <atomic>
 #include <charconv>
 #include <cstring>

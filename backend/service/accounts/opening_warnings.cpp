@@ -48,15 +48,20 @@ OpeningWarnings opening_warnings(const view::View& view, base::NodeId node, cons
         const auto kind = row && row->holder != line.holder ? other_holder : other_settings;
         if (row && !fields.empty() && is_listed(kind))
             found.listed.push_back({kind, line.name(), fields,
-                                    kind == other_holder
-                                        ? msg("the account already exists for the holder \"%1\", and was not changed", row->holder)
-                                        : msg("the account already exists with other settings, and was not changed")});
+                                    kind == other_holder ? msg("the account already exists for the holder \"%1\"", row->holder)
+                                                         : msg("the account already exists with other settings, which it keeps")});
         if ((row && !row->unopened ? row->limit_minor : line.limit_minor) == 0 && is_listed(zero_limit))
             found.listed.push_back(
                 {zero_limit,
                  line.name(),
                  {"limit_minor"},
                  msg("the account cannot pay, because its payment limit is zero; SetAccount with limit_minor -1 removes the limit")});
+        for (const view::NodeRow& other : view.nodes())
+            if (other.node != node && view.account(other.node, line.name()) && is_listed(other_node))
+                found.listed.push_back({other_node,
+                                        line.name(),
+                                        {"account"},
+                                        msg("%1 also has an account of this name, so payments must name the bank", other.node.name())});
     }
     std::ranges::stable_sort(found.listed, {}, &OpeningWarning::kind);
     if (found.listed.size() > listed_max) found.listed.resize(listed_max);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/feed/feed_batches.h"
 
-#include <thread>
-
 #include "service/feed/host_logs.h"
 
 namespace indoubt::operators {
@@ -38,7 +36,7 @@ Result<> read_feed(Host& host, const FeedLease& lease, const FeedReading& readin
     HostLogs logs(host);
     if (!reading.follows) logs.synchronise();  // The client expects the events of the payments that it has just made.
     outbox::Reader reader(logs, lease.position, lease.types);
-    auto batch_due = std::chrono::steady_clock::now();
+    auto batch_due = host.clock().now();
     for (bool first = true; !reading.cancelled(); first = false) {
         if (first || reading.follows)
             if (auto refreshed = reader.refresh(); !refreshed) return refreshed;
@@ -46,20 +44,20 @@ Result<> read_feed(Host& host, const FeedLease& lease, const FeedReading& readin
         if (lease.check)
             if (auto valid = lease.check(); !valid) return valid;
         const bool last = batch.caught_up && (!reading.follows || !reader.intact());
-        if (const auto now = std::chrono::steady_clock::now(); last || !batch.events.empty() || now >= batch_due) {
+        if (const auto now = host.clock().now(); last || !batch.events.empty() || now >= batch_due) {
             batch.reader = lease.reader;
             batch.unread_nodes = logs.unread_nodes(reader);
             if (auto taken = take(batch); !taken) return taken;
             batch_due = now + feed_idle_interval;
         }
         if (last) return reader.intact();
-        if (batch.caught_up) std::this_thread::sleep_for(batch.events.empty() ? feed_poll_interval : feed_batch_interval);
+        if (batch.caught_up) host.clock().sleep_for(batch.events.empty() ? feed_poll_interval : feed_batch_interval);
     }
     return base::unavailable(msg("the request was cancelled"));
 }
 
 Result<outbox::Batch> read_feed_page(Host& host, const FeedLease& lease, const FeedReading& reading, std::chrono::milliseconds wait) {
-    const auto deadline = std::chrono::steady_clock::now() + wait;
+    const auto deadline = host.clock().now() + wait;
     const auto encoding = feed_encoding(host, lease.full, lease.partition_by_payment);
     if (!encoding) return encoding.error();
     HostLogs logs(host);
@@ -73,8 +71,8 @@ Result<outbox::Batch> read_feed_page(Host& host, const FeedLease& lease, const F
             batch.caught_up = false;  // A later call reports the damage.
         }
         batch.unread_nodes = logs.unread_nodes(reader);
-        if (!batch.events.empty() || std::chrono::steady_clock::now() >= deadline || reading.cancelled()) return batch;
-        if (batch.caught_up) std::this_thread::sleep_for(feed_poll_interval);
+        if (!batch.events.empty() || host.clock().now() >= deadline || reading.cancelled()) return batch;
+        if (batch.caught_up) host.clock().sleep_for(feed_poll_interval);
     }
 }
 

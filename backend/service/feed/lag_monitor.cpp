@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/feed/lag_monitor.h"
-#include "messaging/delivery/webhook_sink.h"
 
 #include <algorithm>
 #include <chrono>
 #include <utility>
+
+#include "messaging/delivery/webhook_sink.h"
 
 namespace indoubt::operators {
 

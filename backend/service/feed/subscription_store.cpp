@@ -208,7 +208,7 @@ Result<SubscriptionStore::Entry> SubscriptionStore::change(const outbox::Subscri
     after.last_error.clear();
     if (sets_position(action)) after.position = *start;
     if (sets_webhook(action)) after.webhook = change.webhook;
-    if (sets_webhook(action) || action == SubscriptionAction::resume) {
+    if (before->webhook.url.empty() || action == SubscriptionAction::resume) {
         after.webhook_incarnation = highest_incarnation(m_host);
         after.webhook_directory = directory_identity(m_host);
     }

@@ -22,13 +22,20 @@ ReplyStatus status_in(HistoryReading& reading, const std::string& key, const Pro
     ReplyStatus found = status_by_itself(answer);
     const auto rows = reading.related(key);
     if (!rows) return found;
-    for (const view::PaymentGroup& payment : view::payments_with_key(*rows, key))
-        if (is_answered_by(payment, answer)) found = {view::status_of(*payment.lead, reading.now_hlc()), payment.lead->xid};
+    if (answer.outcome == events::Outcome::abort && answer.xid.empty()) found.status = view::PaymentStatus::rejected;
+    bool key_may_pay = false;
+    for (const view::PaymentGroup& payment : view::payments_with_key(*rows, key)) {
+        const view::PaymentStatus status = view::status_of(*payment.lead, reading.now_hlc());
+        if (is_answered_by(payment, answer))
+            found = {status, payment.lead->xid};
+        else
+            key_may_pay = key_may_pay || !view::is_unpaid(status);
+    }
     // A presumed outcome is not acknowledged, so the answer can be a moment ahead of the banks.
     const bool is_ahead =
         found.id == answer.xid && found.status == view::PaymentStatus::in_progress && answer.stage == Progress::Stage::applied;
     if (is_ahead) found.status = answer.outcome == events::Outcome::commit ? answer.once_committed : view::PaymentStatus::failed;
-    return found;
+    return key_may_pay && view::is_unpaid(found.status) ? ReplyStatus() : found;
 }
 
 }  // namespace
@@ -40,7 +47,7 @@ ReplyStatus status_by_itself(const Progress& answer) {
     if (!answer.parked_until.empty()) return {answer.held ? held : scheduled};
     if (answer.outcome == events::Outcome::commit && !answer.duplicate) return {answer.once_committed, answer.xid};
     // Otherwise, it may have been refunded since, or another attempt may still commit.
-    return {answer.outcome == events::Outcome::abort && answer.xid.empty() ? rejected : none, answer.xid};
+    return {none, answer.xid};
 }
 
 bool needs_history(const Progress& answer) {

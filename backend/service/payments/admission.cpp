@@ -34,9 +34,9 @@ std::optional<Progress> withdrawn_before(Host& host, const events::Payment& paym
     if (!row || row->end() != events::ParkedEnd::withdrawn) return std::nullopt;
     // The key of a held payment stays taken even without a date, so that a reviewer does not release a replacement unseen.
     if (payment.execution_date.empty() && (!row->in_review() || row->payment()->queued)) return std::nullopt;
-    return aborted_with(
-        events::Refusal::suspected_duplicate,
-        msg("%1; this submission was not accepted. To pay anyway, submit it with another key", withdrawn_words(*row->over)));
+    return aborted_with(events::Refusal::suspected_duplicate,
+                        msg("%1; this submission was not accepted. If the key has not been paid since, use another key to pay",
+                            withdrawn_words(*row->over)));
 }
 
 // `named` has the ledger's names for the accounts, but its parties have lost the banks that the client wrote after their numbers.

@@ -13,6 +13,7 @@ const { payments } = new Api({
 });
 const timeout = () => ({ signal: AbortSignal.timeout(5000) });
 const stateOf = (reply) => (reply.status ?? "unknown").replace("PAYMENT_STATUS_", "").toLowerCase();
+const isOwnKey = (key = "") => /^[a-zA-Z0-9-]+$/.test(key);
 const isUnfinished = (state) => ["unknown", "in_progress", "stuck", "forced", "damaged"].includes(state);
 
 async function open(node, account, holder, postedMinor) {
@@ -23,6 +24,7 @@ async function open(node, account, holder, postedMinor) {
 
 // Without an answer, the payment may have been made. Only the same request with the same key finds that out safely.
 async function submit(payment) {
+  if (!isOwnKey(payment.idempotencyKey)) throw new Error("a key has only letters, digits and hyphens");
   for (let attempt = 1; attempt <= 3; ++attempt) {
     try {
       const reply = await payments.submit({ payment, wait: "WAIT_APPLIED" }, timeout());
@@ -58,7 +60,8 @@ async function receive(request, response) {
     if (!(request.headers["content-length"] < 100_000)) throw new Error("the request is too large");
     const body = Buffer.concat(await request.toArray()).toString();
     const event = new Webhook(read("webhook.secret")).verify(body, request.headers);
-    if (event.subject) store("inbox", event.id, event.subject);
+    const key = [event.subject, event.data.follows].find(isOwnKey);
+    if (key) store("inbox", event.id, key);
     response.writeHead(204).end();
   } catch (failure) {
     response.writeHead(400).end(failure.message);

@@ -70,6 +70,8 @@ def each_reply_has_the_status_of_the_page(daemon):
     expect(daemon, "paid", "large", **large)
     daemon.ctl("scheduled", "cancel", "later", "--reason", "not needed")
     expect(daemon, "cancelled", "later", **later)
+    expect(daemon, "paid", "later")
+    equal(submit(daemon, "later", **later).get("status"), None)
     expect(daemon, "paid", "capture", **follow_up("card-capture", "card"))
     expect(daemon, "captured", "card", **card)
     for key, minor, state in ("some", 250, "partly-refunded"), ("rest", 1000, "refunded"):
@@ -134,6 +136,16 @@ def an_absent_limit_is_no_limit(daemon):
         equal(daemon.post("SetAccount", account="zero", actor="ana", **fields)[0], 400)
     daemon.restart()
     equal(submit(daemon, "restarted", payer="zero")["status"], "PAYMENT_STATUS_PAID")
+
+
+def a_shared_name_needs_its_own_bank(daemon):
+    replies = [daemon.ok("OpenAccounts", node=node, lines=[{"account": "shop", "currency": "EUR"}]) for node in "AB"]
+    equal([[one["kind"] for one in reply.get("warnings", [])] for reply in replies], [[], ["KIND_OTHER_NODE"]])
+    for creditor in {"account": "shop"}, {"account": "shop@ELBEDEH1"}, {"account": "shop", "bic": "ELBEDEH1"}:
+        equal(daemon.curl("Submit", transfer("unclear", creditor=creditor))[0], 400)
+    for minor, creditor in (1, {"account": "shop@BLACLUL0XXX"}), (20, {"account": "shop", "bic": "BLACLUL0XXX"}), (300, {"account": "shop@HAFBDEH0"}):
+        submit(daemon, str(minor), creditor=creditor, amount=euros(minor))
+    equal([daemon.client.balances()[node, "shop"] for node in "AB"], [300, 21])
 
 
 def a_doubtful_amount_moves_nothing(daemon):
@@ -240,4 +252,4 @@ if __name__ == "__main__":
     run_parts(__doc__, hosts=(running_cluster, [a_standby_gives_the_same_answers]), daemon=(HttpDaemon, [
         a_key_is_never_matched_loosely, each_reply_has_the_status_of_the_page, an_unfinished_payment_is_neither_paid_nor_failed,
         a_reused_key_differs_from_a_typo, an_absent_limit_is_no_limit, a_doubtful_amount_moves_nothing, pages_equal_the_stream,
-        an_account_keeps_its_id, headers_follow_the_specifications, the_examples_of_the_description_work]))
+        a_shared_name_needs_its_own_bank, an_account_keeps_its_id, headers_follow_the_specifications, the_examples_of_the_description_work]))

@@ -142,6 +142,7 @@ def a_copy_calls_no_webhook_until_it_is_resumed(daemon):
     shutil.copytree(daemon.data, daemon.directory / "copy")
     daemon.restart("copy")
     pay(daemon, "rehearsal")
+    daemon.ctl("subscription", "set", "shop", "--webhook", receiver.url, *secret_file(daemon))
     wait_for_error(daemon, "copied")
     equal(committed_keys(receiver.accepted), ["original"])
     daemon.ctl("subscription", "resume", "shop")

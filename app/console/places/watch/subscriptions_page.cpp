@@ -51,13 +51,13 @@ bool needsAttention(const outbox::Subscription& subscription) {
 SubscriptionsPage::SubscriptionsPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("subscriptionsPage"));
     m_head = new widgets::PaneHead(tr("Subscriptions"), this);
-    m_rows = new widgets::CellsModel({{"name", tr("Subscription"), 160},
-                                      {"state", tr("State"), 140},
-                                      {"lag", tr("Lag"), 110, Qt::AlignRight},
-                                      {"behind", tr("Records behind"), 130, Qt::AlignRight},
-                                      {"types", tr("Event types"), 170},
-                                      {"data", tr("Data"), 150},
-                                      {"webhook", tr("Webhook"), 190},
+    m_rows = new widgets::CellsModel({{"name", tr("Subscription"), 120},
+                                      {"state", tr("State"), 130},
+                                      {"lag", tr("Lag"), 90, Qt::AlignRight},
+                                      {"behind", tr("Records behind"), 115, Qt::AlignRight},
+                                      {"types", tr("Event types"), 130},
+                                      {"data", tr("Data"), 100},
+                                      {"webhook", tr("Webhook"), 175},
                                       {"error", tr("Last error"), -1}},
                                      this);
     m_table = new widgets::DataTable("subscriptionsTable", tr("Subscriptions"), m_rows, this);

@@ -59,8 +59,13 @@ ChosenAccount choose_account(const std::vector<AccountRow>& of_number, std::stri
         if (banks.empty() && !chosen.row) chosen.row = row;  // unless another is known to be at that bank
         if (std::find(banks.begin(), banks.end(), bank) == banks.end()) continue;
         chosen.row = row;
-        if (banks.size() == 1) return chosen;
+        if (banks.size() == 1) break;
     }
+    for (const AccountRow& row : of_number)
+        if (chosen.row && row.node != chosen.row->node && row.account == chosen.row->account && banks_of(row) == banks_of(*chosen.row))
+            return {std::nullopt, msg("account %1 exists at both %2 and %3, and the bank %4 fits either; give them different banks with "
+                                      "`account set --node --bank`",
+                                      row.account, chosen.row->node.name(), row.node.name(), bank)};
     return chosen;
 }
 

@@ -86,7 +86,13 @@ FoundAccount find_account(const View& view, const WrittenAccount& written) {
     const base::AccountName name = meant_name(shape, exists, written);
     if (const auto* external = external_keeper(shape, written, name)) return {{}, name, external};
     const std::string bank = name.bank.empty() ? base::bank_code(written.bank) : name.bank;
-    return {choose_account(accounts_of(view, written.node, name.number), bank), name};
+    auto rows = accounts_of(view, written.node, name.number);
+    ChosenAccount chosen = choose_account(rows, bank);
+    if (!chosen.unclear.empty() && !bank.empty()) {  // The bank may be one of the participants that have this number.
+        std::erase_if(rows, [&](const AccountRow& row) { return bic_of(shape, row.node) != bank; });
+        if (ChosenAccount at_bank = choose_account(rows, bank); at_bank.row) chosen = std::move(at_bank);
+    }
+    return {std::move(chosen), name};
 }
 
 FoundAccount find_party(const View& view, const events::Party& party) {
