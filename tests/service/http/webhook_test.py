@@ -162,8 +162,7 @@ def a_silent_receiver_fires_the_alert(daemon):
 def the_next_primary_continues(cluster):
     receiver, primary, standby = Receiver(), cluster.primary(), cluster.standby()
     receiver.answer = lambda: (204 if len(receiver.accepted) < 3 else 503, {})
-    primary.client.call("SetSubscription", action="SUBSCRIPTION_ACTION_ADD", name="shop", position="start", actor="ana",
-                        webhook_url=receiver.url, webhook_secret=secret(OLD_KEY))
+    cluster.retry("subscription", "add", "shop", "--since", "start", "--webhook", receiver.url, *secret_file(cluster))
     wait_for_error(primary, "503")
     primary.kill()
     receiver.answer = lambda: (204, {})
