@@ -47,7 +47,7 @@ class ShellTourTest : public QObject {
         const auto tip = [&](const char* widget, const char* words) {
             return tipOn(console.find<QWidget>(widget), QString::fromUtf8(words));
         };
-        QTRY_VERIFY(tip("timelineCanvas", "PREPARE").startsWith("PREPARE: The coordinator"));
+        QTRY_COMPARE(tip("timelineCanvas", "PREPARE").left(24), "PREPARE: The coordinator");
         QVERIFY(tip("timelineCanvas", "fee").compare("not shown") != 0);  // Only the last line of the last bank has this word.
         for (const char* hidden : {"presumed", "XID", "traced"})
             for (const char* widget : {"timelineCanvas", "storyPage"}) QCOMPARE(tip(widget, hidden), "not shown");
