@@ -8168,10 +8168,6 @@
         <translation>%1（正在重试）</translation>
     </message>
     <message>
-        <source>a webhook needs a secret: whsec_ and 24 to 64 random bytes in base64. Two are allowed while you replace one</source>
-        <translation>Webhook 需要密钥：whsec_ 加上 24 至 64 个随机字节的 base64 编码。更换密钥期间可同时使用两个</translation>
-    </message>
-    <message>
         <source>a webhook needs a URL such as https://shop.example.com/webhook, of at most %1 bytes</source>
         <translation>Webhook 需要形如 https://shop.example.com/webhook 的 URL，最长 %1 字节</translation>
     </message>
@@ -8862,6 +8858,10 @@
     <message>
         <source>%1 does not contain a token (64 hexadecimal digits)</source>
         <translation>%1 中没有令牌（64 位十六进制数字）</translation>
+    </message>
+    <message>
+        <source>a webhook needs a secret: whsec_ and 24 to 64 random bytes in base64. Two are allowed while you replace one</source>
+        <translation>Webhook 需要密钥：whsec_ 加上 24 至 64 个随机字节的 base64 编码。更换密钥期间可同时使用两个</translation>
     </message>
     <message>
         <source>a certificate is missing: %1</source>
