@@ -219,7 +219,35 @@ def a_backup_keeps_what_follows_a_bad_old_record(bank):
     bank.check_balances()
 
 
-CASES = [an_older_log_that_lacks_only_a_freeze_is_noticed, a_bank_waits_if_its_copies_are_lost_too, an_empty_mount_point_does_not_become_a_cluster,
+def an_accepted_loss_is_not_reported_again(bank):
+    for number in range(60):  # The banks then refer to records that the new log does not reach.
+        bank.pay(f"many-{number}", "rich", "shop", 1)
+    bank.stop()
+    for file in bank.data.glob("T.db*"):
+        file.unlink()
+    bank.start()
+    eventually(lambda: "schedule" in bank.open_items())
+    bank.ctl("recovery", "accept", *WHY)
+    bank.ctl("node", "restart", "T")
+    bank.pay("after", "rich", "shop", 1)
+    equal(bank.open_items(), {})
+    bank.restart()
+    bank.pay("later", "rich", "shop", 1)
+    equal(bank.open_items(), {})
+    bank.ctl("log", "verify")
+
+
+def an_error_that_quotes_damaged_bytes_can_be_read(bank):
+    bank.stop()
+    with closing(sqlite3.connect(bank.data / "C.db")) as log:
+        log.executescript("PRAGMA writable_schema = ON; INSERT INTO sqlite_master VALUES ('table', CAST(x'ff' AS TEXT), 'x', 0, 'damaged')")
+    bank.start()
+    matches("malformed database schema", bank.attempt("node", "restart", "C").text)
+    assert bank.client.nodes()["C"].state != "up"
+
+
+CASES = [an_accepted_loss_is_not_reported_again, an_error_that_quotes_damaged_bytes_can_be_read,
+         an_older_log_that_lacks_only_a_freeze_is_noticed, a_bank_waits_if_its_copies_are_lost_too, an_empty_mount_point_does_not_become_a_cluster,
          deleting_the_file_restored_accepts_the_restore, loans_and_standing_orders_survive_a_lost_lock_file, a_lost_opening_balance_is_not_called_balanced,
          a_bank_and_a_coordinator_from_one_backup_are_both_repaired, controls_survive_the_loss_of_two_logs,
          nothing_is_approved_without_the_users_file, a_log_with_a_damaged_page_of_keys_is_salvaged, a_backup_keeps_what_follows_a_bad_old_record]

@@ -37,6 +37,15 @@ void look_up(const ports::Recovered& log, std::map<base::Xid, runtime::Stands>& 
         if (stands == Stands::unheard && finished.contains(xid)) stands = Stands::over;
 }
 
+events::Losses recorded_losses(const ports::Recovered& log) {
+    events::Losses losses;
+    for (const auto& record : log.snapshot)
+        if (record->kind == RecordKind::lost) losses.add(record);
+    for (const auto& event : log.tail)
+        if (event->record()->kind == RecordKind::lost) losses.add(events::RecordPtr(event, event->record()));
+    return losses;
+}
+
 }  // namespace
 
 void Witnesses::hear(base::NodeId writer, const ports::Recovered& log) {
@@ -87,7 +96,8 @@ base::Xid Witnesses::newest(base::NodeId manager) const {
 }
 
 Text Witnesses::missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const {
-    if (Text what = m_expected.lacking(node, log.last_lsn, std::max(life, runtime::last_life_in(log))); !what.empty()) return what;
+    if (Text what = m_expected.lacking(node, log.last_lsn, std::max(life, runtime::last_life_in(log)), recorded_losses(log)); !what.empty())
+        return what;
     const base::Incarnation last_life = log.tail.empty() ? std::max(life, runtime::last_life_in(log)) : log.tail.back()->incarnation;
     if (Text what = m_expected.lacking_change(node, log.last_lsn, last_life); !what.empty()) return what;
     const auto votes = m_votes.find(node);

@@ -37,7 +37,8 @@ void Expected::hear(base::NodeId writer, const events::Record& record) {
     for (const auto& enrolled : record.enrolled) lived(enrolled.node, enrolled.incarnation);
     const bool reported = record.kind == RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit;
     if (!reported || record.proof_lsn == 0 || record.node.empty() || record.node == writer) return;
-    if (Named& named = m_named[record.node]; record.proof_lsn > named.lsn) named.lsn = record.proof_lsn, named.by = writer;
+    Proof& proof = m_named[record.node].proofs[{record.xid.coordinator, record.xid.incarnation}];
+    if (record.proof_lsn > proof.lsn) proof = {record.proof_lsn, writer, record.xid};
 }
 
 base::Incarnation Expected::life(base::NodeId node) const {
@@ -52,13 +53,16 @@ Text Expected::lacking_change(base::NodeId node, std::uint64_t last_lsn, base::I
     return msg("it ends at record %1, but another log knows of a later change to its accounts or its schedule", last_lsn);
 }
 
-Text Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const {
+Text Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life, const events::Losses& known) const {
     const auto found = m_named.find(node);
     if (found == m_named.end()) return {};
     const Named& named = found->second;
     if (named.life > life) return msg("it ends in incarnation %1, but other nodes have seen incarnation %2", life, named.life);
-    if (named.lsn <= last_lsn) return {};
-    return msg("it ends at record %1, but %2 has posted a payment based on record %3", last_lsn, named.by.name(), named.lsn);
+    Proof last;
+    for (const auto& [issuer, proof] : named.proofs)
+        if (proof.lsn > last.lsn && !known.cover(proof.xid, node)) last = proof;
+    if (last.lsn <= last_lsn) return {};
+    return msg("it ends at record %1, but %2 has posted a payment based on record %3", last_lsn, last.by.name(), last.lsn);
 }
 
 }  // namespace indoubt::runtime

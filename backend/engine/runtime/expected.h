@@ -7,6 +7,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "events/losses.h"
 #include "events/record.h"
 
 namespace indoubt::runtime {
@@ -25,15 +26,21 @@ class Expected {
     void hear(base::NodeId writer, const events::Record& record);
     base::Incarnation life(base::NodeId node) const;  // the latest that another log refers to; 0: none
     // Describes what a log lacks, given its last record and the latest incarnation that its node is known to have started.
-    Text lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const;
+    // A record whose loss the log has already recorded in `known` is not missed again.
+    Text lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life, const events::Losses& known = {}) const;
     // The same for a change of an account or of the schedule, given the last record of the log and its incarnation.
     Text lacking_change(base::NodeId node, std::uint64_t last_lsn, base::Incarnation incarnation) const;
 
   private:
-    struct Named {
-        base::Incarnation life = 0;
+    struct Proof {
         std::uint64_t lsn = 0;
         base::NodeId by;  // the node that relies on record `lsn`
+        base::Xid xid;
+    };
+    struct Named {
+        base::Incarnation life = 0;
+        // The last one for each incarnation that has issued XIDs, because a log reuses its numbers after a loss.
+        std::map<std::pair<base::NodeId, base::Incarnation>, Proof> proofs = {};
         std::pair<base::Incarnation, std::uint64_t> changed = {};
     };
     std::map<base::NodeId, Named> m_named;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "base/shown_text.h"
 #include "view/export/fields.h"
 #include "view/queries/party_nodes.h"
 #include "view/queries/payment_status.h"
@@ -196,7 +197,7 @@ base::Error damaged_file(const Text& detail) { return base::data_loss(msg("the p
 
 base::Error file_error(const storage::Connection& connection) {
     const int code = connection.result_code();
-    const Text detail = base::verbatim(sqlite3_errmsg(connection.get()));
+    const Text detail = base::verbatim(base::shown(sqlite3_errmsg(connection.get())));
     if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) return damaged_file(detail);
     if (code == SQLITE_INTERRUPT) return {base::ErrorCode::aborted, msg("the query was cancelled")};
     return {code == SQLITE_FULL ? base::ErrorCode::resource_exhausted : base::ErrorCode::unavailable,

@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "base/hash.h"
+#include "base/shown_text.h"
 #include "storage/tables/page_checksums.h"
 #include "storage/tables/record_columns.h"
 
@@ -85,9 +86,10 @@ std::string term_of(std::string_view text) {
 base::Error IndexFile::error() {
     const int code = m_connection.result_code();
     if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || code == SQLITE_ERROR || code == SQLITE_CONSTRAINT) m_damaged = true;
-    return base::unavailable(
-        m_damaged ? msg("the index %1 is damaged or outdated, and is being rebuilt", m_path)
-                  : msg("cannot use %1: %2", m_path, base::verbatim(m_connection.is_open() ? sqlite3_errmsg(m_connection.get()) : "")));
+    return base::unavailable(m_damaged
+                                 ? msg("the index %1 is damaged or outdated, and is being rebuilt", m_path)
+                                 : msg("cannot use %1: %2", m_path,
+                                       base::verbatim(base::shown(m_connection.is_open() ? sqlite3_errmsg(m_connection.get()) : ""))));
 }
 
 base::Error IndexFile::closed() const { return base::unavailable(msg("the index %1 is not open", m_path)); }

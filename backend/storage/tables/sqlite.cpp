@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "storage/tables/examine.h"
 #include "storage/tables/record_reader.h"
+#include "base/shown_text.h"
 
 namespace indoubt::storage {
 
@@ -163,7 +164,7 @@ base::Result<> Connection::sync_file(Operation doing) {
 
 base::Error Connection::error(Operation doing) const {
     if (m_db == nullptr) return error_of(SQLITE_NOMEM, m_path, doing, msg("out of memory"));
-    return error_of(sqlite3_extended_errcode(m_db), m_path, doing, base::verbatim(sqlite3_errmsg(m_db)), system_error(m_db));
+    return error_of(sqlite3_extended_errcode(m_db), m_path, doing, base::verbatim(base::shown(sqlite3_errmsg(m_db))), system_error(m_db));
 }
 
 UnpackedBlocks& Connection::unpacked() {
