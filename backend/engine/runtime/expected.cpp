@@ -37,8 +37,9 @@ void Expected::hear(base::NodeId writer, const events::Record& record) {
     for (const auto& enrolled : record.enrolled) lived(enrolled.node, enrolled.incarnation);
     const bool reported = record.kind == RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit;
     if (!reported || record.proof_lsn == 0 || record.node.empty() || record.node == writer) return;
-    Proof& proof = m_named[record.node].proofs[{record.xid.coordinator, record.xid.incarnation}];
-    if (record.proof_lsn > proof.lsn) proof = {record.proof_lsn, writer, record.xid};
+    auto& [highest, newest] = m_named[record.node].proofs[{record.xid.coordinator, record.xid.incarnation}];
+    if (record.proof_lsn > highest.lsn) highest = {record.proof_lsn, writer, record.xid};
+    if (record.xid.counter >= newest.xid.counter) newest = {record.proof_lsn, writer, record.xid};
 }
 
 base::Incarnation Expected::life(base::NodeId node) const {
@@ -59,8 +60,9 @@ Text Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnat
     const Named& named = found->second;
     if (named.life > life) return msg("it ends in incarnation %1, but other nodes have seen incarnation %2", life, named.life);
     Proof last;
-    for (const auto& [issuer, proof] : named.proofs)
-        if (proof.lsn > last.lsn && !known.cover(proof.xid, node)) last = proof;
+    for (const auto& [issuer, proofs] : named.proofs)
+        for (const Proof& proof : proofs)
+            if (proof.lsn > last.lsn && !known.cover(proof.xid, node)) last = proof;
     if (last.lsn <= last_lsn) return {};
     return msg("it ends at record %1, but %2 has posted a payment based on record %3", last_lsn, last.by.name(), last.lsn);
 }

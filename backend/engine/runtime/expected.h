@@ -3,6 +3,7 @@
 // learned of it. The same check is used at startup, which reads the end of every log (cluster/repair/witnesses.h), and by `log verify`,
 // which reads the logs in full (storage/backup/cross_check.h).
 #pragma once
+#include <array>
 #include <map>
 #include <string>
 
@@ -39,8 +40,8 @@ class Expected {
     };
     struct Named {
         base::Incarnation life = 0;
-        // The last one for each incarnation that has issued XIDs, because a log reuses its numbers after a loss.
-        std::map<std::pair<base::NodeId, base::Incarnation>, Proof> proofs = {};
+        // For each incarnation that has issued XIDs, the highest record and that of the newest XID. A log reuses its numbers after a loss.
+        std::map<std::pair<base::NodeId, base::Incarnation>, std::array<Proof, 2>> proofs = {};
         std::pair<base::Incarnation, std::uint64_t> changed = {};
     };
     std::map<base::NodeId, Named> m_named;

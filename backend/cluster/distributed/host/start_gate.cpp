@@ -14,7 +14,8 @@ base::Result<StartGate> StartGate::of(const Life& opened, const runtime::CoreCon
     StartGate gate;
     gate.m_summary = {log.last_lsn, log.last_hlc, std::max(core->incarnation(), opened.remembered() ? opened.last_begun() : 0)};
     for (const auto& record : core->snapshot().records())
-        if (!record->xid.empty() || record->kind == events::RecordKind::finished)
+        if (!record->xid.empty() || record->kind == events::RecordKind::finished ||
+            (record->kind == events::RecordKind::lost && record->accounts.empty()))
             wire::add_record_to_batch(gate.m_summary.records, *record);
     gate.m_missing = opened.missing();
     // A mirror has a lock file too, but that does not name the incarnations in the log. Unlike copied(), this still shows after a
