@@ -7,6 +7,7 @@
 #include <netinet/tcp.h>
 #include <poll.h>
 
+#include <netdb.h>
 #include <algorithm>
 #include <atomic>
 #include <charconv>
@@ -34,7 +35,16 @@ struct Refusal {
     Text why;
 };
 
-Refusal body_too_large() { return {413, msg("the body of a request can have at most %1 bytes", body_bytes_max)}; }
+Refusal body_too_large(std::size_t limit) { return {413, msg("the body of a request can have at most %1 bytes", limit)}; }
+
+std::string peer_address(int socket) {
+    sockaddr_storage storage{};
+    auto* address = reinterpret_cast<sockaddr*>(&storage);
+    socklen_t size = sizeof storage;
+    std::array<char, NI_MAXHOST> host{};
+    if (::getpeername(socket, address, &size) == 0) ::getnameinfo(address, size, host.data(), host.size(), nullptr, 0, NI_NUMERICHOST);
+    return host.data();
+}
 
 // RFC 9112, sections 5.1 and 6.3: a proxy might see the end of such a request at another place.
 bool has_ambiguous_length(const httplib::Request& request) {
@@ -52,7 +62,8 @@ bool has_ambiguous_length(const httplib::Request& request) {
 // Once it has a refusal, httplib can neither read nor write.
 class Connection final : public httplib::Stream {
   public:
-    Connection(int socket, SSL_CTX* tls, std::stop_token stop) : m_socket(socket), m_stop(std::move(stop)) {
+    Connection(int socket, SSL_CTX* tls, std::size_t body_bytes, std::stop_token stop)
+        : m_socket(socket), m_peer(peer_address(socket)), m_body_bytes(body_bytes), m_stop(std::move(stop)) {
         const int enabled = 1;
         ::setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &enabled, sizeof enabled);
         ::fcntl(socket, F_SETFL, O_NONBLOCK);
@@ -74,12 +85,12 @@ class Connection final : public httplib::Stream {
 
     void begin_body(const httplib::Request& request) {
         m_in_body = true;
-        m_budget = 2 * body_bytes_max;  // Chunks have headers of their own.
+        m_budget = 2 * m_body_bytes;  // Chunks have headers of their own.
         const std::string length = request.get_header_value("Content-Length"), encoding = request.get_header_value("Content-Encoding");
         std::size_t bytes = 0;
         if (std::from_chars(length.data(), length.data() + length.size(), bytes).ec == std::errc::result_out_of_range ||
-            bytes > body_bytes_max)
-            m_refusal = body_too_large();
+            bytes > m_body_bytes)
+            m_refusal = body_too_large(m_body_bytes);
         if (!encoding.empty() && encoding != "identity") m_refusal = {415, msg("a request cannot be compressed")};
         if (has_ambiguous_length(request))
             m_refusal = {400, msg("the headers are ambiguous; send either one Content-Length or Transfer-Encoding: chunked")};
@@ -90,6 +101,7 @@ class Connection final : public httplib::Stream {
         return m_stop.stop_requested() || ::poll(&closed, 1, 0) > 0;
     }
 
+    const std::string& peer() const { return m_peer; }
     std::optional<Refusal>& refusal() { return m_refusal; }
 
     bool flush() {
@@ -127,8 +139,8 @@ class Connection final : public httplib::Stream {
             return -1;
         }
         if (m_budget == 0) {
-            m_refusal =
-                m_in_body ? body_too_large() : Refusal{431, msg("the headers of a request can have at most %1 bytes", head_bytes_max)};
+            m_refusal = m_in_body ? body_too_large(m_body_bytes)
+                                  : Refusal{431, msg("the headers of a request can have at most %1 bytes", head_bytes_max)};
             return -1;
         }
         size = std::min({size, m_unread.size(), m_budget});
@@ -190,6 +202,8 @@ class Connection final : public httplib::Stream {
     }
 
     int m_socket;
+    std::string m_peer;
+    std::size_t m_body_bytes;
     std::stop_token m_stop;
     std::unique_ptr<SSL, decltype(&SSL_free)> m_tls{nullptr, SSL_free};
     std::array<char, 16 << 10> m_buffer{};
@@ -203,8 +217,9 @@ class Connection final : public httplib::Stream {
 
 class BoundedServer final : public http::Server, private httplib::Server {
   public:
-    BoundedServer(TlsContext tls, http::Handlers handlers) : m_tls(std::move(tls)), m_handlers(std::move(handlers)) {
-        new_task_queue = [] { return new httplib::ThreadPool(connections_max + refusing_threads); };
+    BoundedServer(TlsContext tls, http::Handlers handlers, ServerOptions options)
+        : m_tls(std::move(tls)), m_handlers(std::move(handlers)), m_options(std::move(options)) {
+        new_task_queue = [this] { return new httplib::ThreadPool(m_options.connections + refusing_threads); };
         set_socket_options([](socket_t socket) {  // The default would let two daemons share a port.
             const int enabled = 1;
             ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &enabled, sizeof enabled);
@@ -251,12 +266,13 @@ class BoundedServer final : public http::Server, private httplib::Server {
     void respond(const httplib::Request& request, httplib::Response& response) const {
         const auto header = [&](const char* name) { return request.get_header_value(name); };
         if (m_serving->refusal()) return;
-        const Refusal too_large = body_too_large();
-        const Response answer =
-            request.body.size() > body_bytes_max
-                ? m_handlers.refuse(too_large.status, too_large.why)
-                : m_handlers.serve({request.method, request.path, request.body, header, [] { return m_serving->abandoned(); }});
+        const Refusal too_large = body_too_large(m_options.body_bytes);
+        const Response answer = request.body.size() > m_options.body_bytes
+                                    ? m_handlers.refuse(too_large.status, too_large.why)
+                                    : m_handlers.serve({request.method, request.path, request.body, header,
+                                                        [] { return m_serving->abandoned(); }, m_serving->peer()});
         response.status = answer.status;
+        for (const auto& [name, value] : m_options.headers) response.headers.emplace(name, value);
         response.set_content(answer.body, answer.content_type.c_str());
         if (answer.status == 401)
             response.set_header("WWW-Authenticate",
@@ -291,13 +307,13 @@ class BoundedServer final : public http::Server, private httplib::Server {
 
     bool process_and_close_socket(socket_t socket) override {
         {
-            Connection connection(socket, m_tls.get(), m_stop.get_token());
-            const bool admitted = ++m_connections <= connections_max;
+            Connection connection(socket, m_tls.get(), m_options.body_bytes, m_stop.get_token());
+            const bool admitted = ++m_connections <= m_options.connections;
             if (admitted) serve_requests(connection);
             --m_connections;
             if (!admitted && connection.await_request(refusal_time_max))
                 connection.send_last(
-                    m_handlers.refuse(503, msg("the limit of %1 HTTP connections is reached; reuse a connection", connections_max)));
+                    m_handlers.refuse(503, msg("the limit of %1 HTTP connections is reached; reuse a connection", m_options.connections)));
         }
         ::close(socket);
         return true;
@@ -306,6 +322,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
     static inline thread_local Connection* m_serving = nullptr;  // httplib does not pass the connection to a handler.
     TlsContext m_tls;
     http::Handlers m_handlers;
+    ServerOptions m_options;
     std::string m_url;
     std::atomic<std::size_t> m_connections = 0;
     std::stop_source m_stop;
@@ -327,17 +344,18 @@ base::Result<TlsContext> tls_context(const std::string& identity_file, const std
 }  // namespace
 
 base::Result<std::unique_ptr<Server>> Server::start(const std::string& listen, const std::string& identity_file, Handlers handlers,
-                                                    const std::string& option) {
+                                                    const ServerOptions& options) {
+    const std::string& option = options.option;
     // HostPort knows only real ports.
     const bool any_port = listen.ends_with(":0");
     auto place = security::HostPort::parse(any_port ? listen.substr(0, listen.size() - 1) + "1" : listen);
     if (!place) return base::invalid_argument(msg("%1: %2", option, place.error().message));
     if (any_port) place->port = 0;
-    if (identity_file.empty() && !security::is_loopback(place->host))
+    if (options.requires_tls && identity_file.empty() && !security::is_loopback(place->host))
         return base::invalid_argument(msg("%1: %2 is not a loopback address, so it needs --%1-tls", option, place->host));
     auto tls = tls_context(identity_file, option);
     if (!tls) return tls.error();
-    auto server = std::make_unique<BoundedServer>(std::move(tls).value(), std::move(handlers));
+    auto server = std::make_unique<BoundedServer>(std::move(tls).value(), std::move(handlers), options);
     if (const auto listening = server->listen_at(*place, option); !listening) return listening.error();
     return {std::move(server)};
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The HTTP/1.1 server of the API and of the metrics, with limits on connections, size and time. Each connection has a thread.
+// The HTTP/1.1 server of the API, the metrics and the classroom, with limits on connections, size and time. Each connection has a thread.
 #pragma once
 #include <chrono>
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "base/result.h"
 
@@ -19,6 +20,7 @@ struct Request {
     std::string method, path, body;
     std::function<std::string(const char* name)> header;  // empty if it is absent
     std::function<bool()> abandoned;                      // the client has disconnected, or the server is stopping
+    std::string peer = {};                                // the client's IP address
 };
 
 struct Response {
@@ -32,12 +34,18 @@ struct Handlers {
     std::function<Response(int status, const Text& why)> refuse;
 };
 
+struct ServerOptions {
+    std::string option = "http";  // Errors name it.
+    std::size_t connections = connections_max, body_bytes = body_bytes_max;
+    bool requires_tls = true;                                       // beyond loopback
+    std::vector<std::pair<std::string, std::string>> headers = {};  // of every response
+};
+
 class Server {
   public:
     // `listen` is HOST:PORT, where port 0 chooses a free one. Beyond loopback, it needs a PEM file with a key and its certificate.
-    // Errors name `option`.
     static base::Result<std::unique_ptr<Server>> start(const std::string& listen, const std::string& identity_file, Handlers handlers,
-                                                       const std::string& option = "http");
+                                                       const ServerOptions& options = {});
     virtual ~Server() = default;
     virtual const std::string& url() const = 0;  // with the actual port
 };

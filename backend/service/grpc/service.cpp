@@ -67,7 +67,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
         auto server = http::Server::start(listen, identity_file, metrics_handlers(accepts, [this] {
             AlertEvaluator* alerts = m_components.alerts ? &*m_components.alerts : nullptr;
             return metrics_text(m_host, alerts ? alerts->totals() : rules::Totals(), m_components.lag ? &*m_components.lag : nullptr, alerts);
-        }), "metrics");
+        }), {.option = "metrics"});
         if (!server) return server.error();
         m_metrics = std::move(server).value();
         return listen.substr(0, listen.rfind(':')) + m_metrics->url().substr(m_metrics->url().rfind(':'));
