@@ -112,6 +112,7 @@ struct Tuning {
     std::int64_t retry_first_ms = base::limits::retry_first_ms;
     std::uint64_t raft_compact_entries = base::limits::raft_compact_entries;
     std::uint64_t raft_keep_entries = base::limits::raft_keep_entries;
+    std::uint64_t raft_message_entries = base::limits::raft_batch_entries_max;
     friend bool operator==(const Tuning&, const Tuning&) = default;
 };
 

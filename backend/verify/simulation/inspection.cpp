@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/commit/etcd/store.h"
+#include "engine/commit/raft/group.h"
 #include "verify/simulation/node_states.h"
 
 namespace indoubt::simulation {
@@ -80,7 +81,7 @@ class NodeInspector {
             std::uint64_t index = record.agreement->index;
             replicated.erase(replicated.lower_bound({index, {}}), replicated.end());
             for (const events::LogEntry& entry : record.agreement->entries)
-                replicated[{index++, {}}] = {entry_text(entry), entry.term, on_disk};
+                replicated[{index++, {}}] = {of_payment(entry.xid, entry_text(entry)), entry.term, on_disk};
         } else if (record.kind == RecordKind::accepted) {
             for (const events::InstanceVote& vote : record.agreement->votes)
                 replicated[{0, of_payment(append.xid, base::verbatim(vote.node.name())).english()}] = {
@@ -90,6 +91,8 @@ class NodeInspector {
     }
 
     void read_memory(const runtime::Core& core) {
+        if (const auto* group = dynamic_cast<const commit::raft::Group*>(core.instance({}, true)))
+            m_details.commit_index = group->committed();
         for (const auto& [xid, payment] : m_states.payments()) {
             if (core.books().holds(xid)) read_locks(core, xid, *payment);
             if (const Text answers = answers_received(core, xid); !answers.empty())
@@ -141,6 +144,25 @@ class NodeInspector {
 }  // namespace
 
 NodeDetails node_details(World& world, const NodeStates& states, NodeId node) { return NodeInspector(world, states, node).details(); }
+
+Text raft_purpose(const events::Message& message) {
+    if (!message.agreement) return {};
+    const events::Agreement& body = *message.agreement;
+    switch (message.kind) {
+        case MessageKind::raft_request_vote:
+            return body.granted ? msg("pre-vote request") : msg("vote request");
+        case MessageKind::raft_vote:
+            if (body.attempt == 1) return body.granted ? msg("pre-vote granted") : msg("pre-vote denied");
+            return body.granted ? msg("vote granted") : msg("vote denied");
+        case MessageKind::raft_append:
+            return body.entries.empty() ? msg("heartbeat") : Text();
+        case MessageKind::raft_append_reply:
+            if (body.attempt == 1) return msg("leader probe");
+            return body.granted ? Text() : msg("append rejected");
+        default:
+            return {};
+    }
+}
 
 std::vector<Text> message_details(const Event& send) {
     const events::Message& message = *send.message();

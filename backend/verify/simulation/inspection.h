@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "base/text.h"
@@ -38,9 +39,13 @@ struct NodeDetails {
     std::vector<Text> locks;
     std::vector<Text> erased_by_crash;  // Empty for a node that is down.
     std::map<ReplicatedSlot, ReplicatedValue> replicated;
+    std::optional<std::uint64_t> commit_index;  // Only a running Raft replica has one.
 };
 
 NodeDetails node_details(World& world, const NodeStates& states, base::NodeId node);
+
+// What a Raft message is for, where its kind does not say so: "pre-vote denied". Otherwise it is empty.
+Text raft_purpose(const events::Message& message);
 
 // The lines that describe the message of a send event: its term or ballot, its votes or entries, and its reason.
 std::vector<Text> message_details(const events::Event& send);

@@ -49,6 +49,7 @@ base::Result<> ManualRun::start() {
     m_world.on_crash = [this](NodeId node, bool, Disk::Landed) { after_crash(node); };
     m_states.emplace(m_plan, m_world);
     m_begin_ns = m_world.now_ns();
+    if (m_plan.stepwise) m_extra_payments = extra_payments(m_plan);
     const auto pays = [](const PlannedStep& step) { return std::holds_alternative<events::PaymentPtr>(step.act); };
     m_several_payments = std::ranges::count_if(m_plan.steps, pays) > 1;
     while (m_next_step < m_plan.steps.size() && (!m_plan.stepwise || m_plan.steps[m_next_step].at_ns == 0)) {
@@ -178,6 +179,19 @@ std::vector<PlannedMove> ManualRun::mistaken_reports() const {
     return reports;
 }
 
+// An idle Raft group sends no heartbeats and has no timers. A failure report stands for the timeout that a follower has in the paper.
+std::vector<PlannedMove> ManualRun::missed_heartbeats() const {
+    std::vector<PlannedMove> reports;
+    if (!commit::declared_of(m_world.protocol().name).replicates) return reports;
+    for (const NodeId node : m_world.managers()) {
+        const NodeId leader = m_world.running(node) ? m_world.core(node)->leadership().leader : NodeId{};
+        if (!leader.empty() && !m_world.up(leader) && !m_suspicions.contains({node, leader}) &&
+            std::ranges::count(m_world.armed_timers(node), commit::TimerKind::election, &runtime::PendingTimer::kind) == 0)
+            reports.push_back(move_at(Kind::report, node, leader));
+    }
+    return reports;
+}
+
 // A forced outcome is offered only where waiting cannot help.
 std::vector<PlannedMove> ManualRun::operator_actions() const {
     std::vector<PlannedMove> actions;
@@ -225,6 +239,7 @@ std::vector<OfferedMove> ManualRun::offered() const {
     }
     for (const NodeId node : m_world.nodes())
         if (m_world.disk(node).unsynced() > 0) add(move_at(Kind::sync, node));
+    for (const PlannedMove& move : missed_heartbeats()) add(move);
     add(move_at(Kind::step));
     for (const auto& [node, timer] : timers()) add(move_for(node, timer));
     for (const PlannedMove& move : alternatives) add(move);
@@ -232,6 +247,7 @@ std::vector<OfferedMove> ManualRun::offered() const {
     for (const NodeId node : m_world.nodes()) add(move_at(m_world.up(node) ? Kind::crash : Kind::restart, node));
     for (const PlannedMove& move : operator_actions()) add(move);
     add(move_at(Kind::heal));
+    add(move_at(Kind::pay));
     return offers;
 }
 
@@ -250,6 +266,7 @@ std::optional<PlannedMove> ManualRun::default_move(bool suspicion) const {
     if (suspicion && !m_timed_out.empty() && (*commit::find_protocol(m_world.protocol().name))->hears_failures)
         for (const PlannedMove& report : mistaken_reports())
             if (m_timed_out.contains(report.node)) return report;
+    if (const auto missed = missed_heartbeats(); suspicion && !missed.empty()) return missed.front();
     return timed_move();
 }
 
@@ -282,7 +299,7 @@ std::optional<PlannedMove> ManualRun::timed_move() const {
 
 base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) const {
     using base::failed_precondition;
-    const bool global = move.kind == Kind::partition || move.kind == Kind::heal || move.kind == Kind::step;
+    const bool global = move.kind == Kind::partition || move.kind == Kind::heal || move.kind == Kind::step || move.kind == Kind::pay;
     std::vector<NodeId> named = move.side;
     if (!global) named.push_back(move.node);
     if (moves_message(move.kind) || move.kind == Kind::report) named.push_back(move.other);
@@ -331,6 +348,11 @@ base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) co
         case Kind::step:
             if (m_next_step == m_plan.steps.size()) return failed_precondition(msg("the scenario has no further step"));
             return Target{0, {}, m_begin_ns + m_plan.steps[m_next_step].at_ns};
+        case Kind::pay:
+            if (m_next_extra == m_extra_payments.size()) return failed_precondition(msg("no further payment can be added to this run"));
+            if (m_world.leader().empty() || !m_world.running(m_world.leader()))
+                return failed_precondition(msg("no coordinator can accept a payment now"));
+            break;
         case Kind::crash:
             break;
     }
@@ -385,6 +407,8 @@ MoveFacts ManualRun::facts_of(const PlannedMove& move, const Target& target) con
     facts.again = moves_message(move.kind) && m_messages[target.message].delivered;
     facts.partitioned = partitioned();
     if (move.kind == Kind::step) facts.step = &m_plan.steps[m_next_step];
+    if (move.kind == Kind::pay) facts.step = &m_extra_payments[m_next_extra];
+    if (moves_message(move.kind)) facts.purpose = raft_purpose(*envelope(target.message).message);
     if (move.kind != Kind::sync) return facts;
     const bool forced = forces(move.node);
     std::vector<Text> records;
@@ -483,6 +507,10 @@ void ManualRun::perform(const PlannedMove& move, const Target& target) {
             break;
         case Kind::step:
             m_scenario.take(m_plan.steps[m_next_step++]);
+            break;
+        case Kind::pay:
+            m_several_payments = true;
+            m_scenario.take(m_extra_payments[m_next_extra++]);
             break;
         case Kind::order: {
             PlannedOrder order{m_states->payment(target.xid)->refs.reference, move.node, move.order, {}};

@@ -67,6 +67,7 @@ class ManualRun {
     PlannedMove move_for(NodeId node, const runtime::PendingTimer& timer) const;
     std::vector<std::pair<NodeId, runtime::PendingTimer>> timers() const;
     std::vector<PlannedMove> mistaken_reports() const;
+    std::vector<PlannedMove> missed_heartbeats() const;
     std::vector<PlannedMove> operator_actions() const;
     bool partitioned() const;
     bool may_heal() const;
@@ -94,7 +95,8 @@ class ManualRun {
     std::optional<NodeStates> m_states;
     bool m_several_payments = false;
     std::int64_t m_begin_ns = 0;
-    std::size_t m_next_step = 0;
+    std::vector<PlannedStep> m_extra_payments;
+    std::size_t m_next_step = 0, m_next_extra = 0;
     std::vector<SentMessage> m_messages;
     std::vector<std::pair<events::Message, std::size_t>> m_distinct;  // each distinct message, and its first occurrence
     std::vector<Work> m_work;                                         // oldest first

@@ -23,12 +23,12 @@ struct RoleWords {
 RoleWords role_words(NodeId node, const World& world) {
     const std::string name = node.name();
     if (std::ranges::count(world.participants(), node) > 0) return {msg("Participant %1", name), msg("participant %1", name)};
-    if (node == world.coordinator()) return {msg("Coordinator %1", name), msg("coordinator %1", name)};
     const commit::Declared& declared = commit::declared_of(world.protocol().name);
+    if (declared.replicates) return {msg("Replica %1", name), msg("replica %1", name)};
+    if (node == world.coordinator()) return {msg("Coordinator %1", name), msg("coordinator %1", name)};
     if (node == commit::etcd::store_node()) return {base::verbatim(name), base::verbatim(name)};
     if (declared.uses_store) return {msg("Coordinator %1", name), msg("coordinator %1", name)};
     if (declared.acceptors) return {msg("Acceptor %1", name), msg("acceptor %1", name)};
-    if (declared.replicates) return {msg("Replica %1", name), msg("replica %1", name)};
     return {msg("Backup coordinator %1", name), msg("backup coordinator %1", name)};
 }
 
@@ -57,6 +57,8 @@ MoveWords timer_words(const PlannedMove& move, const Text& who, const World& wor
     if (!move.group) return {msg("Time out: take over"), msg("%1 times out and tries to finish the payment itself.", who)};
     if (world.core(move.node)->leadership().leader == move.node)
         return {msg("Time out: step down"), msg("%1 has not heard from a majority and steps down as leader.", who)};
+    if (commit::declared_of(world.protocol().name).replicates && world.core(move.node)->leadership().leader.empty())
+        return {msg("Time out: start an election"), msg("%1 has no leader, times out and asks for pre-votes.", who)};
     return {msg("Time out: look for a leader"), msg("%1 has not heard from a leader and times out.", who)};
 }
 
@@ -119,20 +121,22 @@ MoveWords step_words(const MoveFacts& facts, const World& world) {
                       facts.step->act);
 }
 
-MoveWords message_words(const PlannedMove& move, bool again, const World& world) {
-    const std::string_view kind = events::word(move.message);
+MoveWords message_words(const PlannedMove& move, const MoveFacts& facts, const World& world) {
+    const Text word = base::verbatim(events::word(move.message));
+    const Text name = facts.purpose.empty() ? word : facts.purpose,
+               kind = facts.purpose.empty() ? word : msg("%1 (%2)", word, facts.purpose);
     const std::string sender = move.other.name();
     const RoleWords to = role_words(move.node, world);
     const Text from = role_words(move.other, world).object;
     if (move.kind == PlannedMove::Kind::duplicate)
-        return {msg("Duplicate %1 from %2", kind, sender),
+        return {msg("Duplicate %1 from %2", name, sender),
                 msg("%1 receives %2 from %3, and a copy is still in transit.", to.subject, kind, from)};
     if (move.kind == PlannedMove::Kind::drop)
-        return {msg("Drop %1 from %2", kind, sender), world.up(move.node)
+        return {msg("Drop %1 from %2", name, sender), world.up(move.node)
                                                           ? msg("%1 from %2 to %3 is lost.", kind, from, to.object)
                                                           : msg("%1 from %2 is lost because %3 is down.", kind, from, to.object)};
-    return {msg("%1 from %2", kind, sender),
-            again ? msg("%1 receives %2 from %3 again.", to.subject, kind, from) : msg("%1 receives %2 from %3.", to.subject, kind, from)};
+    return {msg("%1 from %2", name, sender), facts.again ? msg("%1 receives %2 from %3 again.", to.subject, kind, from)
+                                                         : msg("%1 receives %2 from %3.", to.subject, kind, from)};
 }
 
 // A YES leaves only when the PREPARED record is on disk, which is a later move.
@@ -149,7 +153,7 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
         case Kind::deliver:
         case Kind::drop:
         case Kind::duplicate:
-            return message_words(move, facts.again, world);
+            return message_words(move, facts, world);
         case Kind::timer:
             return timer_words(move, who, world);
         case Kind::vote:
@@ -167,6 +171,9 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
             const Text other = role_words(move.other, world).object;
             if (offered.mistaken)
                 return {msg("Wrongly suspect %1", move.other.name()), msg("%1 wrongly concludes that %2 is down.", who, other)};
+            if (commit::declared_of(world.protocol().name).replicates && world.core(move.node)->leadership().leader == move.other)
+                return {msg("Time out: no heartbeat from %1", move.other.name()),
+                        msg("%1 gets no heartbeat from its leader and starts its election timer.", who)};
             return {msg("Detect that %1 is down", move.other.name()), msg("%1 detects that %2 is down.", who, other)};
         }
         case Kind::partition: {
@@ -179,6 +186,7 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
         case Kind::order:
             return order_words({facts.ordered_payment, move.node, move.order, {}}, world);
         case Kind::step:
+        case Kind::pay:
             break;
     }
     return step_words(facts, world);

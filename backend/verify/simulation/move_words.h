@@ -14,8 +14,9 @@ struct MoveFacts {
     std::string ordered_payment;        // the reference of the payment that an operator acts on
     bool again = false;                 // the message was delivered before
     bool partitioned = false;           // before the move
+    Text purpose;                       // of a Raft message
     Text records;                       // that a sync writes to disk
-    const PlannedStep* step = nullptr;  // that a `step` move takes
+    const PlannedStep* step = nullptr;  // that a `step` or `pay` move takes
 };
 
 // Fills the label and the description.

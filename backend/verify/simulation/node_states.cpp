@@ -148,7 +148,8 @@ std::vector<NodeSituation> NodeStates::nodes() const {
     for (NodeSituation& node : nodes) {
         const runtime::Core* core = m_world.core(node.node);
         node.up = core != nullptr;
-        node.leader = core && core->leadership().established && core->leadership().term != 0;
+        node.leader = core && core->leadership().term != 0 &&
+                      (protocol.replicates ? core->leadership().leader == node.node : core->leadership().established);
         if (const auto logged = m_ballots.find(node.node); logged != m_ballots.end() && !logged->second.empty())
             (protocol.replicates ? node.term : node.ballot) = logged->second.rbegin()->second;
         for (const NodeSituation& other : m_nodes)

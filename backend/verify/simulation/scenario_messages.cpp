@@ -74,6 +74,9 @@ v1::Scenario::Move message_of(const PlannedMove& move) {
         case Kind::step:
             message.set_step(true);
             break;
+        case Kind::pay:
+            message.set_pay(true);
+            break;
         case Kind::order:
             message.mutable_order()->set_node(move.node.name());
             for (const auto& [name, order] : order_moves)

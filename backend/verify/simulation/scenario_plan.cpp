@@ -55,7 +55,7 @@ Result<> check_reference(const ScenarioPlan& plan, const std::string& reference)
         const auto* payment = std::get_if<events::PaymentPtr>(&step.act);
         return payment && (*payment)->refs.reference == reference;
     };
-    if (reference.empty() || std::ranges::any_of(plan.steps, pays)) return base::Ok{};
+    if (reference.empty() || std::ranges::any_of(plan.steps, pays) || std::ranges::any_of(extra_payments(plan), pays)) return base::Ok{};
     return invalid_argument("no payment has the reference \"" + reference + "\"");
 }
 
@@ -128,6 +128,7 @@ class Planner {
         reading("faults");
         if (m_file.faults() > 2) return invalid_argument("faults: 0 to 2");
         setup.faults = m_file.faults();
+        if (m_file.raft_message_entries() > 0) m_plan.setup.raft_message_entries = m_file.raft_message_entries();
         const auto& timers = m_file.timers();
         const auto set = [](std::int64_t& value, std::int64_t given) { value = given > 0 ? given : value; };
         set(setup.prepare_timeout_ms, timers.prepare_timeout_ms());
@@ -387,6 +388,7 @@ Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& 
             for (const std::string& name : given.partition().side()) nodes.emplace_back(name, &move.side[nodes.size()]);
             break;
         case Given::kHeal: move.kind = Kind::heal; break;
+        case Given::kPay: move.kind = Kind::pay; break;
         case Given::kStep: move.kind = Kind::step; break;
         case Given::kOrder: {
             const auto* action = std::ranges::find_if(order_moves, [&](const auto& known) { return known.first == given.order().action(); });
@@ -398,7 +400,7 @@ Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& 
             break;
         }
         case Given::WHAT_NOT_SET:
-            return invalid_argument("is empty; specify deliver, drop, duplicate, timer, vote, sync, crash, restart, report, partition, heal, step or order");
+            return invalid_argument("is empty; specify deliver, drop, duplicate, timer, vote, sync, crash, restart, report, partition, heal, step, order or pay");
     }
     for (const auto& [name, into] : nodes) {
         const auto found = member_of(plan, name);

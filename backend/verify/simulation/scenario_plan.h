@@ -34,8 +34,8 @@ struct NodeAct {
 };
 // One thing that happens where nothing happens by itself (Scenario.Move).
 struct PlannedMove {
-    // `step` takes the scenario's next step, such as a second payment.
-    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step, order } kind = Kind::sync;
+    // `step` takes the scenario's next step, and `pay` submits the next of extra_payments().
+    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step, order, pay } kind = Kind::sync;
     NodeId node, other;            // deliver: to, from; report: who hears it, of whom
     events::MessageKind message = events::MessageKind::inquiry;
     std::uint32_t which = 1;       // deliver, drop, duplicate
@@ -78,6 +78,9 @@ struct ScenarioPlan {
     bool play_on = false;
     std::shared_ptr<const v1::Scenario> source;  // what the plan was made from, with the protocol and the seed that were chosen
 };
+
+// The payments that a `pay` move submits. Each moves 100 minor units between two accounts of the scenario's first transfer.
+std::vector<PlannedStep> extra_payments(const ScenarioPlan& plan);
 
 base::Result<ScenarioPlan> parse_scenario(std::string_view textproto, const std::string& name, const ScenarioOptions& options);
 

@@ -13,7 +13,7 @@
 
 namespace indoubt::simulation {
 
-// A move that is possible now. It belongs to the lane of `move.node`, which is empty for a partition, a heal and a step.
+// A move that is possible now. It belongs to the lane of `move.node`, which is empty for a partition, a heal, a step and a payment.
 struct OfferedMove {
     PlannedMove move;
     Text label;             // for a button in that lane: "PREPARE from T", "Time out: ask for the outcome", "Crash"
@@ -44,7 +44,8 @@ class Stepper {
     // The oldest pending vote, sync, delivery or true failure report; a message to a node that is down is dropped. Else whichever is due
     // first of the scenario's next step, a delayed message and a timer. None: the run is over, or timers no longer change anything.
     std::optional<PlannedMove> default_move() const;
-    // With suspicion, a node of classic 3PC that has timed out suspects every node that it cannot reach, by default moves.
+    // With suspicion, a node of classic 3PC that has timed out suspects every node that it cannot reach, by default moves, and the
+    // followers of an idle Raft leader notice its crash.
     void set_suspicion(bool suspicion);
     // FAILED_PRECONDITION says why the move is not possible. Then nothing has changed.
     base::Result<> apply(const PlannedMove& move);

@@ -75,6 +75,7 @@ void Group::send_to(Peer& peer, Effects& effects) {
     says.index = peer.next - 1;
     says.attempt = m_log.term_at(says.index);
     says.entries = m_log.from(peer.next);
+    if (says.entries.size() > m_id.context.raft_message_entries) says.entries.resize(m_id.context.raft_message_entries);
     says.committed = m_committed;
     says.everywhere = m_everywhere;
     effects.push_back(Send{say(peer.node, MessageKind::raft_append, std::move(says))});
