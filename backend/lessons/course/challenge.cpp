@@ -25,8 +25,9 @@ bool is_always_allowed(const MoveRecord& record) {
     return move.kind == PlannedMove::Kind::drop && !std::ranges::find(record.nodes, move.node, &simulation::NodeSituation::node)->up;
 }
 
-// Makes the player's moves again, and fails at the first one that the challenge does not allow.
-base::Result<Stepper> replayed_within_the_rules(const Player& player) {
+// Makes the player's moves again, and fails at the first one that the challenge does not allow. `last_failure` is set to the number of
+// moves up to the last one that has used an allowance.
+base::Result<Stepper> replayed_within_the_rules(const Player& player, std::size_t& last_failure) {
     auto run = replayed(player.stepper().plan(), {});
     if (!run) return run;
     auto left = player.lesson().challenge->allowed;
@@ -40,10 +41,18 @@ base::Result<Stepper> replayed_within_the_rules(const Player& player) {
                 return base::failed_precondition(msg("The challenge does not allow this move: %1", record.offered.description));
             if (allowance->second-- == 0)
                 return base::failed_precondition(msg("The challenge allows no further move of this kind: %1", record.offered.description));
+            last_failure = run->history().size() + 1;
         }
         if (const auto made = run->apply(move); !made) return made.error();
     }
     return run;
+}
+
+bool goal_holds_after(const Player& player, std::size_t count) {
+    std::vector<PlannedMove> moves = moves_of(player.stepper());
+    moves.resize(std::min(count, moves.size()));
+    const auto run = replayed(player.stepper().plan(), moves);
+    return run && std::ranges::all_of(run->judge(player.lesson().challenge->goal), &simulation::ExpectationResult::holds);
 }
 
 void repair_everything(Stepper& stepper) {
@@ -57,7 +66,8 @@ void repair_everything(Stepper& stepper) {
 
 std::vector<Text> grade(const Player& player) {
     const Challenge& challenge = *player.lesson().challenge;
-    auto run = replayed_within_the_rules(player);
+    std::size_t last_failure = player.fixed_moves();
+    auto run = replayed_within_the_rules(player, last_failure);
     if (!run) return {run.error().message};
     play_to_end(*run, Steps::take);
 
@@ -65,6 +75,8 @@ std::vector<Text> grade(const Player& player) {
     for (const auto& result : run->judge(challenge.goal))
         if (!result.holds) failures.push_back(msg("failed expectation: %1; found: %2", result.text, result.found));
     if (!failures.empty()) failures.insert(failures.begin(), msg("The goal is not reached when the run is played to its end."));
+    if (failures.empty() && challenge.immediately && !goal_holds_after(player, last_failure))
+        return {msg("The failure comes too early. The goal is reached only after further moves, and not at once.")};
     if (!failures.empty() || std::ranges::any_of(challenge.goal, [](const auto& part) { return !part.violates.empty(); })) return failures;
 
     repair_everything(*run);
@@ -99,6 +111,7 @@ base::Result<Lesson> with_solution(Lesson challenge, const Lesson& solution) {
         if (!move) return file.invalid(path, move.error().message);
         challenge.pages.push_back({"move-" + std::to_string(number), {}, {}, {*move}, {}, {}});
     }
+    challenge.previous.clear();
     challenge.next.clear();
     challenge.source = solution.source;
     return challenge;

@@ -25,7 +25,8 @@ inline constexpr auto restricted_moves = [] {
                                           {"drop", drop},
                                           {"duplicate", duplicate},
                                           {"vote", vote},
-                                          {"order", order}});
+                                          {"order", order},
+                                          {"pay", pay}});
 }();
 
 // The reasons why the player's run does not solve its lesson's challenge. Empty: it does.

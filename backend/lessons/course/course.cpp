@@ -32,8 +32,10 @@ base::Result<Lesson> open_built_in(const BuiltInFile& file, const std::string& l
     auto lesson = parse_lesson(file.text, std::string(file.name));
     if (!lesson) return lesson;
     lesson->name = built_in_name(file);
-    for (const BuiltInFile& other : built_in_files())
+    for (const BuiltInFile& other : built_in_files()) {
+        if (other.name < file.name && !built_in_name(other).empty()) lesson->previous = built_in_name(other);
         if (other.name > file.name && lesson->next.empty()) lesson->next = built_in_name(other);
+    }
     const std::string path = translation_path(file.name, language);
     for (const BuiltInFile& other : built_in_files())
         if (other.name == path) return translated(std::move(lesson).value(), other.text, path, language);

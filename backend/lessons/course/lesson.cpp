@@ -90,12 +90,12 @@ std::vector<simulation::PlannedExpectation> read_expectations(TextReader& reader
 
 Challenge read_challenge(TextReader& reader, const v1::Lesson::Challenge& given, const Lesson& lesson) {
     const FieldPath path{{"challenge"}};
-    Challenge challenge{{}, read_expectations(reader, path, given.expect(), lesson.scenario), lesson.pages.size()};
+    Challenge challenge{{}, read_expectations(reader, path, given.expect(), lesson.scenario), lesson.pages.size(), given.immediately()};
     if (given.expect().empty()) reader.fail(path, msg("\"%1\" is missing", "expect"));
     for (const auto& allowance : given.allow()) {
         const FieldPath at = path / FieldStep{"allow", challenge.allowed.size()};
         if (std::ranges::count(restricted_moves, allowance.move(), &RestrictedMove::name) == 0)
-            reader.fail(at, msg("the move must be crash, restart, partition, heal, report, drop, duplicate, vote or order"));
+            reader.fail(at, msg("the move must be crash, restart, partition, heal, report, drop, duplicate, vote, order or pay"));
         if (!challenge.allowed.emplace(allowance.move(), allowance.times() == 0 ? lesson_moves_max : allowance.times()).second)
             reader.fail(at, msg("the move \"%1\" is listed twice", allowance.move()));
     }

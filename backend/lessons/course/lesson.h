@@ -39,17 +39,18 @@ struct Page {
 struct Challenge {
     std::map<std::string, std::size_t, std::less<>> allowed;  // how often each kind of move in challenge.h may be made
     std::vector<simulation::PlannedExpectation> goal;
-    std::size_t pages = 0;  // They set it up. Any further pages are the moves of a solution.
+    std::size_t pages = 0;     // They set it up. Any further pages are the moves of a solution.
+    bool immediately = false;  // The goal must also hold directly after the last move that needs an allowance.
 };
 
 struct Lesson {
     std::string name;  // "coordinator-crash"; of a file: its name without the suffix
     std::string title, summary;
-    std::string language;      // of the texts: "en" or "zh_CN"
-    std::string compare_with;  // a protocol; may be empty
-    std::string cites;         // may be empty
-    std::string next;          // of a built-in lesson: the name of the one that follows it; may be empty
-    bool suspicion = false;    // for its pages; see Stepper::set_suspicion()
+    std::string language;        // of the texts: "en" or "zh_CN"
+    std::string compare_with;    // a protocol; may be empty
+    std::string cites;           // may be empty
+    std::string previous, next;  // of a built-in lesson: the names of its neighbours; may be empty
+    bool suspicion = false;      // for its pages; see Stepper::set_suspicion()
     std::optional<Challenge> challenge;
     unsigned minutes = 0;  // suggested time in class; 0: not given
     simulation::ScenarioPlan scenario;

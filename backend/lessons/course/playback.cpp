@@ -38,6 +38,13 @@ base::Result<Stepper> replayed(const simulation::ScenarioPlan& plan, const std::
     return stepper;
 }
 
+bool needs_a_file(const Stepper& stepper, const PlannedMove& move) {
+    using enum PlannedMove::Kind;
+    if (move.kind == partition) return move.side.size() >= stepper.situation().nodes.size();
+    const bool has_variants = move.kind == crash || move.kind == vote || move.kind == report || move.kind == order;
+    return has_variants && std::ranges::count(stepper.offered(), move, &simulation::OfferedMove::move) == 0;
+}
+
 bool is_quiet(const Stepper& stepper) {
     const auto next = stepper.default_move();
     return !next || next->kind == PlannedMove::Kind::timer || next->kind == PlannedMove::Kind::step;
@@ -56,9 +63,13 @@ std::vector<Text> violations_to_show(const Stepper& stepper) {
     const bool timed_out = std::ranges::any_of(moves_of(stepper), [](const PlannedMove& move) {
         return move.kind == PlannedMove::Kind::timer && move.timer == commit::TimerKind::inquiry;
     });
+    const bool not_yet_posted =
+        !all_branches_finished(stepper.situation()) &&
+        std::ranges::all_of(stepper.situation().totals, [](const auto& total) { return total.balance == total.initial; });
     std::vector<Text> titles;
     for (const checks::CheckResult& result : stepper.invariants())
-        if (!result.holds && !(timed_out && result.name == "Abort validity")) titles.push_back(checks::invariant_title(result.name));
+        if (!result.holds && !(timed_out && result.name == "Abort validity") && !(not_yet_posted && result.name == "Conservation"))
+            titles.push_back(checks::invariant_title(result.name));
     return titles;
 }
 

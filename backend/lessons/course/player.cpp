@@ -55,6 +55,30 @@ base::Result<> Player::rehearse() {
     return base::Ok{};
 }
 
+Bookmark Player::bookmark() const { return {m_page, m_stepper.history().size(), m_own, m_before_undo, m_undoing}; }
+
+base::Result<Player> Player::resumed(Bookmark bookmark) const {
+    const auto& moves = bookmark.own.empty() ? m_script : bookmark.own;
+    const auto common = static_cast<std::size_t>(std::ranges::mismatch(moves, m_script).in1 - moves.begin());
+    const auto misfit = base::invalid_argument(msg("the run does not fit this lesson"));
+    if (bookmark.page >= m_pages.size() || bookmark.shown > moves.size() || common < fixed_moves()) return misfit;
+    auto stepper = replayed(m_lesson.scenario, {});
+    if (!stepper) return stepper.error();
+    for (std::size_t i = 0; i < std::max(bookmark.shown, bookmark.own.size()); ++i)
+        if ((i >= common && needs_a_file(*stepper, moves[i])) || !stepper->apply(moves[i])) return misfit;
+    stepper->rewind(bookmark.shown);
+
+    Player player(m_lesson, std::move(stepper).value());
+    player.m_script = m_script;
+    if (common < moves.size()) player.m_own = std::move(bookmark.own);
+    for (const PageState& page : m_pages) player.m_pages.push_back({page.end, false, {}});
+    player.m_page = bookmark.page;
+    player.m_before_undo = std::move(bookmark.before_undo);
+    player.m_undoing = bookmark.undoing;
+    player.follow_moves();
+    return player;
+}
+
 // The number of moves that the run and the lesson have in common from the start.
 std::size_t Player::shared_moves() const {
     const auto& history = m_stepper.history();
@@ -146,6 +170,13 @@ void Player::go_to(std::size_t page) {
     show_page(std::min(page, m_pages.size() - 1));
 }
 
+bool Player::stop_at(std::size_t page) {
+    const std::size_t end = m_pages.at(page).end;
+    const bool passed = shared_moves() >= end && (m_page > page || m_stepper.history().size() > end);
+    if (passed) show_page(page);
+    return passed;
+}
+
 void Player::show_page(std::size_t page) {
     m_page = page;
     show_moves(m_pages[m_page].end);
@@ -187,9 +218,13 @@ void Player::answer(std::size_t choice) {
     m_pages[m_page].choice = choice;
 }
 
-bool Player::step() {
+std::optional<simulation::PlannedMove> Player::upcoming_move() const {
     const std::size_t made = m_stepper.history().size();
-    const auto move = made < run().size() ? run()[made] : m_stepper.default_move();
+    return made < run().size() ? run()[made] : m_stepper.default_move();
+}
+
+bool Player::step() {
+    const auto move = upcoming_move();
     return move && apply(*move).ok();
 }
 

@@ -6,10 +6,23 @@
 
 namespace indoubt::lessons {
 
+// The state of a player, apart from its answers.
+struct Bookmark {
+    std::size_t page = 0, shown = 0;
+    std::vector<simulation::PlannedMove> own = {}, before_undo = {};
+    bool undoing = false;
+};
+
 class Player {
   public:
     // Opens the first page. It fails, with the line in the file, if a move is impossible or a page cannot be reached.
     static base::Result<Player> start(Lesson lesson);
+
+    Bookmark bookmark() const;
+    // Another player of this lesson. The bookmark may come from anywhere, so its own moves must be the lesson's or ones that a screen
+    // offers. Several threads may call this at once.
+    base::Result<Player> resumed(Bookmark bookmark) const;
+    const std::vector<simulation::PlannedMove>& script() const { return m_script; }
 
     const Lesson& lesson() const { return m_lesson; }
     const simulation::Stepper& stepper() const { return m_stepper; }
@@ -32,7 +45,8 @@ class Player {
     bool next();
     bool back();
     bool has_next() const;
-    void go_to(std::size_t page);  // also returns to the lesson after moves of one's own
+    void go_to(std::size_t page);    // also returns to the lesson after moves of one's own
+    bool stop_at(std::size_t page);  // Returns to this page if the run has passed it, and keeps all moves. False: it has not.
     void answer(std::size_t choice);
 
     // The next move of run(), else the default move. False: the run is over.
@@ -42,8 +56,9 @@ class Player {
     // The whole run, including the moves that lie ahead: the lesson's, or those of one's own once there are any.
     const std::vector<simulation::PlannedMove>& run() const { return m_own.empty() ? m_script : m_own; }
     bool has_own_moves() const { return !m_own.empty(); }
-    void seek(std::size_t moves);  // shows the state after this many moves of run()
-    void edit_solution();          // Turns the pages of a solution into moves of one's own.
+    void seek(std::size_t moves);                                  // shows the state after this many moves of run()
+    void edit_solution();                                          // Turns the pages of a solution into moves of one's own.
+    std::optional<simulation::PlannedMove> upcoming_move() const;  // the one that step() makes
     // The moves that set up a challenge. They cannot be undone or replaced.
     std::size_t fixed_moves() const;
     // The moves as they were before the latest series of undos, for a comparison. Empty: nothing was undone.

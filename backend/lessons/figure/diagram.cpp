@@ -41,6 +41,7 @@ bool is_etcd_rejection(const events::Message& message) {
 Ink message_ink(const events::Message& message) {
     if (events::is_etcd(message.kind)) return is_etcd_rejection(message) ? Ink::blocked : Ink::text;
     if (message.kind == MessageKind::commit || message.knowledge == events::Knowledge::committed) return Ink::commit;
+    if (message.kind == MessageKind::raft_vote && !message.agreement->granted) return Ink::abort;
     const bool aborts = message.kind == MessageKind::abort || message.knowledge == events::Knowledge::aborted;
     return aborts || message.kind == MessageKind::vote_no ? Ink::abort : Ink::text;
 }
@@ -48,8 +49,10 @@ Ink message_ink(const events::Message& message) {
 Text message_name(const events::Message& message) {
     Text name = base::verbatim(events::word(message.kind));
     if (is_etcd_rejection(message)) return msg("%1: %2", name, msg("rejected"));
-    if (message.kind == MessageKind::raft_request_vote && message.agreement->granted) return msg("pre-vote request");
-    if (message.kind == MessageKind::raft_vote && message.agreement->attempt == 1) return msg("pre-vote");
+    if (Text purpose = simulation::raft_purpose(message); !purpose.empty()) return purpose;
+    if (message.kind == MessageKind::raft_append)
+        return message.agreement->entries.size() == 1 ? msg("append entry %1", message.agreement->index + 1) : msg("append entries");
+    if (message.kind == MessageKind::raft_append_reply) return msg("has entry %1", message.agreement->index);
     if (message.presumed && message.kind != MessageKind::ack) return msg("presumed %1", name);
     const bool tells_state = message.kind == MessageKind::peer_answer || message.kind == MessageKind::state_report;
     return tells_state ? msg("%1: %2", name, base::term(events::word(message.knowledge))) : name;
@@ -94,7 +97,9 @@ class DiagramBuilder {
         // Unforced writes often end a page, but they are not what it is about.
         std::size_t end = history.size();
         while (end > 1 && end - 1 > m_current_from && only_writes_lazily(history[end - 1])) --end;
-        for (std::size_t i = 0; i < history.size(); ++i) {
+        m_diagram.main_events_only = m_overview && std::ranges::count(m_nodes, NodeSituation::Role::manager, &NodeSituation::role) > 0;
+        const std::size_t drawn = m_diagram.main_events_only ? fold_to_main_events(m_stepper, m_folding) : history.size();
+        for (std::size_t i = 0; i < drawn; ++i) {
             m_recency = i + 1 == end && !m_overview ? Recency::last_move : i >= m_current_from ? Recency::current : Recency::earlier;
             if (i == m_current_from) m_diagram.current_begin = m_diagram.length;
             m_moves = i + 1;
@@ -102,7 +107,7 @@ class DiagramBuilder {
             read_move(history[i]);
         }
         if (m_current_from >= history.size()) m_diagram.current_begin = m_diagram.length;
-        add_undelivered();
+        if (drawn == history.size()) add_undelivered();
         m_diagram.lanes = m_nodes;
         m_diagram.folded_moves = m_folding.moves.size();
         return std::move(m_diagram);
@@ -179,7 +184,9 @@ class DiagramBuilder {
         if (move.kind == MoveKind::report) {
             const std::string other = move.other.name();
             outside_mark(lane, Symbol::warning, record.offered.mistaken ? Ink::fault : Ink::text,
-                         record.offered.mistaken ? msg("wrongly suspects %1", other) : msg("learns that %1 is down", other));
+                         record.offered.mistaken   ? msg("wrongly suspects %1", other)
+                         : m_nodes[lane].term != 0 ? msg("no heartbeat from %1", other)
+                                                   : msg("learns that %1 is down", other));
         }
         if (move.kind == MoveKind::partition || move.kind == MoveKind::heal) {
             const double at = in_order(m_diagram.length + next_arrival);
@@ -297,7 +304,7 @@ class DiagramBuilder {
         const std::size_t from = lane_of(message.from), to = lane_of(message.to);
         if (from == to || m_folding.sends.contains(sent.event)) return false;
         Ink ink = message_ink(message);
-        Text name = m_folding.heartbeats.contains(sent.event) ? msg("heartbeat") : message_name(message);
+        Text name = message_name(message);
         if (ink != Ink::text && !sent.received && fate != Fate::delivered && hides_decisions_of(from)) {
             name = base::verbatim("?");
             ink = Ink::text;
@@ -456,7 +463,7 @@ class DiagramBuilder {
 
     const simulation::Stepper& m_stepper;
     const std::vector<NodeSituation> m_nodes;
-    const Folding m_folding;
+    Folding m_folding;
     std::size_t m_current_from;
     bool m_hide, m_overview;
     Diagram m_diagram;

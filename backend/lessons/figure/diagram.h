@@ -79,6 +79,7 @@ struct Diagram {
     double current_begin = 0;  // where the first of the current moves stands
     std::optional<double> first_failure;
     std::size_t folded_moves = 0;
+    bool main_events_only = false;  // A whole run with replicas or acceptors is too crowded otherwise.
 };
 
 // The currency is named only if the accounts have more than one.

@@ -6,6 +6,7 @@
 
 #include "lessons/figure/lane_heads.h"
 #include "lessons/figure/lettering.h"
+#include "lessons/figure/raft_logs.h"
 
 namespace indoubt::lessons {
 
@@ -34,7 +35,7 @@ class Plot {
           m_options(options),
           m_lettering(options),
           m_left(left + 6),
-          m_right(figure.width - 4),
+          m_right(figure.width - figure.logs_width - 4),
           m_space({m_left, 0, m_right, figure.height}) {
         choose_scale();
     }
@@ -72,7 +73,9 @@ class Plot {
     double y(std::size_t lane) const { return m_figure.lanes[lane].top + m_figure.lanes[lane].height / 2; }
 
     void draw_axis() {
-        const Text note = m_diagram.folded_moves == 0 ? msg("Order of events") : msg("Order of events, without idle repetitions");
+        const Text note = m_diagram.main_events_only    ? msg("Order of the main events; a bar is a forced write")
+                          : m_diagram.folded_moves == 0 ? msg("Order of events")
+                                                        : msg("Order of events, without idle repetitions");
         const std::string text = m_lettering.elided(m_lettering.line(note), false, m_right - m_left - 50);
         const double end = m_left + 4 + m_lettering.width(text, false), middle = 1 + line_px / 2;
         m_figure.labels.push_back({text, {m_left + 4, 1 + baseline_px}, Ink::muted});
@@ -171,6 +174,10 @@ class Plot {
         const bool routine = write || mark.symbol == Symbol::dot || mark.symbol == Symbol::none;
         const double radius = routine ? 3 : symbol_radius - 2;
         m_space.reserve({at.x - radius, at.y - symbol_radius, at.x + radius, at.y + symbol_radius});
+        // The logs show what a replica has written. Between narrow lanes, the label could be read as that of a neighbour.
+        const bool redundant =
+            m_figure.logs_width > 0 && m_diagram.lanes[mark.lane].term != 0 && mark.ink == Ink::text && mark.recency != Recency::last_move;
+        if (write && (redundant || m_diagram.main_events_only)) return;
         const auto centres = [=](double width) {
             std::vector<Point> found;
             for (const double side : {0.0, 0.5, -0.5, 1.0, -1.0})
@@ -249,6 +256,7 @@ Figure draw_figure(const simulation::Stepper& stepper, const FigureOptions& opti
     const Diagram diagram = make_diagram(stepper, options);
     figure.heads_width = add_lane_heads(figure, stepper, diagram.lanes, options, axis_px);
     figure.width = std::max(options.width, figure.heads_width + plot_min_px);
+    if (!options.overview) figure.logs_width = add_raft_logs(figure, stepper, options, figure.width - figure.heads_width - 2 * plot_min_px);
     Plot(figure, diagram, options, figure.heads_width).draw();
     if (!stepper.history().empty() && !options.hide_answer)
         figure.description += Lettering(options).line(stepper.history().back().offered.description);

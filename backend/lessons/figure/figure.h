@@ -52,7 +52,7 @@ struct Figure {
     std::vector<Label> labels;  // painted over the shapes; none overlaps another
     std::vector<LaneBox> lanes;
     std::vector<MessageLine> messages;
-    double heads_width = 0;
+    double heads_width = 0, logs_width = 0;
     double scroll = 0, scroll_max = 0;  // how much of the plot is hidden on the left, now and at most
     std::string description;            // for screen readers
 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lessons/figure/folding.h"
+#include "lessons/course/playback.h"
 
 #include <algorithm>
 #include <tuple>
@@ -18,7 +19,7 @@ auto occurrence(EventKind what, const events::Message& message) {
     static const events::Agreement nothing;
     const events::Agreement& body = message.agreement ? *message.agreement : nothing;
     return std::tuple(what, message.kind, message.from, message.to, message.xid, message.knowledge, body.ballot, body.index, body.granted,
-                      body.entries.size());
+                      body.entries.size(), message.kind == MessageKind::raft_vote ? body.attempt : 0);
 }
 
 bool is_heartbeat(const events::Message& message, bool answers_heartbeat) {
@@ -43,11 +44,12 @@ Folding fold_repetitions(const simulation::Stepper& stepper, bool keep_last_move
     const auto& trace = stepper.trace();
     const auto& history = stepper.history();
     Folding folding;
+    std::set<std::size_t> heartbeats;  // The sends that are heartbeats of Raft, their replies, or probes for a leader.
     std::vector<bool> kept(history.size());
     std::set<decltype(occurrence({}, {}))> seen;
     std::set<std::tuple<base::NodeId, std::uint64_t, events::Outcome>> leads;
     const auto is_first = [&](EventKind what, std::size_t send) {
-        return !folding.heartbeats.contains(send) && seen.insert(occurrence(what, *trace[send].message())).second;
+        return !heartbeats.contains(send) && seen.insert(occurrence(what, *trace[send].message())).second;
     };
     for (std::size_t i = 0; i < history.size(); ++i) {
         const simulation::OfferedMove& made = history[i].offered;
@@ -67,7 +69,7 @@ Folding fold_repetitions(const simulation::Stepper& stepper, bool keep_last_move
                 kept[i] = kept[i] || (is_effect(trace[at]) && !repeats);
                 continue;
             }
-            if (is_heartbeat(*trace[at].message(), folding.heartbeats.contains(received))) folding.heartbeats.insert(at);
+            if (is_heartbeat(*trace[at].message(), heartbeats.contains(received))) heartbeats.insert(at);
             if (is_first(EventKind::send, at) || is_last)
                 kept[i] = true;
             else
@@ -85,6 +87,23 @@ Folding fold_repetitions(const simulation::Stepper& stepper, bool keep_last_move
         }
     }
     return folding;
+}
+
+std::size_t fold_to_main_events(const simulation::Stepper& stepper, Folding& folding) {
+    const auto& history = stepper.history();
+    std::size_t main_moves = 0;
+    for (std::size_t i = 0; i < history.size(); ++i) {
+        const simulation::PlannedMove& move = history[i].offered.move;
+        const bool inquires =
+            move.kind == MoveKind::deliver && (move.message == MessageKind::inquiry || move.message == MessageKind::undecided);
+        if (inquires || (move.kind == MoveKind::drop && can_be_folded(history[i])))
+            folding.sends.insert(static_cast<std::size_t>(history[i].offered.sent));
+        if (move.kind == MoveKind::timer && move.timer == commit::TimerKind::inquiry) folding.moves.insert(i);
+        const auto node = std::ranges::find(history[i].nodes, move.node, &simulation::NodeSituation::node);
+        const bool routine = move.kind == MoveKind::sync || can_be_folded(history[i]);
+        if (!routine || node->role == simulation::NodeSituation::Role::participant) main_moves = i + 1;
+    }
+    return all_branches_finished(stepper.situation()) ? main_moves : history.size();
 }
 
 }  // namespace indoubt::lessons

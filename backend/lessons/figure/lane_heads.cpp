@@ -50,7 +50,10 @@ class HeadWriter {
         const bool manager = node.role == simulation::NodeSituation::Role::manager;
         if (manager || !node.title.empty()) {
             const std::string title = m_lettering.elided(
-                m_lettering.line(node.title.empty() ? m_manager_title : events::stored_name(node.title)), true, m_room - indent);
+                m_lettering.line(node.title.empty() || (node.term != 0 && node.role == simulation::NodeSituation::Role::coordinator)
+                                     ? m_manager_title
+                                     : events::stored_name(node.title)),
+                true, m_room - indent);
             labels.push_back({title, {head_margin + indent, baseline_px}, node.up ? Ink::text : Ink::muted, true});
         }
         std::vector<Phrase> phrases = states(node);

@@ -49,6 +49,11 @@ class ChallengeTest : public QObject {
         };
         const QString both = vote("A") + vote("B");
         row("block-2pc", "T crashes after the votes", both + crash("T"), "solved");
+        row("block-2pc", "T crashes at once", crash("T"), "The failure comes too early");
+        row("block-2pc", "T crashes before B votes", vote("A") + crash("T") + vote("B"), "The failure comes too early");
+        row("block-2pc", "T has sent COMMIT",
+            both + delivery("YES", "A", "T") + delivery("YES", "B", "T") + "moves { sync: 'T' }" + crash("T"), "The goal is not reached");
+        row("block-2pc", "another payment", "moves { pay: true }", "does not allow this move");
         row("block-2pc", "no moves", "", "The goal is not reached");
         row("block-2pc", "B crashes", both + crash("B"), "The goal is not reached");
         row("block-2pc", "two crashes", both + crash("T") + crash("B"), "allows no further move of this kind: Participant B crashes");
@@ -74,6 +79,16 @@ class ChallengeTest : public QObject {
         QFETCH(QString, expected);
         const QString found = verdict(QString("solution { challenge: '%1'\n%2 }").arg(challenge, moves).toStdString());
         QVERIFY2(found.contains(expected), qPrintable(found));
+    }
+
+    void no_challenge_is_solved_by_one_move() {
+        for (const lessons::Lesson& lesson : lessons::course()) {
+            if (!lesson.challenge) continue;
+            auto player = required(lessons::Player::start(lesson));
+            for (const simulation::OfferedMove& offered : player.stepper().offered())
+                QVERIFY2(player.apply(offered.move).ok() && !lessons::grade(player).empty() && player.undo(),
+                         offered.description.english().c_str());
+        }
     }
 
     void a_saved_solution_is_graded_like_the_run() {

@@ -5,6 +5,7 @@
 
 #include "lessons/course/comparison.h"
 #include "lessons/course/lesson_check.h"
+#include "lessons/course/playback.h"
 #include "lessons/course/sample_lessons.h"
 #include "support/paths.h"
 #include "support/test_main.h"
@@ -65,6 +66,26 @@ class CourseTest : public QObject {
     void each_lesson_leads_to_the_next() {
         const auto course = lessons::course();
         for (std::size_t i = 0; i < course.size(); ++i) QCOMPARE(course[i].next, i + 1 < course.size() ? course[i + 1].name : "");
+    }
+
+    void the_position_of_an_answer_does_not_give_it_away() {
+        std::map<std::size_t, std::vector<std::ptrdiff_t>> positions;  // by the number of choices
+        for (const auto& lesson : lessons::course())
+            for (const auto& page : lesson.pages)
+                if (page.question)
+                    positions[page.question->answers.size()].push_back(
+                        std::ranges::find_if(page.question->answers, &lessons::Answer::correct) - page.question->answers.begin());
+        for (const auto& [choices, correct] : positions)
+            for (const std::ptrdiff_t position : correct) QVERIFY(10 * std::ranges::count(correct, position) <= 6 * std::ssize(correct));
+    }
+
+    void conservation_is_called_violated_only_beside_a_changed_total() {
+        auto player = required(lessons::Player::start(required(lessons::open_lesson("fencing"))));
+        while (player.next()) {
+            const auto total = player.stepper().situation().totals.at(0);
+            QCOMPARE(std::ranges::count(lessons::violations_to_show(player.stepper()), Text("Conservation")) > 0,
+                     total.balance != total.initial);
+        }
     }
 
     // These files of 8fe5d3c8 have since been changed. The other lessons of that release have only gained a citation.

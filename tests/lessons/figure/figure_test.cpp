@@ -166,7 +166,8 @@ class FigureTest : public QObject {
                 const std::string where = "seed " + std::to_string(seed) + ", move " + std::to_string(move) + ": ";
                 QCOMPARE(figure.lanes.size(), std::size_t{6});
                 QCOMPARE(where + order_defect(stepper, make_diagram(stepper, options)), where);
-                QVERIFY2(figure.height == 400, (where + "too high").c_str());
+                const bool has_more_lines = stepper.situation().nodes.front().payments.size() > 1;
+                QVERIFY2(figure.height == 400 || has_more_lines, (where + "too high").c_str());
                 QVERIFY2(layout_defect(figure).empty(), (where + layout_defect(figure)).c_str());
                 QVERIFY2(labels_last_move(figure), (where + "no label for " + stepper.history().back().offered.label.english()).c_str());
                 if (stepper.history().back().offered.move.kind == Kind::crash) QVERIFY(says(figure, seed < 8 ? "crashes" : "崩溃"));
@@ -320,7 +321,7 @@ class FigureTest : public QObject {
         });
         QVERIFY(heartbeats > 0);
         QVERIFY(fates(stepper, "heartbeat").empty());
-        QVERIFY(!fates(stepper, "RAFT-APPEND").empty());
+        QVERIFY(!fates(stepper, "append entry 2").empty());
     }
 
     void the_course_shows_what_its_lessons_are_about() {
