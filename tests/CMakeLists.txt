@@ -30,8 +30,8 @@ indoubt_tests(engine
                       storage/read_model formats
               LINK simulation risk storage read_model INLINES_FROM ${hot} storage checks simulation)
 indoubt_tests(simulation
-              FOLDERS verify/simulation verify/external_accounts verify/queued outbox golden payments/series lessons/course lessons/figure
-              LINK simulation course figure INLINES_FROM ${hot} checks simulation)
+              FOLDERS verify/simulation verify/external_accounts verify/queued outbox golden payments/series lessons/course lessons/figure lessons/classroom
+              LINK simulation course figure classroom INLINES_FROM ${hot} checks simulation)
 # These replace a function of the product or of the C library, so they cannot share an executable with the others.
 indoubt_tests(checks FOLDERS verify/checks LINK checks simulation INLINES_FROM ${hot} checks simulation)
 indoubt_tests(project FOLDERS architecture packaging net/security LINK checks view security)

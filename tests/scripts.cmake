@@ -147,6 +147,9 @@ endforeach()
 indoubt_script(cli.output_files_test cli/output_files_test.py ${bin})
 indoubt_script(cli.configuration_test cli/configuration_test.py ${bin})
 indoubt_script(cli.decimal_options_test cli/decimal_options_test.py ${PROJECT_BINARY_DIR}/bin LABELS nightly)
+indoubt_script(classroom.server lessons/classroom/server_test.py ${bin} LABELS long)
+indoubt_script(classroom.browser lessons/classroom/browser_test.py ${bin})
+indoubt_script(classroom.benchmark lessons/classroom/benchmark.py ${bin} LABELS bench)
 indoubt_script(lessons.html_export_test lessons/html_export_test.py $<TARGET_FILE:indoubtctl>)
 
 # Comparisons with independent models.

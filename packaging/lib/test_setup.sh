@@ -15,7 +15,7 @@ install_for_all_tests() {
     rabbitmq-server redis-server python3-pika python3-redis python3-confluent-kafka
     etcd-server etcd-client nginx nftables iproute2
     prometheus prometheus-alertmanager python3-aiosmtpd python3-seccomp
-    chromium fonts-liberation
+    chromium chromium-driver python3-selenium zbar-tools fonts-liberation
     git clang-format clang-tidy-22 mypy
     desktop-file-utils dpkg-dev fish lintian man-db patchelf zsh
   )

@@ -45,7 +45,7 @@ QStringList name_violations(const QVector<SourceFile>& tree) {
 
 // A header belongs to the namespace of its library. These libraries have a namespace of another name.
 const QMap<QString, QString> kNamespaces{{"service", "operators"}, {"files", "workload"}, {"import", "workload"}, {"load", "workload"}, {"indoubtctl", "cli"},
-                                         {"course", "lessons"}, {"figure", "lessons"}, {"console_lessons", "console::teaching"},
+                                         {"course", "lessons"}, {"figure", "lessons"}, {"classroom", "lessons"}, {"console_lessons", "console::teaching"},
                                          {"takeover", "recovery"}, {"distributed", "cluster"}};
 
 QStringList namespace_violations(const QVector<SourceFile>& tree, const Graph& graph) {

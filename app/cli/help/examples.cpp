@@ -85,6 +85,7 @@ const std::map<std::string, std::string>& examples() {
         {"lesson export", "lesson export coordinator-crash --output homework.html --language zh_CN"},
         {"lesson list", "lesson list --json"},
         {"lesson run", "lesson run coordinator-crash"},
+        {"lesson serve", "lesson serve --listen 0.0.0.0"},
         {"log", "log verify"},
         {"log verify", "log verify --json"},
         {"manual", "manual indoubt-filter"},

@@ -7,6 +7,7 @@
 #include "cli/common/context.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
+#include "cli/lab/lesson_class.h"
 #include "lessons/course/lesson_check.h"
 #include "lessons/figure/built_in_catalog.h"
 #include "lessons/figure/html_export.h"
@@ -102,6 +103,11 @@ base::Result<lessons::Lesson> lesson_in_language(const Context& context, const L
 }
 
 void run_lesson(Context& context, const LessonOptions& options) {
+    if (std::error_code ignored;
+        std::filesystem::is_directory(options.lesson, ignored) && (!options.challenge.empty() || !lessons::open_lesson(options.lesson)))
+        return mark_solutions(context, options.lesson, options.challenge, options.output);
+    if (!options.output.empty())
+        return context.fail(base::invalid_argument("--output: only the marks of a folder can be written to a file"));
     const auto lesson = lesson_in_language(context, options);
     if (!context.take(lesson)) return;
     const auto check = lessons::check_lesson(*lesson);
@@ -141,10 +147,10 @@ void export_lesson(Context& context, const LessonOptions& options) {
 }  // namespace
 
 void add_lesson_commands(CLI::App& app, Context& context) {
-    auto* group = add_group(app, "lesson", "list, run and export lessons on commit protocols");
+    auto* group = add_group(app, "lesson", "list, run, export and serve lessons on commit protocols");
     auto options = std::make_shared<LessonOptions>();
     auto* list = group->add_subcommand("list", "list the built-in lessons in teaching order");
-    auto* run = group->add_subcommand("run", "play a lesson and check its expectations, or grade the solution of a challenge");
+    auto* run = group->add_subcommand("run", "play a lesson and check its expectations, or grade a solution or a folder of solutions");
     auto* save = group->add_subcommand("export", "write a lesson or the whole course as one HTML file that works offline");
     for (auto* command : {run, save})
         command->add_option("lesson", options->lesson, "the name of a built-in lesson, or a lesson, scenario or solution file")
@@ -152,6 +158,8 @@ void add_lesson_commands(CLI::App& app, Context& context) {
             ->required(command == run);
     run->add_option("--challenge", options->challenge, "accept only a solution of this challenge, and grade it by these rules")
         ->type_name("NAME|FILE");
+    run->add_option("--output", options->output, "also write the marks of a folder to this CSV file")->type_name("FILE");
+    add_lesson_serve(*group, context);
     save->add_flag("--all", options->all, "export the whole course, with a table of contents");
     save->add_option("--output", options->output, "the HTML file to write")->type_name("FILE")->required();
     for (auto* command : {list, run, save})
