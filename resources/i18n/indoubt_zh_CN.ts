@@ -7625,6 +7625,69 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::lab::ClassroomWindow</name>
+    <message>
+        <source>&amp;Let other computers on the network join</source>
+        <translation>允许网络中的其他电脑加入(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Classroom</source>
+        <translation>课堂</translation>
+    </message>
+    <message>
+        <source>Start the class</source>
+        <translation>开始上课</translation>
+    </message>
+    <message>
+        <source>Open the class page</source>
+        <translation>打开课堂页面</translation>
+    </message>
+    <message>
+        <source>No browser could be started. Open this address on this computer: %1</source>
+        <translation>无法启动浏览器。请在这台电脑上打开此地址：%1</translation>
+    </message>
+    <message>
+        <source>The classroom has stopped. %1</source>
+        <translation>课堂已停止。%1</translation>
+    </message>
+    <message>
+        <source>indoubtctl is not installed, or is still being built.</source>
+        <translation>indoubtctl 未安装，或仍在构建中。</translation>
+    </message>
+    <message>
+        <source>Students play the course in their browsers, and you see their answers. The classroom is a separate process that connects to no cluster. Its traffic is not encrypted.</source>
+        <translation>学生在自己的浏览器中学习课程，你可以看到他们的答案。课堂是独立的进程，不连接任何集群。其通信未加密。</translation>
+    </message>
+    <message>
+        <source>Join code: %1</source>
+        <translation>加入码：%1</translation>
+    </message>
+    <message>
+        <source>On the class page, you see the answers, reveal the correct ones and export the results.</source>
+        <translation>在课堂页面上，你可以查看作答情况、公布正确答案并导出成绩。</translation>
+    </message>
+    <message>
+        <source>Only browsers on this computer can join.</source>
+        <translation>只有这台电脑上的浏览器可以加入。</translation>
+    </message>
+    <message>
+        <source>Other addresses of this computer: %1</source>
+        <translation>这台电脑的其他地址：%1</translation>
+    </message>
+    <message>
+        <source>End the class</source>
+        <translation>结束课堂</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>End the class? Results that you have not exported from the class page will be lost.</source>
+        <translation>结束课堂？尚未从课堂页面导出的成绩将会丢失。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::lab::ExplorePage</name>
     <message>
         <source>%1 MiB</source>
@@ -8383,6 +8446,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Cannot write %1: %2</source>
         <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>Classroom...</source>
+        <translation>课堂...</translation>
+    </message>
+    <message>
+        <source>Let students play the course in their browsers</source>
+        <translation>让学生在浏览器中学习课程</translation>
     </message>
 </context>
 <context>
@@ -15448,62 +15519,6 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Inspector</source>
         <translation>检查器</translation>
     </message>
-    <message>
-        <source>%1 from %2 to %3</source>
-        <translation>%2 发往 %3 的%1</translation>
-    </message>
-    <message>
-        <source>Log of %1</source>
-        <translation>%1 的日志</translation>
-    </message>
-    <message>
-        <source>No records</source>
-        <translation>没有记录</translation>
-    </message>
-    <message>
-        <source>forced</source>
-        <translation>强制写盘</translation>
-    </message>
-    <message>
-        <source>being forced</source>
-        <translation>正在强制写入</translation>
-    </message>
-    <message>
-        <source>not forced, on disk</source>
-        <translation>非强制，已落盘</translation>
-    </message>
-    <message>
-        <source>not forced, only in memory</source>
-        <translation>非强制，仅在内存中</translation>
-    </message>
-    <message>
-        <source>%1 is down. It will restart from this log alone.</source>
-        <translation>%1 已宕机。重启时它只能依靠这份日志。</translation>
-    </message>
-    <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>No locks</source>
-        <translation>没有锁</translation>
-    </message>
-    <message>
-        <source>A crash would erase</source>
-        <translation>崩溃会抹掉</translation>
-    </message>
-    <message>
-        <source>Nothing that the protocol needs</source>
-        <translation>没有协议所需的任何内容</translation>
-    </message>
-    <message>
-        <source>Raft logs (bold: stored on a majority)</source>
-        <translation>Raft 日志（粗体：已保存在多数节点上）</translation>
-    </message>
-    <message>
-        <source>Accepted votes (bold: stored on a majority)</source>
-        <translation>已接受的投票（粗体：已保存在多数节点上）</translation>
-    </message>
 </context>
 <context>
     <name>indoubt::console::teaching::LessonWindow</name>
@@ -15658,6 +15673,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Solution</source>
         <translation>解答</translation>
+    </message>
+    <message>
+        <source>Your moves are not saved. Close the lesson and discard them?</source>
+        <translation>你的操作尚未保存。关闭这节课并放弃这些操作？</translation>
+    </message>
+    <message>
+        <source>Discard the moves</source>
+        <translation>放弃操作</translation>
     </message>
 </context>
 <context>

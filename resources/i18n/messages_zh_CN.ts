@@ -44,6 +44,10 @@
         <translation>必须指定订阅名称</translation>
     </message>
     <message>
+        <source>The trainer's computer does not answer. Your moves are kept in this browser.</source>
+        <translation>讲师的电脑没有响应。你的操作仍保存在此浏览器中。</translation>
+    </message>
+    <message>
         <source>not connected to a cluster</source>
         <translation>未连接到集群</translation>
     </message>
@@ -70,14 +74,6 @@
     <message>
         <source>line %1</source>
         <translation>第 %1 行</translation>
-    </message>
-    <message>
-        <source>term %1</source>
-        <translation>任期 %1</translation>
-    </message>
-    <message>
-        <source>ballot %1</source>
-        <translation>轮次 %1</translation>
     </message>
     <message>
         <source>Source: %1</source>
@@ -7420,6 +7416,286 @@
         <translation>送达 ABORT</translation>
     </message>
     <message>
+        <source>Solved</source>
+        <translation>已解出</translation>
+    </message>
+    <message>
+        <source>Open this address, or scan the QR code.</source>
+        <translation>请打开此地址，或扫描二维码。</translation>
+    </message>
+    <message>
+        <source>Join code</source>
+        <translation>加入码</translation>
+    </message>
+    <message>
+        <source>Only browsers on this computer can join.</source>
+        <translation>只有这台电脑上的浏览器可以加入。</translation>
+    </message>
+    <message>
+        <source>No student is at a question.</source>
+        <translation>目前没有学生在答题。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>姓名</translation>
+    </message>
+    <message>
+        <source>Latest run</source>
+        <translation>最近的运行</translation>
+    </message>
+    <message>
+        <source>Answers given</source>
+        <translation>已答题数</translation>
+    </message>
+    <message>
+        <source>Remove %1 and their results?</source>
+        <translation>移除 %1 及其成绩？</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>A course on commit protocols</source>
+        <translation>提交协议课程</translation>
+    </message>
+    <message>
+        <source>Your name</source>
+        <translation>你的姓名</translation>
+    </message>
+    <message>
+        <source>Your trainer sees your name, your answers and your moves.</source>
+        <translation>讲师可以看到你的姓名、答案和操作。</translation>
+    </message>
+    <message>
+        <source>Join the class</source>
+        <translation>加入课堂</translation>
+    </message>
+    <message>
+        <source>Your class</source>
+        <translation>你的课堂</translation>
+    </message>
+    <message>
+        <source>Self-paced: answering reveals the answer</source>
+        <translation>自主学习：作答后即显示答案</translation>
+    </message>
+    <message>
+        <source>Export the results</source>
+        <translation>导出成绩</translation>
+    </message>
+    <message>
+        <source>Questions</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Students: %1</source>
+        <translation>学生：%1 人</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>%1 is a solution; serve its challenge instead</source>
+        <translation>%1 是一份解答；请改为提供它对应的挑战</translation>
+    </message>
+    <message>
+        <source>two lessons have the name "%1"</source>
+        <translation>有两节课都名为“%1”</translation>
+    </message>
+    <message>
+        <source>a run in the classroom can have at most %1 moves</source>
+        <translation>课堂中的一次运行最多可有 %1 步</translation>
+    </message>
+    <message>
+        <source>this move is not possible now</source>
+        <translation>现在无法执行这一步</translation>
+    </message>
+    <message>
+        <source>a partition needs at least one node on each side</source>
+        <translation>分区的每一侧至少需要一个节点</translation>
+    </message>
+    <message>
+        <source>This class has no such lesson.</source>
+        <translation>本课堂没有这节课。</translation>
+    </message>
+    <message>
+        <source>The run cannot be opened: %1</source>
+        <translation>无法打开该运行：%1</translation>
+    </message>
+    <message>
+        <source>The run continues once the answer to this question is revealed.</source>
+        <translation>本题答案公布后，运行才能继续。</translation>
+    </message>
+    <message>
+        <source>The question is closed, so this answer does not count.</source>
+        <translation>本题已结束，此次作答不计入成绩。</translation>
+    </message>
+    <message>
+        <source>A comparison shows how the run ends, so it opens after the lesson's last answer.</source>
+        <translation>对比会显示运行的结局，因此要等这节课的最后一个答案公布后才能打开。</translation>
+    </message>
+    <message>
+        <source>Solved. Choose Next move to see how the run ends.</source>
+        <translation>已解出。选择“单步”可查看运行的结局。</translation>
+    </message>
+    <message>
+        <source>No student has answered yet. Reveal the answer to the whole class?</source>
+        <translation>还没有学生作答。要向全班公布答案吗？</translation>
+    </message>
+    <message>
+        <source>Reveal the answer</source>
+        <translation>公布答案</translation>
+    </message>
+    <message>
+        <source>Students who have answered: %1 of %2</source>
+        <translation>已作答的学生：%1 人，共 %2 人</translation>
+    </message>
+    <message>
+        <source>Too many wrong codes were entered. Try again in a minute.</source>
+        <translation>加入码输错次数过多。请一分钟后再试。</translation>
+    </message>
+    <message>
+        <source>This is not the join code of this class.</source>
+        <translation>这不是本课堂的加入码。</translation>
+    </message>
+    <message>
+        <source>Enter a name of 1 to %1 characters.</source>
+        <translation>请输入 1 到 %1 个字符的姓名。</translation>
+    </message>
+    <message>
+        <source>A student with this name has already joined. Add an initial or a number.</source>
+        <translation>已有同名学生加入。请加上字母或数字以示区别。</translation>
+    </message>
+    <message>
+        <source>The class is full. It can have %1 students.</source>
+        <translation>课堂已满，最多可有 %1 名学生。</translation>
+    </message>
+    <message>
+        <source>Keys: Page Down and Page Up turn the page, 1 to 9 answer, S makes the next move, U undoes, N selects the next node, I inspects, and C compares.</source>
+        <translation>快捷键：PgDn 和 PgUp 翻页，1 到 9 作答，S 单步，U 撤销，N 选择下一个节点，I 检查节点，C 对比。</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>分享</translation>
+    </message>
+    <message>
+        <source>This link opens your run for anyone in the class.</source>
+        <translation>课堂中的任何人都可以通过此链接打开你的运行。</translation>
+    </message>
+    <message>
+        <source>Before and after undo</source>
+        <translation>撤销前后</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>对比</translation>
+    </message>
+    <message>
+        <source>Save the solution</source>
+        <translation>保存解答</translation>
+    </message>
+    <message>
+        <source>Earlier and later events</source>
+        <translation>更早和更晚的事件</translation>
+    </message>
+    <message>
+        <source>Commit index</source>
+        <translation>提交索引</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Select the nodes to cut off from the others.</source>
+        <translation>请选择要与其他节点断开的节点。</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>断开</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>检查节点</translation>
+    </message>
+    <message>
+        <source>Choose an answer to continue. Your first choice counts.</source>
+        <translation>选择一个答案以继续。成绩以第一次选择为准。</translation>
+    </message>
+    <message>
+        <source>Your answer was received. You can change it until the trainer reveals the correct one.</source>
+        <translation>已收到你的答案。讲师公布正确答案之前，你仍可以修改。</translation>
+    </message>
+    <message>
+        <source>Choose an answer. The lesson continues when the trainer reveals the correct one.</source>
+        <translation>请选择一个答案。讲师公布正确答案后，课程继续。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Next move</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>回到课程</translation>
+    </message>
+    <message>
+        <source>Discard your moves?</source>
+        <translation>放弃你的操作？</translation>
+    </message>
+    <message>
+        <source>Check solution</source>
+        <translation>检查解答</translation>
+    </message>
+    <message>
+        <source>Position in the run</source>
+        <translation>在运行中的位置</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Close comparison</source>
+        <translation>关闭对比</translation>
+    </message>
+    <message>
+        <source>the link is incomplete, or belongs to another lesson</source>
+        <translation>链接不完整，或属于另一节课</translation>
+    </message>
+    <message>
         <source>The challenge does not allow this move: %1</source>
         <translation>本挑战不允许这一步：%1</translation>
     </message>
@@ -7434,6 +7710,10 @@
     <message>
         <source>The goal is not reached when the run is played to its end.</source>
         <translation>运行到结束时，目标没有达成。</translation>
+    </message>
+    <message>
+        <source>The failure comes too early. The goal is reached only after further moves, and not at once.</source>
+        <translation>故障发生得太早。目标要再经过几步才达到，而不是立即达到。</translation>
     </message>
     <message>
         <source>After the recovery, %1 reports heuristic damage: a forced outcome contradicts the decision.</source>
@@ -7548,6 +7828,70 @@
         <translation>此文件不是挑战“%1”的解答</translation>
     </message>
     <message>
+        <source>Raft logs (bold: stored on a majority)</source>
+        <translation>Raft 日志（粗体：已保存在多数节点上）</translation>
+    </message>
+    <message>
+        <source>Accepted votes (bold: stored on a majority)</source>
+        <translation>已接受的投票（粗体：已保存在多数节点上）</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>ballot %1</source>
+        <translation>轮次 %1</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <translation>%2 发往 %3 的%1</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>%1 的日志</translation>
+    </message>
+    <message>
+        <source>No records</source>
+        <translation>没有记录</translation>
+    </message>
+    <message>
+        <source>%1 · forced</source>
+        <translation>%1 · 已强制写盘</translation>
+    </message>
+    <message>
+        <source>%1 · being forced</source>
+        <translation>%1 · 正在强制写盘</translation>
+    </message>
+    <message>
+        <source>%1 · not forced, on disk</source>
+        <translation>%1 · 延迟写，已落盘</translation>
+    </message>
+    <message>
+        <source>%1 · not forced, only in memory</source>
+        <translation>%1 · 延迟写，仅在内存中</translation>
+    </message>
+    <message>
+        <source>%1 is down. It will restart from this log alone.</source>
+        <translation>%1 已宕机。重启时它只能依靠这份日志。</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>No locks</source>
+        <translation>没有锁</translation>
+    </message>
+    <message>
+        <source>A crash would erase</source>
+        <translation>崩溃会抹掉</translation>
+    </message>
+    <message>
+        <source>Nothing that the protocol needs</source>
+        <translation>没有协议所需的任何内容</translation>
+    </message>
+    <message>
         <source>"%1" is missing</source>
         <translation>缺少“%1”</translation>
     </message>
@@ -7576,8 +7920,8 @@
         <translation>一页最多可有 %1 个预期结果</translation>
     </message>
     <message>
-        <source>the move must be crash, restart, partition, heal, report, drop, duplicate, vote or order</source>
-        <translation>操作必须是 crash、restart、partition、heal、report、drop、duplicate、vote 或 order</translation>
+        <source>the move must be crash, restart, partition, heal, report, drop, duplicate, vote, order or pay</source>
+        <translation>操作必须是 crash、restart、partition、heal、report、drop、duplicate、vote、order 或 pay</translation>
     </message>
     <message>
         <source>the move "%1" is listed twice</source>
@@ -7668,6 +8012,10 @@
         <translation>无法到达页面“%1”：%2</translation>
     </message>
     <message>
+        <source>the run does not fit this lesson</source>
+        <translation>该运行与这节课不符</translation>
+    </message>
+    <message>
         <source>No move has been made yet.</source>
         <translation>尚未执行任何步骤。</translation>
     </message>
@@ -7684,12 +8032,16 @@
         <translation>文件超过 4 MiB</translation>
     </message>
     <message>
-        <source>pre-vote request</source>
-        <translation>预投票请求</translation>
+        <source>append entry %1</source>
+        <translation>追加条目 %1</translation>
     </message>
     <message>
-        <source>pre-vote</source>
-        <translation>预投票</translation>
+        <source>append entries</source>
+        <translation>追加多个条目</translation>
+    </message>
+    <message>
+        <source>has entry %1</source>
+        <translation>已有条目 %1</translation>
     </message>
     <message>
         <source>presumed %1</source>
@@ -7698,6 +8050,10 @@
     <message>
         <source>wrongly suspects %1</source>
         <translation>误判 %1 宕机</translation>
+    </message>
+    <message>
+        <source>no heartbeat from %1</source>
+        <translation>未收到 %1 的心跳</translation>
     </message>
     <message>
         <source>learns that %1 is down</source>
@@ -7788,6 +8144,10 @@
         <translation>网络分区</translation>
     </message>
     <message>
+        <source>Order of the main events; a bar is a forced write</source>
+        <translation>主要事件的顺序；竖条表示强制写盘</translation>
+    </message>
+    <message>
         <source>Order of events</source>
         <translation>事件顺序</translation>
     </message>
@@ -7796,16 +8156,32 @@
         <translation>事件顺序（不含无效的重复）</translation>
     </message>
     <message>
-        <source>Contents</source>
-        <translation>目录</translation>
+        <source>To solve this challenge, join your trainer's classroom in a browser, or open it in the Indoubt console.</source>
+        <translation>要完成此挑战，请在浏览器中加入讲师的课堂，或在 Indoubt 控制台中打开它。</translation>
     </message>
     <message>
-        <source>Page %1 of %2</source>
-        <translation>第 %1 页，共 %2 页</translation>
+        <source>Answer</source>
+        <translation>答案</translation>
     </message>
     <message>
-        <source>Solve this challenge in the Indoubt console.</source>
-        <translation>请在 Indoubt 控制台中完成这个挑战。</translation>
+        <source>The same payments and failures under another protocol</source>
+        <translation>相同的支付和故障，换一种协议</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Correct.</source>
+        <translation>正确。</translation>
+    </message>
+    <message>
+        <source>Incorrect.</source>
+        <translation>不正确。</translation>
+    </message>
+    <message>
+        <source>(your answer)</source>
+        <translation>（你的回答）</translation>
     </message>
     <message>
         <source>Scroll the diagram sideways to see all of it.</source>
@@ -7830,38 +8206,6 @@
     <message>
         <source>Violated invariants: %1</source>
         <translation>被违反的不变量：%1</translation>
-    </message>
-    <message>
-        <source>Correct.</source>
-        <translation>正确。</translation>
-    </message>
-    <message>
-        <source>Incorrect.</source>
-        <translation>不正确。</translation>
-    </message>
-    <message>
-        <source>(your answer)</source>
-        <translation>（你的回答）</translation>
-    </message>
-    <message>
-        <source>Answer</source>
-        <translation>答案</translation>
-    </message>
-    <message>
-        <source>The same payments and failures under another protocol</source>
-        <translation>相同的支付和故障，换一种协议</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一页</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>上一页</translation>
-    </message>
-    <message>
-        <source>Show the answer</source>
-        <translation>显示答案</translation>
     </message>
     <message>
         <source>Message, delivered</source>
@@ -7944,16 +8288,16 @@
         <translation>节点或其磁盘卡住了</translation>
     </message>
     <message>
+        <source>Raft entry that this replica knows to be committed</source>
+        <translation>该副本已知已提交的 Raft 条目</translation>
+    </message>
+    <message>
         <source>Each row is one node, with its current state and balances on the left. Events run from left to right, and distances are not durations. The steps of this page are highlighted. Money on hold is reserved for a payment that has not finished.</source>
         <translation>每一行是一个节点，左侧是它当前的状态和余额。事件从左到右发生，距离不代表时长。本页的步骤突出显示。冻结的资金属于尚未结束的支付。</translation>
     </message>
     <message>
         <source>How to read the diagram</source>
         <translation>如何看图</translation>
-    </message>
-    <message>
-        <source>A course on commit protocols</source>
-        <translation>提交协议课程</translation>
     </message>
     <message>
         <source>Replica</source>
@@ -7978,6 +8322,10 @@
     <message>
         <source>forced by operator</source>
         <translation>操作员强制</translation>
+    </message>
+    <message>
+        <source>Entry %1</source>
+        <translation>条目 %1</translation>
     </message>
     <message>
         <source>a percent sign in a broker address must be followed by two hexadecimal digits</source>
@@ -13500,10 +13848,6 @@
         <translation>中止后清除</translation>
     </message>
     <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
         <source>Exactly once</source>
         <translation>恰好一次</translation>
     </message>
@@ -14156,6 +14500,26 @@
         <translation>锁（因为 PREPARED 尚未落盘）</translation>
     </message>
     <message>
+        <source>pre-vote request</source>
+        <translation>预投票请求</translation>
+    </message>
+    <message>
+        <source>vote request</source>
+        <translation>请求选票</translation>
+    </message>
+    <message>
+        <source>vote granted</source>
+        <translation>同意投票</translation>
+    </message>
+    <message>
+        <source>vote denied</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>append rejected</source>
+        <translation>追加被拒绝</translation>
+    </message>
+    <message>
         <source>%1 is fenced</source>
         <translation>%1 已被隔离</translation>
     </message>
@@ -14212,16 +14576,20 @@
         <translation>节点不能怀疑自己</translation>
     </message>
     <message>
-        <source>a partition needs at least one node on each side</source>
-        <translation>分区的每一侧至少需要一个节点</translation>
-    </message>
-    <message>
         <source>there is no partition or fault to heal</source>
         <translation>没有需要恢复的分区或故障</translation>
     </message>
     <message>
         <source>the scenario has no further step</source>
         <translation>场景中没有后续步骤</translation>
+    </message>
+    <message>
+        <source>no further payment can be added to this run</source>
+        <translation>此运行不能再添加支付</translation>
+    </message>
+    <message>
+        <source>no coordinator can accept a payment now</source>
+        <translation>目前没有协调者可以受理支付</translation>
     </message>
     <message>
         <source>no such %1 is in transit from %2 to %3</source>
@@ -14252,6 +14620,14 @@
         <translation>参与者 %1</translation>
     </message>
     <message>
+        <source>Replica %1</source>
+        <translation>副本 %1</translation>
+    </message>
+    <message>
+        <source>replica %1</source>
+        <translation>副本 %1</translation>
+    </message>
+    <message>
         <source>coordinator %1</source>
         <translation>协调者 %1</translation>
     </message>
@@ -14262,14 +14638,6 @@
     <message>
         <source>acceptor %1</source>
         <translation>接受者 %1</translation>
-    </message>
-    <message>
-        <source>Replica %1</source>
-        <translation>副本 %1</translation>
-    </message>
-    <message>
-        <source>replica %1</source>
-        <translation>副本 %1</translation>
     </message>
     <message>
         <source>Backup coordinator %1</source>
@@ -14358,6 +14726,14 @@
     <message>
         <source>%1 has not heard from a majority and steps down as leader.</source>
         <translation>%1 未收到多数节点的答复，不再担任领导者。</translation>
+    </message>
+    <message>
+        <source>Time out: start an election</source>
+        <translation>超时：发起选举</translation>
+    </message>
+    <message>
+        <source>%1 has no leader, times out and asks for pre-votes.</source>
+        <translation>%1 没有领导者，超时后发起预投票。</translation>
     </message>
     <message>
         <source>Time out: look for a leader</source>
@@ -14562,6 +14938,14 @@
     <message>
         <source>%1 wrongly concludes that %2 is down.</source>
         <translation>%1 误以为%2 已宕机。</translation>
+    </message>
+    <message>
+        <source>Time out: no heartbeat from %1</source>
+        <translation>超时：未收到 %1 的心跳</translation>
+    </message>
+    <message>
+        <source>%1 gets no heartbeat from its leader and starts its election timer.</source>
+        <translation>%1 没有收到领导者的心跳，启动选举定时器。</translation>
     </message>
     <message>
         <source>Detect that %1 is down</source>

@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <QFileDialog>
+#include <QPointer>
 #include <QPushButton>
 #include <QSettings>
 #include <QVBoxLayout>
@@ -13,6 +14,7 @@
 #include "feed/text/wording.h"
 #include "lessons/figure/html_export.h"
 #include "places/lab/blank_stepper_dialog.h"
+#include "places/lab/classroom_window.h"
 #include "places/lab/play_lesson.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
@@ -51,6 +53,10 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Surfac
     site->setObjectName(QStringLiteral("lessons.export"));
     site->setToolTip(tr("Write all lessons as one HTML file that works offline"));
     m_head->addRight(site);
+    auto* classroom = widgets::secondaryButton(tr("Classroom..."), m_head, true);
+    classroom->setObjectName(QStringLiteral("lessons.classroom"));
+    classroom->setToolTip(tr("Let students play the course in their browsers"));
+    m_head->addRight(classroom);
     lines->addWidget(m_head);
 
     m_message = widgets::wrappedLabel("lessons.problem", theme::TextRole::Strong, widgets::Ink::Text, this);
@@ -73,6 +79,7 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Surfac
     connect(file, &QPushButton::clicked, this, &LessonsPage::chooseFile);
     connect(blank, &QPushButton::clicked, this, &LessonsPage::chooseBlankStepper);
     connect(site, &QPushButton::clicked, this, &LessonsPage::exportCourse);
+    connect(classroom, &QPushButton::clicked, this, &LessonsPage::showClassroom);
     connect(selected, &QPushButton::clicked, this, &LessonsPage::openSelected);
     connect(m_table, &widgets::DataTable::rowActivated, this, &LessonsPage::openSelected);
 }
@@ -143,6 +150,17 @@ void LessonsPage::exportCourse() {
         });
     });
     dialog->open();
+}
+
+// The window has no parent, so that the class goes on when the Lab is rebuilt for another language or another sandbox.
+void LessonsPage::showClassroom() {
+    static QPointer<ClassroomWindow> classroom;
+    if (!classroom) {
+        classroom = new ClassroomWindow;
+        connect(m_context.session, &QObject::destroyed, classroom, [] { delete classroom; });
+    }
+    classroom->show();
+    classroom->activateWindow();
 }
 
 void LessonsPage::open(const std::string& nameOrPath) {

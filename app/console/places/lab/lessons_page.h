@@ -26,6 +26,7 @@ class LessonsPage : public widgets::Surface {
     void chooseFile();
     void chooseBlankStepper();
     void exportCourse();
+    void showClassroom();
     void play(const std::function<base::Result<lessons::Lesson>()>& read);
     void showMessage(const QString& message);
 

@@ -104,7 +104,7 @@ void FigureView::redraw() {
 
     const QSignalBlocker blocker(m_scrollBar);
     const int left = qCeil(m_figure.heads_width);
-    m_scrollBar->setGeometry(left, height() - scrollBarHeight, width() - left, scrollBarHeight);
+    m_scrollBar->setGeometry(left, height() - scrollBarHeight, width() - left - qCeil(m_figure.logs_width), scrollBarHeight);
     m_scrollBar->setRange(0, qRound(m_figure.scroll_max));
     m_scrollBar->setPageStep(width() - left);
     m_scrollBar->setValue(qRound(m_figure.scroll));

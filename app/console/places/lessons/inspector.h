@@ -4,7 +4,7 @@
 #include <QScrollArea>
 #include <optional>
 
-#include "verify/simulation/stepper.h"
+#include "lessons/course/inspector_contents.h"
 
 class QVBoxLayout;
 
@@ -18,12 +18,8 @@ class Inspector : public QScrollArea {
     void inspect(const simulation::Stepper& stepper, base::NodeId node, std::optional<std::size_t> send);
 
   private:
-    void addMessage(const events::Event& send);
-    void addReplicas(const simulation::Stepper& stepper);
-    void addNode(const simulation::NodeSituation& node, const simulation::NodeDetails& details);
-    void addHeading(const QString& text);
-    void addLine(const QString& text, bool muted = false);
-    void addList(const QString& heading, const std::vector<Text>& lines, const QString& ifEmpty);
+    void addReplicas(const lessons::ReplicaTable& table);
+    void addLines(const std::vector<lessons::InspectorLine>& lines);
 
     QVBoxLayout* m_lines = nullptr;
 };

@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QMessageBox>
 #include <QScreen>
 #include <QShortcut>
 #include <QSlider>
@@ -64,6 +65,7 @@ LessonWindow::LessonWindow(lessons::Player player, QWidget* parent) : QWidget(pa
     setObjectName(QStringLiteral("lessonWindow"));
     setAttribute(Qt::WA_DeleteOnClose);
     m_player.edit_solution();
+    m_savedMoves = m_player.run();
 
     // At a high zoom the contents scroll. A minimum size would push the window out of full screen.
     auto* contents = new QWidget;
@@ -147,7 +149,7 @@ QBoxLayout* LessonWindow::makeFooter() {
         footer->addWidget(button);
         return button;
     };
-    m_back = addButton("lesson.back", tr("Back"), [this] { m_player.back(); });
+    m_back = addButton("lesson.back", tr("Back"), [this] { goBack(); });
     m_next = addButton("lesson.next", tr("Show answer"), [this] { advance(); });
     m_next->setMinimumWidth(m_next->sizeHint().width());
     theme::setButtonKind(m_next, theme::ButtonKind::Primary);
@@ -198,7 +200,10 @@ void LessonWindow::addShortcuts() {
         if (!closeComparison()) setFullScreen(false);
     });
     bind({Qt::CTRL | Qt::Key_S}, [this] { saveLesson(); });
-    bind({Qt::CTRL | Qt::Key_W}, [this] { close(); });
+    bind({Qt::CTRL | Qt::Key_W}, [this] {
+        if (hasUnsavedMoves()) return askToClose();
+        close();
+    });
 }
 
 // The main window has application-wide shortcuts for F11 and for zooming. A second shortcut for the same key would disable both.
@@ -207,6 +212,24 @@ void LessonWindow::keyPressEvent(QKeyEvent* event) {
         setFullScreen(!isFullScreen());
     else
         QWidget::keyPressEvent(event);
+}
+
+// The close button of the title bar asks too.
+void LessonWindow::closeEvent(QCloseEvent* event) {
+    if (!event->spontaneous() || !hasUnsavedMoves()) return;
+    event->ignore();
+    askToClose();
+}
+
+bool LessonWindow::hasUnsavedMoves() const { return m_player.has_own_moves() && m_player.run() != m_savedMoves; }
+
+void LessonWindow::askToClose() {
+    auto* box = new QMessageBox(QMessageBox::NoIcon, windowTitle(), tr("Your moves are not saved. Close the lesson and discard them?"),
+                                QMessageBox::Cancel, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setDefaultButton(QMessageBox::Cancel);
+    connect(box->addButton(tr("Discard the moves"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, &QWidget::close);
+    box->open();
 }
 
 void LessonWindow::setFullScreen(bool full) { setWindowState(windowState().setFlag(Qt::WindowFullScreen, full)); }
@@ -228,22 +251,30 @@ bool LessonWindow::leadsToNextLesson() const {
     return !m_player.has_next() && !m_player.has_own_moves() && !m_player.lesson().next.empty();
 }
 
-void LessonWindow::advance() {
-    if (!leadsToNextLesson()) {
-        m_player.next();
-        return;
-    }
-    auto lesson = lessons::open_lesson(m_player.lesson().next, m_player.lesson().language);
+bool LessonWindow::leadsToPreviousLesson() const { return !m_player.has_own_moves() && !m_player.lesson().previous.empty(); }
+
+void LessonWindow::advance() { leadsToNextLesson() ? openLesson(m_player.lesson().next) : m_player.next(); }
+
+void LessonWindow::goBack() {
+    if (!m_player.back() && leadsToPreviousLesson() && openLesson(m_player.lesson().previous))
+        m_player.go_to(m_player.lesson().pages.size() - 1);
+}
+
+bool LessonWindow::openLesson(const std::string& name) {
+    auto lesson = lessons::open_lesson(name, m_player.lesson().language);
     auto player = lesson ? lessons::Player::start(std::move(lesson).value()) : lesson.error();
-    if (!player) return m_notice->announce(feed::errorText(player.error()), true);
+    if (!player) {
+        m_notice->announce(feed::errorText(player.error()), true);
+        return false;
+    }
     m_player = std::move(player).value();
+    m_savedMoves.clear();
+    return true;
 }
 
 void LessonWindow::checkSolution() {
     m_player.seek(m_player.run().size());
     const std::vector<Text> failures = lessons::grade(m_player);
-    while (m_player.step()) {  // The student sees the ending that was graded.
-    }
     m_notice->announce(
         failures.empty() ? tr("Solved. To hand it in, choose Save the solution from the Save menu.") : feed::localized(failures.front()),
         !failures.empty());
@@ -280,10 +311,10 @@ void LessonWindow::showNavigation() {
         if (!enabled) releaseFocus(button, m_stage);
         button->setEnabled(enabled);
     };
-    enable(m_back, page > 0 || !m_player.at_page());
+    enable(m_back, page > 0 || !m_player.at_page() || leadsToPreviousLesson());
     enable(m_next, m_player.has_next() || leadsToNextLesson());
     enable(m_undo, made > m_player.fixed_moves());
-    enable(m_step, made < m_player.run().size() || m_player.stepper().default_move().has_value());
+    enable(m_step, m_player.upcoming_move().has_value());
     const bool isChallenge = m_player.lesson().challenge.has_value();
     enable(m_return, m_player.has_own_moves());
     m_return->setText(isChallenge || m_player.lesson().pages.size() == 1 ? tr("Start again") : tr("Back to the lesson"));
@@ -371,25 +402,29 @@ bool LessonWindow::closeComparison() {
 
 void LessonWindow::saveLesson() {
     if (!m_player.lesson().challenge)
-        return askToSave(tr("Save as a lesson"), tr("Lesson"), QStringLiteral("lesson.textproto"), m_player.lesson_text());
-    askToSave(tr("Save the solution"), tr("Solution"), QStringLiteral("solution.textproto"), m_player.lesson_text());
+        return askToSave(tr("Save as a lesson"), tr("Lesson"), QStringLiteral("lesson.textproto"), m_player.lesson_text(),
+                         lessons::moves_of(m_player.stepper()));
+    askToSave(tr("Save the solution"), tr("Solution"), QStringLiteral("solution.textproto"), m_player.lesson_text(), m_player.run());
 }
 
 void LessonWindow::saveScenario() {
-    askToSave(tr("Save as a scenario"), tr("Scenario"), QStringLiteral("scenario.textproto"), m_player.stepper().scenario_text());
+    askToSave(tr("Save as a scenario"), tr("Scenario"), QStringLiteral("scenario.textproto"), m_player.stepper().scenario_text(),
+              lessons::moves_of(m_player.stepper()));
 }
 
 void LessonWindow::exportHtml() {
     const auto html = lessons::lesson_html(m_player.lesson(), feed::messageCatalog().get());
     if (!html) return m_notice->announce(feed::errorText(html.error()), true);
-    askToSave(tr("Export the lesson as HTML"), tr("Web page"), QStringLiteral("html"), *html);
+    askToSave(tr("Export the lesson as HTML"), tr("Web page"), QStringLiteral("html"), *html, m_savedMoves);
 }
 
-void LessonWindow::askToSave(const QString& title, const QString& kind, const QString& ending, const std::string& contents) {
+void LessonWindow::askToSave(const QString& title, const QString& kind, const QString& ending, const std::string& contents,
+                             const std::vector<simulation::PlannedMove>& moves) {
     auto* dialog = new widgets::ExportDialog(title, feed::exact(m_player.lesson().name), {{kind, ending}}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &widgets::ExportDialog::chosen, this, [this, contents](const QString& path) {
+    connect(dialog, &widgets::ExportDialog::chosen, this, [this, contents, moves](const QString& path) {
         const auto saved = base::write_output(path.toStdString(), contents, {.interactive = true});
+        if (saved) m_savedMoves = moves;
         const QString name = QDir::toNativeSeparators(path);
         m_notice->announce(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, feed::localized(saved.error().message)),
                            !saved);

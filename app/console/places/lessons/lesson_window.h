@@ -27,6 +27,7 @@ class LessonWindow : public QWidget {
 
   protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void closeEvent(QCloseEvent* event) override;
 
   private:
     QBoxLayout* makeHeader();
@@ -37,7 +38,12 @@ class LessonWindow : public QWidget {
     // Changes the player and shows the result.
     void play(const std::function<void()>& change, bool followRun = true);
     void advance();
+    void goBack();
+    bool openLesson(const std::string& name);
     bool leadsToNextLesson() const;
+    bool leadsToPreviousLesson() const;
+    bool hasUnsavedMoves() const;
+    void askToClose();
     void checkSolution();
     void apply(const simulation::PlannedMove& move);
     void answer(std::size_t choice);
@@ -54,10 +60,12 @@ class LessonWindow : public QWidget {
     void saveLesson();
     void saveScenario();
     void exportHtml();
-    void askToSave(const QString& title, const QString& kind, const QString& ending, const std::string& contents);
+    void askToSave(const QString& title, const QString& kind, const QString& ending, const std::string& contents,
+                   const std::vector<simulation::PlannedMove>& moves);
     void setFullScreen(bool full);
 
     lessons::Player m_player;
+    std::vector<simulation::PlannedMove> m_savedMoves;
     QWidget *m_lessonPage = nullptr, *m_question = nullptr, *m_comparison = nullptr;
     QBoxLayout *m_body = nullptr, *m_texts = nullptr;
     Stage* m_stage = nullptr;

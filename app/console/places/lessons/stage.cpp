@@ -50,7 +50,7 @@ Stage::Stage(const lessons::Player& player, QWidget* parent)
 void Stage::refresh(bool followRun) {
     const simulation::Stepper& stepper = m_player.stepper();
     const std::size_t made = stepper.history().size();
-    const auto next = made < m_player.run().size() ? m_player.run()[made] : stepper.default_move();
+    const auto next = m_player.upcoming_move();
     if (followRun && !m_inspecting && next && !next->node.empty()) m_node = next->node;
     const auto& nodes = stepper.situation().nodes;
     if (std::ranges::count(nodes, m_node, &simulation::NodeSituation::node) == 0) m_node = nodes.front().node;

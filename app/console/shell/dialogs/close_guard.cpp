@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/dialogs/close_guard.h"
 
+#include <QApplication>
 #include <algorithm>
 
 #include "feed/text/wording.h"
@@ -13,6 +14,8 @@ CloseGuard::CloseGuard(Parts& parts, ClusterConnection& cluster, QWidget* window
     : QObject(window), m_parts(parts), m_cluster(cluster), m_window(window) {}
 
 bool CloseGuard::mayClose() {
+    for (QWidget* window : QApplication::topLevelWidgets())  // A running class asks before its results are lost.
+        if (!m_confirmed && window->objectName() == u"classroomWindow" && !window->close()) return false;
     return m_confirmed || !ask([this] { closeWithoutAsking(); });
 }
 

@@ -4,6 +4,9 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QtTest>
+#include <QMessageBox>
+#include <QProcess>
+#include <QPointer>
 
 #include "console/feed/feed_support.h"
 #include "places/lab/faults_pane.h"
@@ -31,6 +34,28 @@ class LabPlaceTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(table("faultsTable")->rowCount(), 0, 5000);
     }
     void cleanupTestCase() { m_place.reset(); }
+
+    void a_class_is_served_until_the_trainer_ends_it() {
+        button("lessons.classroom")->click();
+        QPointer<QWidget> window;
+        for (QWidget* one : QApplication::topLevelWidgets())
+            if (one->objectName() == u"classroomWindow") window = one;
+        QVERIFY(window);
+        window->findChild<QPushButton*>("classroom.start")->click();
+        const auto* address = window->findChild<QLabel*>("classroom.address");
+        QTRY_VERIFY(address->text().startsWith("http://127.0.0.1:"));
+        const QString url = address->text().section('\n', 0, 0) + "play", code = address->text().right(6);
+        const auto joins = [&](const QString& name) {
+            QProcess curl;
+            curl.start("curl", {"--noproxy", "*", "--json", "{\"action\": \"join\", \"name\": \"" + name + "\", \"value\": \"" + code + "\"}", url});
+            return curl.waitForFinished() && QString(curl.readAll()).contains(QRegularExpression("[0-9a-f]{64}"));
+        };
+        QVERIFY(!window->close() && joins("Ana"));
+        for (auto* choice : window->findChild<QMessageBox*>()->buttons())
+            if (choice->text() == "End the class") choice->click();
+        QTRY_VERIFY(!window);
+        QVERIFY(!joins("Ben"));
+    }
 
     void an_armed_recipe_strikes_the_next_payment_and_its_hits_are_counted() {
         auto* arm = button("recipe.3");  // one COMMIT is lost

@@ -8,6 +8,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMessageBox>
 #include <QPointer>
 #include <QPushButton>
 #include <QScreen>
@@ -385,18 +386,43 @@ class LessonWindowTest : public QObject {
         open(lessons::open_lesson("block-2pc"));
         click("lesson.check");
         QVERIFY(textOf("lesson.notice").startsWith(QStringLiteral("The goal is not reached")));
-        QVERIFY(painted().contains(QStringLiteral("committed")) && painted().contains(QStringLiteral("with one crash")));
-        click("lesson.return");
+        QVERIFY(m_window->player().run().empty());
         for (int i = 0; i < 6; ++i) press(Qt::Key_S);
         click(moveButton(" T", QStringLiteral("Crash")));
         click("lesson.check");
         QVERIFY2(textOf("lesson.notice").startsWith(QStringLiteral("Solved")), qPrintable(textOf("lesson.notice")));
         QCOMPARE(illegible(*m_window), QStringList());
+        QCOMPARE(m_window->player().run().size(), 7U);
+        QVERIFY(painted().contains(QStringLiteral("one crash blocks")));
         chooseFrom("lesson.save", QStringLiteral("Save the solution"));
         saveAs(folder.filePath(QStringLiteral("mine")));
         const auto check =
             lessons::check_lesson(lessons::open_lesson(folder.filePath(QStringLiteral("mine.solution.textproto")).toStdString()).value());
         QVERIFY(check->graded && check->failures.empty());
+        press(Qt::Key_W, Qt::ControlModifier);
+        QVERIFY(!m_window);
+    }
+
+    void closing_asks_before_it_discards_moves() {
+        openCrashLesson();
+        click(moveButton(" T", QStringLiteral("Crash")));
+        for (const auto role : {QMessageBox::RejectRole, QMessageBox::DestructiveRole}) {
+            QVERIFY(m_window && m_window->player().has_own_moves());
+            activate();
+            press(Qt::Key_W, Qt::ControlModifier);
+            const auto* box = m_window->findChild<QMessageBox*>();
+            QVERIFY(box);
+            const auto buttons = box->buttons();
+            click(*std::ranges::find_if(buttons, [&](auto* button) { return box->buttonRole(button) == role; }));
+        }
+        QVERIFY(!m_window);
+    }
+
+    void page_up_returns_to_the_end_of_the_previous_lesson() {
+        open(lessons::open_lesson("no-vote"));
+        press(Qt::Key_PageUp);
+        QCOMPARE(m_window->player().lesson().name, "commit");
+        QCOMPARE(m_window->player().page() + 1, m_window->player().lesson().pages.size());
     }
 
     void the_footer_fits_with_own_moves_and_a_changed_total() {
@@ -408,7 +434,9 @@ class LessonWindowTest : public QObject {
 
         open(lessons::open_lesson("lose-money-in-3pc"));
         for (int i = 0; i < 10; ++i) press(Qt::Key_S);
-        for (const char* button : {"lesson.partition", "partition.B", "partition.confirm", "lesson.check"}) click(button);
+        for (const char* button : {"lesson.partition", "partition.B", "partition.confirm"}) click(button);
+        while (m_window->player().upcoming_move()) press(Qt::Key_S);
+        click("lesson.check");
         QVERIFY2(textOf("lesson.notice").startsWith(QStringLiteral("Solved")), qPrintable(textOf("lesson.notice")));
         QVERIFY(textOf("lesson.totals").contains(QStringLiteral("(was")));
         QCOMPARE(illegible(*m_window), QStringList());
