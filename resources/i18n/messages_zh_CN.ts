@@ -13428,6 +13428,10 @@
         <translation>应用预写日志会使数据库从记录 %1 回退到记录 %2</translation>
     </message>
     <message>
+        <source>the database %1 has a malformed page</source>
+        <translation>数据库 %1 中有损坏的页</translation>
+    </message>
+    <message>
         <source>records are missing between the end of the database (record %1) and the end of the write-ahead log (record %2)</source>
         <translation>数据库末尾（记录 %1）与预写日志末尾（记录 %2）之间缺少记录</translation>
     </message>

@@ -198,6 +198,18 @@ def a_log_with_a_damaged_page_of_keys_is_salvaged(bank):
     bank.ctl("log", "verify")
 
 
+def every_zeroed_table_is_reported(bank):
+    bank.stop()
+    with closing(sqlite3.connect(bank.data / "B.db")) as log:
+        roots = log.execute("SELECT name, rootpage, page_size FROM sqlite_schema, pragma_page_size").fetchall()
+    intact = (bank.data / "B.db").read_bytes()
+    for name, page, size in roots:
+        overwrite(bank.data / "B.db", (page - 1) * size, bytes(size))
+        assert "malformed" in bank.attempt("log", "verify", "--data", bank.data).text, name
+        overwrite(bank.data / "B.db", 0, intact)
+    bank.ctl("log", "verify", "--data", bank.data)
+
+
 def a_backup_keeps_what_follows_a_bad_old_record(bank):
     bank.ctl("account", "open", "fund", "--node", "A", "--balance", 1_000_000)
     count = 0
@@ -246,7 +258,7 @@ def an_error_that_quotes_damaged_bytes_can_be_read(bank):
     assert bank.client.nodes()["C"].state != "up"
 
 
-CASES = [an_accepted_loss_is_not_reported_again, an_error_that_quotes_damaged_bytes_can_be_read,
+CASES = [an_accepted_loss_is_not_reported_again, an_error_that_quotes_damaged_bytes_can_be_read, every_zeroed_table_is_reported,
          an_older_log_that_lacks_only_a_freeze_is_noticed, a_bank_waits_if_its_copies_are_lost_too, an_empty_mount_point_does_not_become_a_cluster,
          deleting_the_file_restored_accepts_the_restore, loans_and_standing_orders_survive_a_lost_lock_file, a_lost_opening_balance_is_not_called_balanced,
          a_bank_and_a_coordinator_from_one_backup_are_both_repaired, controls_survive_the_loss_of_two_logs,

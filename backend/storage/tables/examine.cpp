@@ -69,7 +69,8 @@ base::Result<> check_pair(const std::string& path, Connection& together) {
         return strangers(path, msg("applying it would revert the database from record %1 to record %2", *before, *after));
     }
     const auto added = records_after(together, *before);
-    if (added.ok() && *added == *after - *before) return base::Ok{};
+    if (!added.ok()) return strangers(path, msg("the database %1 has a malformed page", path));
+    if (*added == *after - *before) return base::Ok{};
     return strangers(
         path, msg("records are missing between the end of the database (record %1) and the end of the write-ahead log (record %2)", *before,
                   *after));

@@ -31,7 +31,13 @@ const std::string& LogReader::path() const { return m_parts->path; }
 
 base::Result<std::uint64_t> LogReader::last_lsn() { return last_record(m_parts->connection); }
 
-base::Result<bool> LogReader::has_intact_paid_keys() { return paid_table_is_intact(m_parts->connection); }
+// A damaged page anywhere in the file is an error, also in a table that only the next recovery would read.
+base::Result<bool> LogReader::has_intact_paid_keys() {
+    const auto sound = m_parts->connection.number("SELECT quick_check = 'ok' FROM pragma_quick_check");
+    if (!sound.ok()) return sound.error();
+    if (*sound == 0) return base::data_loss(msg("the database %1 has a malformed page", m_parts->path));
+    return paid_table_is_intact(m_parts->connection);
+}
 
 base::Result<std::string> LogReader::missing() {
     const auto last = last_lsn();
