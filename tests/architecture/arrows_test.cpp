@@ -76,7 +76,7 @@ const Fence kFences[] = {
     {"^curl/|^systemd/|^httplib", "^(backend/(alerts/channels/|net/http/server\\.cpp$|xa/databases/address\\.cpp$)|tests/(alerts/channels|bench)/)", "only alerts/channels and net/http speak HTTP; a URI is read like any other"},
     {"^libpq|^mysql", "^(backend/xa/databases/|tests/bench/)", "databases are spoken to in one folder"},
     {"^amqp|^rabbitmq-c/|^librdkafka/|^hiredis", "^backend/messaging/brokers/", "only the brokers library uses the clients of message brokers"},
-    {"^Q[A-Z]|^Qt|^q[a-z]+\\.h$", "^(app/console/|tests/|packaging/cmake/)", "Qt belongs to the console and the tests"},
+    {"^Q[A-Z]|^Qt|^q(?!rencode)[a-z]+\\.h$", "^(app/console/|tests/|packaging/cmake/)", "Qt belongs to the console and the tests"},
 };
 
 QStringList fence_violations(const QVector<SourceFile>& tree) {

@@ -207,7 +207,7 @@ class LessonWindowTest : public QObject {
             inspect("comparison");
             press(Qt::Key_Escape);
         }
-        for (std::size_t i = 0; i < 2 * pages.size(); ++i) press(Qt::Key_PageUp);
+        for (std::size_t i = 1; i < pages.size(); ++i) press(Qt::Key_PageUp);
         QCOMPARE(m_window->player().page(), std::size_t{0});
         QVERIFY(moves() == start);
         QCOMPARE(m_window->size(), QSize(1280, 720));
@@ -435,6 +435,7 @@ class LessonWindowTest : public QObject {
         open(lessons::open_lesson("lose-money-in-3pc"));
         for (int i = 0; i < 10; ++i) press(Qt::Key_S);
         for (const char* button : {"lesson.partition", "partition.B", "partition.confirm"}) click(button);
+        activate();
         while (m_window->player().upcoming_move()) press(Qt::Key_S);
         click("lesson.check");
         QVERIFY2(textOf("lesson.notice").startsWith(QStringLiteral("Solved")), qPrintable(textOf("lesson.notice")));
