@@ -45,7 +45,7 @@
     </message>
     <message>
         <source>The trainer's computer does not answer. Your moves are kept in this browser.</source>
-        <translation>讲师的电脑没有响应。你的操作仍保存在此浏览器中。</translation>
+        <translation>培训师的电脑没有响应。你的操作仍保存在此浏览器中。</translation>
     </message>
     <message>
         <source>not connected to a cluster</source>
@@ -7465,7 +7465,7 @@
     </message>
     <message>
         <source>Your trainer sees your name, your answers and your moves.</source>
-        <translation>讲师可以看到你的姓名、答案和操作。</translation>
+        <translation>培训师可以看到你的姓名、答案和操作。</translation>
     </message>
     <message>
         <source>Join the class</source>
@@ -7637,11 +7637,11 @@
     </message>
     <message>
         <source>Your answer was received. You can change it until the trainer reveals the correct one.</source>
-        <translation>已收到你的答案。讲师公布正确答案之前，你仍可以修改。</translation>
+        <translation>已收到你的答案。培训师公布正确答案之前，你仍可以修改。</translation>
     </message>
     <message>
         <source>Choose an answer. The lesson continues when the trainer reveals the correct one.</source>
-        <translation>请选择一个答案。讲师公布正确答案后，课程继续。</translation>
+        <translation>请选择一个答案。培训师公布正确答案后，课程继续。</translation>
     </message>
     <message>
         <source>Back</source>
@@ -8157,7 +8157,7 @@
     </message>
     <message>
         <source>To solve this challenge, join your trainer's classroom in a browser, or open it in the Indoubt console.</source>
-        <translation>要完成此挑战，请在浏览器中加入讲师的课堂，或在 Indoubt 控制台中打开它。</translation>
+        <translation>要完成此挑战，请在浏览器中加入培训师的课堂，或在 Indoubt 控制台中打开它。</translation>
     </message>
     <message>
         <source>Answer</source>

@@ -52,7 +52,7 @@ ClassroomWindow::ClassroomWindow()
     m_start->setObjectName(QStringLiteral("classroom.start"));
     m_open = buttons->addButton(tr("Open the class page"), QDialogButtonBox::AcceptRole);
     m_open->setObjectName(QStringLiteral("classroom.open"));
-    m_close = buttons->addButton(QDialogButtonBox::Close);
+    m_close = buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
     auto* layout = new QVBoxLayout(this);
     layout->setSizeConstraint(QLayout::SetFixedSize);
     layout->setSpacing(12);
