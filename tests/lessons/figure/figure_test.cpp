@@ -145,7 +145,8 @@ class FigureTest : public QObject {
 
     void random_runs_with_six_lanes_stay_readable() {
         const std::vector<std::pair<std::string, int>> clusters{{"2pc-pa", 0}, {"3pc", 0}, {"paxos-commit", 1}, {"raft-2pc", 1}};
-        for (std::uint64_t seed = 0; seed < 16; ++seed) {
+        for (std::uint64_t seed = 0; seed < 24; ++seed) {
+            const bool adds_payments = seed >= 16;  // Each payment adds a line to the heads.
             const auto& [protocol, faults] = clusters[seed % clusters.size()];
             Stepper stepper = transfer(protocol, 5 - 2 * faults, faults);
             base::Prng random(seed);
@@ -153,6 +154,7 @@ class FigureTest : public QObject {
             for (std::size_t move = 0; move < 90; ++move) {
                 auto offered = stepper.offered();
                 std::erase_if(offered, [](const auto& one) { return one.move.kind == Kind::order; });  // It adds a line to a head.
+                if (!adds_payments) std::erase_if(offered, [](const auto& one) { return one.move.kind == Kind::pay; });
                 auto next = random.chance(750) ? stepper.default_move() : std::nullopt;
                 if (!next) next = offered[random.below(offered.size())].move;
                 if (random.chance(20)) {
