@@ -29,10 +29,9 @@ class Sender:
         self.server, self.name, self.dead = server, name, f"{name}-dead"
         self.address = server.address(f"queue={name}")
         self.balances, self.answers, self.sent = client.balances(), {}, []
-        with self.channel() as channel:
-            channel.queue_declare(self.dead, durable=True)
-            channel.queue_declare(name, durable=True, arguments={"x-queue-type": "quorum", "x-delivery-limit": delivery_limit,
-                                                                 "x-dead-letter-exchange": "", "x-dead-letter-routing-key": self.dead})
+        server.declare_queue(self.dead)
+        server.declare_queue(name, {"x-queue-type": "quorum", "x-delivery-limit": delivery_limit,
+                                    "x-dead-letter-exchange": "", "x-dead-letter-routing-key": self.dead})
 
     @contextmanager
     def channel(self):

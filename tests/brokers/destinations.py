@@ -42,9 +42,9 @@ class Queue(Destination):
     def __init__(self, server, name, arguments=None, binding="#"):
         super().__init__(server, name)
         self.address = server.address(f"exchange={name}")
+        server.declare_queue(name, arguments)
         with self.channel() as channel:
             channel.exchange_declare(name, "topic", durable=True)
-            channel.queue_declare(name, durable=True, arguments=arguments)
             channel.queue_bind(name, name, binding)
 
     @contextmanager

@@ -18,6 +18,7 @@ import redis
 USER, PASSWORD = "app", "s3cret:/@ %s word"
 WRITER = "writer"  # a RabbitMQ user with only the write permission
 RABBITMQ_BIN = Path("/usr/lib/rabbitmq/bin")
+LOG_TAIL_LINES = 100  # One Erlang crash report has dozens of lines.
 
 
 def make_certificate(directory, name, ca=None):
@@ -53,7 +54,10 @@ class Server:
         self.start()
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, failure, *_):
+        if failure and failure is not SystemExit and self.process:
+            lines = self.process.log.read_text(errors="replace").splitlines()[-LOG_TAIL_LINES:]
+            print(f"--- {self.directory.name}/log", *(line[:400] for line in lines), sep="\n", flush=True)
         self.kill()
         self.ports.close()
 
@@ -128,6 +132,14 @@ class RabbitMq(Server):
     def connect(self):
         return pika.BlockingConnection(pika.ConnectionParameters("127.0.0.1", self.port, credentials=pika.PlainCredentials(USER, PASSWORD),
                                                                  heartbeat=0, socket_timeout=60, stack_timeout=120))
+
+    def declare_queue(self, name, arguments=None):
+        """Returns when the queue can survive a kill. RabbitMQ saves the name of a quorum queue up to a second after it confirms the
+        declaration. If it is killed before that, the queue comes back empty and never elects a leader."""
+        with self.connect() as connection:
+            connection.channel().queue_declare(name, durable=True, arguments=arguments)
+        if arguments and arguments.get("x-queue-type") == "quorum":
+            self.control("eval", "#{names := #{directory_rev := Names}} = ra_system:fetch(quorum_queues), ok = dets:sync(Names).")
 
     def control(self, *arguments):
         """Runs rabbitmqctl, which takes about a second."""
