@@ -82,6 +82,7 @@ indoubt_library(client/batch  PART_OF client ARROWS client advice view events ba
 indoubt_library(client/books  COMPILE_SOON ARROWS client camt statements view)
 indoubt_library(client/maintenance PART_OF books ARROWS client backup factory hosts)
 indoubt_library(client/import PART_OF books ARROWS client files statements)
+indoubt_library(client/securities PART_OF books ARROWS client files view)
 indoubt_library(client/load   PART_OF books ARROWS client files)
 indoubt_library(client/report PART_OF client ARROWS client batch advice statements summary databases view events base)
 

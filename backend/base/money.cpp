@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/utf8.h"
+#include "base/instrument.h"
 
 namespace indoubt::base {
 
@@ -69,10 +70,12 @@ Result<Currency> Currency::parse_any(std::string_view code) {
 
 std::string Currency::code() const {
     if (empty()) return "";
+    if (is_instrument()) return instrument_code(*this);
     return {static_cast<char>(m_packed >> 16 & 0xff), static_cast<char>(m_packed >> 8 & 0xff), static_cast<char>(m_packed & 0xff)};
 }
 
 int Currency::minor_digits() const {
+    if (is_instrument()) return instrument_decimals(*this);
     const std::size_t place =
         place_of(static_cast<char>(m_packed >> 16 & 0xff), static_cast<char>(m_packed >> 8 & 0xff), static_cast<char>(m_packed & 0xff));
     return place == not_a_code || digits_of[place] == unlisted ? 2 : digits_of[place];

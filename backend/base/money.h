@@ -10,7 +10,8 @@
 
 namespace indoubt::base {
 
-// Three upper-case letters, packed.
+// The unit of an amount: an ISO 4217 currency, or an instrument such as a share. The value of an instrument contains its code and its
+// decimals (base/instrument.h), so a record can be read without the register of instruments.
 class Currency {
   public:
     constexpr Currency() = default;
@@ -21,14 +22,20 @@ class Currency {
         for (char c : code.substr(0, 3)) currency.m_packed = currency.m_packed << 8 | static_cast<unsigned char>(c);
         return currency;
     }
+    static constexpr Currency from_packed(std::uint64_t packed) {
+        Currency currency;
+        currency.m_packed = packed;
+        return currency;
+    }
+    constexpr bool is_instrument() const { return m_packed >> 24 != 0; }
     std::string code() const;
     int minor_digits() const;  // JPY 0, EUR 2, KWD 3
-    constexpr std::uint32_t packed() const { return m_packed; }
+    constexpr std::uint64_t packed() const { return m_packed; }
     constexpr bool empty() const { return m_packed == 0; }
     friend constexpr auto operator<=>(Currency, Currency) = default;
 
   private:
-    std::uint32_t m_packed = 0;
+    std::uint64_t m_packed = 0;
 };
 
 struct Amount {

@@ -11,7 +11,7 @@ namespace indoubt::events {
 static_assert(whole<Amount> && whole<EventRef> && whole<ProtocolChoice> && whole<Enrolled> && whole<Leg> && whole<Party> &&
               whole<References>);
 static_assert(whole<Payment> && whole<QueuedRequest> && whole<SourceRow> && whole<MetadataEntry>);
-static_assert(whole<Recurrence> && whole<LoanTerms>);
+static_assert(whole<Recurrence> && whole<LoanTerms> && whole<TradeTerms>);
 static_assert(whole<RuleHit> && whole<Assessment>);
 static_assert(whole<InstanceVote> && whole<LogEntry> && whole<Agreement>);
 static_assert(whole<Message>);

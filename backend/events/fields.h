@@ -44,6 +44,9 @@ namespace indoubt::events {
 
 using base::In;
 
+// Released clients reject an unknown currency. An instrument is therefore written to this field, in place of the message's `currency`.
+inline constexpr std::uint32_t instrument_field = 100;
+
 // The most entries of a list.
 inline constexpr std::size_t nodes_most = base::limits::participants_max + 5;  // and as many managers
 inline constexpr std::size_t causes_most = 256;
@@ -159,6 +162,15 @@ constexpr void visit_fields(V& v, In<V, MetadataEntry>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, TradeTerms>& x) {
+    v.name(1, "instrument", x.instrument);
+    v.name(2, "quantity", x.quantity);
+    v.name(3, "price", x.price);
+    v.name(4, "buyer_securities", x.buyer_securities);
+    v.name(5, "seller_securities", x.seller_securities);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(1, "idempotency_key", x.idempotency_key);
     v.part(2, "refs", x.refs);
@@ -184,6 +196,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.list(22, "metadata", x.metadata, base::limits::metadata_entries_max);
     v.name(23, "traceparent", x.traceparent);
     v.name(24, "chain_key", x.chain_key);
+    v.shared(25, "trade", x.trade);
 }
 
 template <class V>

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "events/references.h"
+#include "events/stake.h"
 
 namespace indoubt::events {
 
@@ -47,6 +48,8 @@ base::Result<> validate_leg(const Leg& leg, std::size_t number) {
     if (leg.account.empty()) return invalid_argument(msg("%1 has no account", name()));
     if (const std::size_t bytes = leg.name().size(); bytes > limits::text_bytes_max) return too_long(msg("%1.account, including its bank,", name()), bytes, limits::text_bytes_max);
     if (leg.amount.currency.empty()) return invalid_argument(msg("%1 has no currency", name()));
+    if (leg.amount.currency.is_instrument() && leg.kind != LegKind::debit && leg.kind != LegKind::credit)
+        return invalid_argument(msg("%1 is an instrument, which can only be debited and credited", leg.amount.currency.code()));
     // A waived fee stays in the payment as 0.00: its branch then changes nothing and votes READ-ONLY.
     const std::int64_t least = leg.kind == LegKind::fee ? 0 : 1;
     if (leg.amount.minor < least) return invalid_argument(msg("%1 has the amount %2; it must be positive", name(), base::text(leg.amount)));
@@ -58,6 +61,8 @@ base::Result<> validate_amount(const Payment& payment) {
     std::int64_t debits = 0;
     bool moves = false, is_checked = payment.amount.minor == 0;
     for (const Leg& leg : payment.legs) {
+        if (payment.amount.currency.is_instrument() && !leg.amount.currency.is_instrument())
+            return invalid_argument(msg("the amount of a payment that moves both money and securities must be the money"));
         moves = moves || leg.moves_money();
         is_checked = is_checked || (leg.kind == LegKind::check && leg.amount == payment.amount);
         if (leg.kind != LegKind::debit || leg.amount.currency != payment.amount.currency) continue;
@@ -112,6 +117,22 @@ Payment branch_of(const Payment& payment, NodeId node) {
     return branch;
 }
 
+std::vector<Amount> other_amounts(const Payment& payment) {
+    Sums sums;
+    for (const auto* legs : {&payment.legs, &payment.elsewhere})
+        for (const Leg& leg : *legs)
+            if (leg.kind == LegKind::debit && leg.amount.currency != payment.amount.currency) add(sums, leg.amount);
+    std::vector<Amount> amounts;
+    for (const auto& [currency, minor] : sums) amounts.push_back({minor, currency});
+    return amounts;
+}
+
+std::string amounts_text(const Payment& payment) {
+    std::string text = base::text(payment.amount, true);
+    for (const Amount& other : other_amounts(payment)) text += " / " + base::text(other, true);
+    return text;
+}
+
 std::uint64_t hash_value(const Payment& payment) {
     base::Hasher hasher;
     hasher.add(payment.idempotency_key);
@@ -151,6 +172,8 @@ std::uint64_t hash_value(const Payment& payment) {
     if (const SourceRow& source = payment.source_row; source != SourceRow{})
         hasher.add("source_row").add(source.table).add(source.row).add(source.mapping);
     hash_context(hasher, payment.metadata, payment.traceparent);
+    if (const TradeTerms* trade = payment.trade.get())
+        hasher.add("trade").add(trade->instrument).add(trade->quantity).add(trade->price).add(trade->buyer_securities).add(trade->seller_securities);
     if (!payment.chain_key.empty()) hasher.add("chain_key").add(payment.chain_key);
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark.english()).value();

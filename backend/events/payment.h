@@ -104,6 +104,15 @@ struct SourceRow {
     friend bool operator==(const SourceRow&, const SourceRow&) = default;
 };
 
+// Makes a payment the cash leg of a trade in securities. The debtor is the buyer, and the execution date is the settlement date.
+struct TradeTerms {
+    std::string instrument;                           // its code
+    std::string quantity, price;                      // plain decimals; the price is empty if only the amount was agreed
+    std::string buyer_securities, seller_securities;  // the accounts that receive and deliver the instrument
+    friend bool operator==(const TradeTerms&, const TradeTerms&) = default;
+};
+inline constexpr std::string_view trade_type = "trade", margin_type = "variation-margin", margin_key_prefix = "margin/";
+
 struct Payment {
     std::string idempotency_key;  // never empty once accepted
     References refs;
@@ -128,6 +137,7 @@ struct Payment {
     Metadata metadata = {};
     std::string traceparent = {};
     std::string chain_key = {};  // set by the service if `follows` is itself a follow-up: the key of the first payment
+    std::shared_ptr<const TradeTerms> trade = nullptr;
     friend bool operator==(const Payment& a, const Payment& b);
 };
 using PaymentPtr = std::shared_ptr<const Payment>;
@@ -137,9 +147,13 @@ inline const std::string& first_key_of_chain(const Payment& payment) {
     return !payment.chain_key.empty() ? payment.chain_key : !payment.follows.empty() ? payment.follows : payment.idempotency_key;
 }
 
+// Whether the payment is a collection or a payout of a margin run.
+inline bool is_margin(const Payment& payment) { return payment.type == margin_type && payment.idempotency_key.starts_with(margin_key_prefix); }
+
 // The coordinator stores such a payment even if it is due, and only the stored copy starts attempts.
 inline bool is_stored_first(const Payment& payment) {
-    return payment.queued || payment.recurrence || (payment.assessment && payment.assessment->verdict != RiskVerdict::accept);
+    return payment.queued || payment.recurrence || payment.trade || is_margin(payment) ||
+           (payment.assessment && payment.assessment->verdict != RiskVerdict::accept);
 }
 
 // A payment that could be submitted: at least one leg, amounts positive, legs sum to zero, the amount is what the legs debit,
@@ -147,6 +161,9 @@ inline bool is_stored_first(const Payment& payment) {
 base::Result<> validate(const Payment& payment);
 // The same payment as one participant's PREPARE carries it: its legs, and beside them those of the others.
 Payment branch_of(const Payment& payment, NodeId node);
+// What the payment debits in other units than that of its amount: the securities of a trade, or the second currency of an exchange.
+std::vector<Amount> other_amounts(const Payment& payment);
+std::string amounts_text(const Payment& payment);  // its amount and those: "12,050.00 EUR / 100 SAP"
 std::uint64_t hash_value(const Payment& payment);
 // The first of reference, end-to-end id, idempotency key that is not empty; a reference that is a whole sentence comes behind the id.
 const std::string& best_reference(const Payment& payment);

@@ -75,6 +75,7 @@ std::size_t rough_bytes(const Record& record) {
     for (const Leg& leg : payment.legs) bytes += 60 + leg.account.size() + leg.bank.size();
     if (payment.queued) bytes += 60 + payment.queued->rejection.size() + payment.queued->rejection.ids().size();
     if (payment.recurrence) bytes += 80;
+    if (payment.trade) bytes += 80 + payment.trade->buyer_securities.size() + payment.trade->seller_securities.size();
     bytes += context_bytes(payment.metadata, payment.traceparent) + payment.chain_key.size();
     if (payment.source_row != SourceRow{}) bytes += 30;
     if (payment.assessment) bytes += 30 + 60 * (payment.assessment->hits.size() + payment.assessment->unknown.size());

@@ -2,6 +2,7 @@
 #include "wire/decoder.h"
 
 #include "base/utf8.h"
+#include "base/instrument.h"
 
 namespace indoubt::wire {
 namespace {
@@ -122,7 +123,13 @@ void Decoder::take_node(const char* name, base::NodeId& value) {
 void Decoder::take_currency(const char* name, base::Currency& value) {
     std::string_view view;
     if (!take_length(name, view)) return;
-    if (m_own) {
+    const bool is_instrument = m_field == events::instrument_field;
+    if (!value.empty() && value.is_instrument() != is_instrument) return fail(name, msg("cannot be given together with an instrument"));
+    if (is_instrument) {
+        const auto parsed = base::parse_instrument_id(view);
+        if (!parsed) return fail("instrument", parsed.error().message);
+        value = *parsed;
+    } else if (m_own) {
         value = base::Currency::of(view);
     } else {
         const base::Result<base::Currency> parsed = base::Currency::parse_any(whole_characters(view, 4));

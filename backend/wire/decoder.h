@@ -96,7 +96,7 @@ class Decoder {
         while (m_field == number) take_node(name, value);
     }
     void currency(std::uint32_t number, const char* name, base::Currency& value) {
-        while (m_field == number) take_currency(name, value);
+        while (m_field == number || m_field == events::instrument_field) take_currency(name, value);
     }
     void name(std::uint32_t number, const char* name, auto& value) {
         while (m_field == number) take_text(name, value, base::limits::text_bytes_max);

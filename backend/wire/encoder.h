@@ -10,6 +10,7 @@
 
 #include "base/utf8.h"
 #include "events/fields.h"
+#include "base/instrument.h"
 
 namespace indoubt::wire {
 
@@ -65,6 +66,7 @@ class Encoder {
     }
     void currency(std::uint32_t number, const char*, base::Currency value) {
         if (value.empty()) return;
+        if (value.is_instrument()) return write_instrument(value);
         room(8);
         tag(number, 2);
         m_out[m_at++] = 3;
@@ -167,6 +169,7 @@ class Encoder {
         std::memcpy(&m_out[m_at], value.data(), value.size());
         m_at += value.size();
     }
+    [[gnu::noinline]] void write_instrument(base::Currency value) { write_string(events::instrument_field, base::instrument_id(value)); }
     void close(std::size_t length_at) {
         const std::size_t length = m_at - length_at - 1;
         if (length < 0x80) {

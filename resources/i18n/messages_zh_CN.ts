@@ -1092,6 +1092,22 @@
         <translation>%1 中有一行超过了 %2 的长度上限</translation>
     </message>
     <message>
+        <source>the amount is too large</source>
+        <translation>金额太大</translation>
+    </message>
+    <message>
+        <source>"%1" is not a number of at most 18 digits, such as 120.50</source>
+        <translation>“%1”不是最多 18 位的数字（如 120.50）</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: write %2 or %3</source>
+        <translation>%1 有歧义：请写 %2 或 %3</translation>
+    </message>
+    <message>
+        <source>%1 has more decimals than %2 allows (%3), and nothing is rounded</source>
+        <translation>%1 的小数位数超过 %2 允许的位数（%3），系统不做舍入</translation>
+    </message>
+    <message>
         <source>the disk is full; free some space</source>
         <translation>磁盘已满；请腾出空间</translation>
     </message>
@@ -1160,6 +1176,26 @@
         <translation>“%1”不是有效的 XID</translation>
     </message>
     <message>
+        <source>"%1" is neither an ISIN nor a code of up to 11 letters, digits, full stops and hyphens</source>
+        <translation>“%1”既不是 ISIN，也不是由最多 11 个字母、数字、句点和连字符组成的代码</translation>
+    </message>
+    <message>
+        <source>the ISIN %1 has a wrong check digit</source>
+        <translation>ISIN %1 的校验位有误</translation>
+    </message>
+    <message>
+        <source>%1 would be mistaken for a currency or a number; add its exchange, as in 600519.SH or AMD.US</source>
+        <translation>%1 会被误认为币种或数字；请加上交易所后缀，如 600519.SH 或 AMD.US</translation>
+    </message>
+    <message>
+        <source>an instrument can have 0 to %1 decimals</source>
+        <translation>证券的小数位数必须为 0 到 %1</translation>
+    </message>
+    <message>
+        <source>an instrument is written as its code and its decimals, such as DE0007164600:0</source>
+        <translation>证券应写成代码加小数位数，如 DE0007164600:0</translation>
+    </message>
+    <message>
         <source>the currency %1 is obsolete and was replaced by %2</source>
         <translation>币种 %1 已停用，由 %2 取代</translation>
     </message>
@@ -1206,10 +1242,6 @@
     <message>
         <source>%1; if thousands are meant, write %2</source>
         <translation>%1；若指千位，请写 %2</translation>
-    </message>
-    <message>
-        <source>%1 is ambiguous: write %2 or %3</source>
-        <translation>%1 有歧义：请写 %2 或 %3</translation>
     </message>
     <message>
         <source>the request was interrupted and may have taken effect; its retry failed: %1</source>
@@ -1382,6 +1414,22 @@
     <message>
         <source>this cluster runs an older version that cannot list operator actions; upgrade it</source>
         <translation>此集群版本过旧，无法列出操作记录；请升级</translation>
+    </message>
+    <message>
+        <source>%1 keeps the register of instruments, and is not up</source>
+        <translation>证券登记簿由 %1 保管，但该节点未运行</translation>
+    </message>
+    <message>
+        <source>securities need a bank with a built-in ledger</source>
+        <translation>证券需要一家使用内置账本的银行</translation>
+    </message>
+    <message>
+        <source>an instrument needs a name</source>
+        <translation>证券必须有名称</translation>
+    </message>
+    <message>
+        <source>%1 is already registered as "%2"</source>
+        <translation>%1 已登记为“%2”</translation>
     </message>
     <message>
         <source>this needs the built-in ledger, but %1 is an external account</source>
@@ -1836,14 +1884,6 @@
         <translation>日期：该账户直到 %1 才开立</translation>
     </message>
     <message>
-        <source>the first row must name the columns account, holder, bank, currency and optionally balance, each once</source>
-        <translation>第一行须为列名 account、holder、bank、currency，以及可选的 balance，且各出现一次</translation>
-    </message>
-    <message>
-        <source>the value "%1" in column %2 would be ignored; only account, holder, bank, currency and balance are read</source>
-        <translation>第 %2 列的值“%1”会被忽略；只能读取 account、holder、bank、currency 和 balance</translation>
-    </message>
-    <message>
         <source>"%1" is not the letter, name or BIC of exactly one bank of this cluster</source>
         <translation>“%1”不能唯一对应此集群中某家银行的字母、名称或 BIC</translation>
     </message>
@@ -1858,14 +1898,6 @@
     <message>
         <source>the opening balance must not be negative</source>
         <translation>期初余额不能为负数</translation>
-    </message>
-    <message>
-        <source>a file can list at most %1 accounts; split it</source>
-        <translation>一个文件最多列出 %1 个账户；请拆分文件</translation>
-    </message>
-    <message>
-        <source>the file lists no accounts</source>
-        <translation>文件中没有账户</translation>
     </message>
     <message>
         <source>%1 would be mistaken for an internal account of a bank</source>
@@ -3500,6 +3532,158 @@
         <translation>锁已释放。</translation>
     </message>
     <message>
+        <source>"%1" is not a date of the form YYYY-MM-DD</source>
+        <translation>“%1”不是 YYYY-MM-DD 格式的日期</translation>
+    </message>
+    <message>
+        <source>the file has prices of both %1 and %2</source>
+        <translation>文件同时包含 %1 和 %2 的价格</translation>
+    </message>
+    <message>
+        <source>the multiplier must be greater than zero</source>
+        <translation>合约乘数必须大于零</translation>
+    </message>
+    <message>
+        <source>%1 is listed twice</source>
+        <translation>%1 出现了两次</translation>
+    </message>
+    <message>
+        <source>the contract %1 has no price</source>
+        <translation>合约 %1 没有价格</translation>
+    </message>
+    <message>
+        <source>the quantity must be a whole number of contracts</source>
+        <translation>数量必须是整数手</translation>
+    </message>
+    <message>
+        <source>%1 has two positions in %2; list their net quantity once</source>
+        <translation>%1 在 %2 上有两条持仓；请只列出一次净持仓</translation>
+    </message>
+    <message>
+        <source>a margin run can have at most %1 members</source>
+        <translation>一次保证金结算最多包含 %1 个会员</translation>
+    </message>
+    <message>
+        <source>the amounts for %1 sum to %2 %3 instead of zero; a position is missing or wrong</source>
+        <translation>%1 的盈亏合计为 %2 %3，而不是零；有持仓缺失或有误</translation>
+    </message>
+    <message>
+        <source>the clearing house cannot be its own member</source>
+        <translation>清算所不能是自己的会员</translation>
+    </message>
+    <message>
+        <source>account %1 is in %2, not %3</source>
+        <translation>账户 %1 的币种为 %2，而非 %3</translation>
+    </message>
+    <message>
+        <source>the clearing house needs a current account in a currency</source>
+        <translation>清算所需要一个以货币计价的活期账户</translation>
+    </message>
+    <message>
+        <source>the damage of %1 was dismissed, so it counts as settled by hand; check the accounts</source>
+        <translation>%1 的损害已被忽略，因此视为已手工结清；请核对账户</translation>
+    </message>
+    <message>
+        <source>%1 is not resolved</source>
+        <translation>%1 尚未处理完毕</translation>
+    </message>
+    <message>
+        <source>the prices are dated %1, which is in the future</source>
+        <translation>价格的日期 %1 尚未到来</translation>
+    </message>
+    <message>
+        <source>held for review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>it is accepted, but has not finished</source>
+        <translation>已受理，但尚未完成</translation>
+    </message>
+    <message>
+        <source>it is unknown what has been paid, because %1; repeat the run later</source>
+        <translation>无法确定已支付的金额，因为%1；请稍后重新结算</translation>
+    </message>
+    <message>
+        <source>settled</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>to collect</source>
+        <translation>待收取</translation>
+    </message>
+    <message>
+        <source>to pay</source>
+        <translation>待支付</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>处理中</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>%1 If the run of %2 began from the wrong prices, correct it too.</source>
+        <translation>%1如果 %2 的结算以错误的价格为起点，也请一并更正。</translation>
+    </message>
+    <message>
+        <source>The margin of %1 is settled.</source>
+        <translation>%1 的保证金已结清。</translation>
+    </message>
+    <message>
+        <source>Margin of %1: %2 to collect, %3 to pay out.</source>
+        <translation>%1 的保证金：待收取 %2，待支付 %3。</translation>
+    </message>
+    <message>
+        <source>%1 Payouts wait until the clearing house has %2 more.</source>
+        <translation>%1清算所再收到 %2 后才会开始支付。</translation>
+    </message>
+    <message>
+        <source>%1 Of its balance, %2 is owed for other days.</source>
+        <translation>%1其余额中有 %2 是其他日期的应付款。</translation>
+    </message>
+    <message>
+        <source>%1 This day was run with other figures, so this is a correction that pays only the differences.</source>
+        <translation>%1该日已按其他数据结算过，因此本次为更正，只收付差额。</translation>
+    </message>
+    <message>
+        <source>%1 was already run with other figures; to pay the differences, confirm it as a correction (--correct)</source>
+        <translation>%1 已按其他数据结算过；如需收付差额，请确认这是一次更正（--correct）</translation>
+    </message>
+    <message>
+        <source>a trade needs an ID, so that it cannot settle twice</source>
+        <translation>交易必须有编号，以免重复交收</translation>
+    </message>
+    <message>
+        <source>the seller lacks %1</source>
+        <translation>卖方缺少 %1</translation>
+    </message>
+    <message>
+        <source>the buyer lacks %1</source>
+        <translation>买方缺少 %1</translation>
+    </message>
+    <message>
+        <source>this ID is already settled or scheduled with other terms or another date; check that trade first</source>
+        <translation>该编号已按其他条款或日期交收或排期；请先核对那笔交易</translation>
+    </message>
+    <message>
+        <source>%1; it is retried until the end of the day</source>
+        <translation>%1；将持续重试至当日结束</translation>
+    </message>
+    <message>
+        <source>already settled</source>
+        <translation>此前已交收</translation>
+    </message>
+    <message>
+        <source>scheduled</source>
+        <translation>已预约</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待</translation>
+    </message>
+    <message>
         <source>protocol: '%1' needs etcd; create a cluster with `indoubtctl cluster init --etcd`, or try `indoubtctl cluster demo`</source>
         <translation>协议：“%1”需要 etcd；请用 `indoubtctl cluster init --etcd` 创建集群，或试用 `indoubtctl cluster demo`</translation>
     </message>
@@ -4980,10 +5164,6 @@
         <translation>未定</translation>
     </message>
     <message>
-        <source>settled</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
         <source>records lost</source>
         <translation>记录已丢失</translation>
     </message>
@@ -5126,10 +5306,6 @@
     <message>
         <source>earlier payments named %1 as the bank of account %2; set its bank: %3</source>
         <translation>此前的支付将账户 %2 的开户行写为 %1；请设置其开户行：%3</translation>
-    </message>
-    <message>
-        <source>account %1 is in %2, not %3</source>
-        <translation>账户 %1 的币种为 %2，而非 %3</translation>
     </message>
     <message>
         <source>account %1 has a limit of %2 per payment, %3 requested</source>
@@ -5466,10 +5642,6 @@
     <message>
         <source>withdraw parked</source>
         <translation>取消预约支付</translation>
-    </message>
-    <message>
-        <source>held for review</source>
-        <translation>待审核</translation>
     </message>
     <message>
         <source>scheduled for %1</source>
@@ -6324,8 +6496,16 @@
         <translation>%1 没有币种</translation>
     </message>
     <message>
+        <source>%1 is an instrument, which can only be debited and credited</source>
+        <translation>%1 是证券，只能借记或贷记</translation>
+    </message>
+    <message>
         <source>%1 has the amount %2; it must be positive</source>
         <translation>%1 的金额为 %2；必须为正数</translation>
+    </message>
+    <message>
+        <source>the amount of a payment that moves both money and securities must be the money</source>
+        <translation>同时划转资金和证券的支付，其金额必须是资金金额</translation>
     </message>
     <message>
         <source>the sum of the debit legs is too large</source>
@@ -7266,10 +7446,6 @@
     <message>
         <source>not voted</source>
         <translation>尚未投票</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待</translation>
     </message>
     <message>
         <source>started</source>
@@ -10000,6 +10176,30 @@
         <translation>列映射仅适用于 CSV 文件和工作簿，而此文件是 XML</translation>
     </message>
     <message>
+        <source>the first row must name the columns %1, each once</source>
+        <translation>第一行必须包含以下各列，且各出现一次：%1</translation>
+    </message>
+    <message>
+        <source>the value "%1" in column %2 would be ignored; only these columns are read: %3</source>
+        <translation>第 %2 列的值“%1”会被忽略；只读取以下各列：%3</translation>
+    </message>
+    <message>
+        <source>the row has more fields than the header; a value that contains the separator must be quoted</source>
+        <translation>该行的字段多于表头；包含分隔符的值必须加引号</translation>
+    </message>
+    <message>
+        <source>%1: the value is missing</source>
+        <translation>%1：缺少值</translation>
+    </message>
+    <message>
+        <source>a file can have at most %1 rows</source>
+        <translation>一个文件最多包含 %1 行</translation>
+    </message>
+    <message>
+        <source>the file has no rows below its header</source>
+        <translation>文件的表头下没有数据行</translation>
+    </message>
+    <message>
         <source>cell %1: %2</source>
         <translation>单元格 %1：%2</translation>
     </message>
@@ -10256,12 +10456,24 @@
         <translation>一条自有账户转出分录从 %2 转出 %1，而支付金额未体现这一点</translation>
     </message>
     <message>
+        <source>it belongs to a margin run, which is corrected as a whole</source>
+        <translation>它属于保证金结算，只能整体更正</translation>
+    </message>
+    <message>
+        <source>it would move the cash without the securities</source>
+        <translation>它会只划转资金而不划转证券</translation>
+    </message>
+    <message>
         <source>it moves more than one currency</source>
         <translation>它涉及多种货币</translation>
     </message>
     <message>
         <source>it also moves money on the account %1</source>
         <translation>它还变动了账户 %1 的资金</translation>
+    </message>
+    <message>
+        <source>a trade can only be returned in full; for a part of it, settle an opposite trade</source>
+        <translation>交易只能全额退回；如需退回一部分，请交收一笔反向交易</translation>
     </message>
     <message>
         <source>the original payment has no remaining amount</source>
@@ -10300,16 +10512,20 @@
         <translation>%1 含有以 %2 计的固定金额，而该支付的币种为 %3</translation>
     </message>
     <message>
-        <source>the amount is too large</source>
-        <translation>金额太大</translation>
-    </message>
-    <message>
         <source>%1: the fees exceed %2</source>
         <translation>%1：手续费超过 %2</translation>
     </message>
     <message>
         <source>Transfer</source>
         <translation>转账</translation>
+    </message>
+    <message>
+        <source>Trade</source>
+        <translation>证券交易</translation>
+    </message>
+    <message>
+        <source>Variation margin</source>
+        <translation>变动保证金</translation>
     </message>
     <message>
         <source>Top up</source>
@@ -10988,12 +11204,20 @@
         <translation>服务端的事件处理有延迟；请重试</translation>
     </message>
     <message>
+        <source>account %1 holds securities, and a statement covers only money; see the account's history</source>
+        <translation>账户 %1 持有的是证券，而对账单只涵盖资金；请查看账户历史</translation>
+    </message>
+    <message>
         <source>the log of node %1 cannot be searched now; if it is still being indexed, try again in a few seconds</source>
         <translation>现在无法搜索节点 %1 的日志；如果仍在编制索引，请几秒后重试</translation>
     </message>
     <message>
         <source>the postings in the log of node %1 do not add up to the balance of account %2</source>
         <translation>节点 %1 日志中的记账合计与账户 %2 的余额不符</translation>
+    </message>
+    <message>
+        <source>cannot be given together with an instrument</source>
+        <translation>不能与证券同时指定</translation>
     </message>
     <message>
         <source>account: must be 1 to %1 bytes</source>
@@ -12044,6 +12268,10 @@
         <translation>%1 笔支付未能完成，最近一笔是 %2，预约于 %3（%4）</translation>
     </message>
     <message>
+        <source>%1; the others include %2</source>
+        <translation>%1；其余的包括 %2</translation>
+    </message>
+    <message>
         <source>due payments were postponed because the block lists could not be checked; see `indoubtctl risk list`</source>
         <translation>因无法核对黑名单，到期的支付已被推迟；请查看 `indoubtctl risk list`</translation>
     </message>
@@ -12812,6 +13040,10 @@
         <translation>payment.idempotency_key：必填；请为每笔支付使用唯一的键，以免重试时重复付款</translation>
     </message>
     <message>
+        <source>a loan must be in a currency; securities cannot be lent</source>
+        <translation>贷款必须以货币计价；不能出借证券</translation>
+    </message>
+    <message>
         <source>payment.follows: specify the type and omit the legs; they are derived from the remaining amount of the original payment</source>
         <translation>payment.follows：请指定类型，不要填写分录；分录按原支付的剩余金额生成</translation>
     </message>
@@ -13076,6 +13308,22 @@
         <translation>payment.execution_date：定期支付或贷款需要开始日期，且不能超过 2200 年</translation>
     </message>
     <message>
+        <source>no participant has the account %1</source>
+        <translation>没有参与者有账户 %1</translation>
+    </message>
+    <message>
+        <source>the settlement date %1 is in the past; to settle the trade now, specify today's date</source>
+        <translation>交收日 %1 已过；如需现在交收，请指定今天的日期</translation>
+    </message>
+    <message>
+        <source>payment.trade: a trade cannot have legs, another type, an original payment, a recurrence, an expiry or a file</source>
+        <translation>payment.trade：证券交易不能带有分录、其他类型、原支付、重复周期、到期时间或文件</translation>
+    </message>
+    <message>
+        <source>payment.execution_date: a trade needs its settlement date</source>
+        <translation>payment.execution_date：证券交易必须有交收日</translation>
+    </message>
+    <message>
         <source>there is no bank %1; the banks are %2</source>
         <translation>没有银行 %1；现有银行：%2</translation>
     </message>
@@ -13094,10 +13342,6 @@
     <message>
         <source>type %1: %2</source>
         <translation>类型 %1：%2</translation>
-    </message>
-    <message>
-        <source>no participant has the account %1</source>
-        <translation>没有参与者有账户 %1</translation>
     </message>
     <message>
         <source>idempotency_key: "%1" was already used for a different payment, %2; no new payment was made. Check that payment before you retry with a new key</source>
@@ -15432,6 +15676,22 @@
         <translation>这笔支付本身未执行：在我们确认已更正之前，请勿重复支付。</translation>
     </message>
     <message>
+        <source>This concerns the trade of %1 against %2.</source>
+        <translation>涉及的交易为 %1，对价 %2。</translation>
+    </message>
+    <message>
+        <source>This payment has two amounts: %1 and %2.</source>
+        <translation>这笔支付包含两个金额：%1 和 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is left with neither %2 nor %3</source>
+        <translation>%1 既失去了 %2，又得不到 %3</translation>
+    </message>
+    <message>
+        <source>the holder of %1</source>
+        <translation>%1 的持有人</translation>
+    </message>
+    <message>
         <source>a forced outcome contradicts the decision; close the case once every bank has received the decision</source>
         <translation>强制结果与决定相矛盾；请在每家银行都收到决定后结案</translation>
     </message>
@@ -15668,10 +15928,6 @@
         <translation>审核后放行</translation>
     </message>
     <message>
-        <source>scheduled</source>
-        <translation>已预约</translation>
-    </message>
-    <message>
         <source>execution date %1</source>
         <translation>执行日期 %1</translation>
     </message>
@@ -15790,6 +16046,10 @@
     <message>
         <source>%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.</source>
         <translation>%1这不会取消预约支付：如果决定是 ABORT，新的尝试可能立即完成支付。</translation>
+    </message>
+    <message>
+        <source>%1 If an unreachable bank follows the opposite decision, %2.</source>
+        <translation>%1如果不可达的银行执行了相反的决定，%2。</translation>
     </message>
     <message>
         <source>%1 chose to %2. That has stopped: %3.</source>
@@ -17068,12 +17328,20 @@
         <translation>此结果仅在 %1 之前是完整的：%2。</translation>
     </message>
     <message>
-        <source>quoted</source>
-        <translation>试算</translation>
+        <source>the instrument %1 has %2 decimals, which cannot be changed</source>
+        <translation>证券 %1 的小数位数为 %2，不能更改</translation>
     </message>
     <message>
-        <source>failed</source>
-        <translation>失败</translation>
+        <source>"%1" is not an ISO 4217 currency code such as EUR, JPY or KWD, nor a registered instrument</source>
+        <translation>“%1”不是 ISO 4217 币种代码（如 EUR、JPY 或 KWD），也不是已登记的证券</translation>
+    </message>
+    <message>
+        <source>%1 registers an instrument, so it needs the kind outside, and the instrument's name as its holder</source>
+        <translation>%1 用于登记证券，因此类型必须为 outside，持有人必须为证券名称</translation>
+    </message>
+    <message>
+        <source>quoted</source>
+        <translation>试算</translation>
     </message>
     <message>
         <source>stopped</source>
@@ -17106,6 +17374,42 @@
     <message>
         <source>dismissed</source>
         <translation>未补偿即清除</translation>
+    </message>
+    <message>
+        <source>the buyer and the seller each need a cash account and a securities account</source>
+        <translation>买方和卖方各需要一个资金账户和一个证券账户</translation>
+    </message>
+    <message>
+        <source>account %1 holds %2, so it is not a cash account</source>
+        <translation>账户 %1 持有 %2，不是资金账户</translation>
+    </message>
+    <message>
+        <source>account %1 is in %2, so it is not a securities account for "%3"</source>
+        <translation>账户 %1 以 %2 计，不是“%3”的证券账户</translation>
+    </message>
+    <message>
+        <source>the buyer and the seller must have different accounts</source>
+        <translation>买方和卖方必须使用不同的账户</translation>
+    </message>
+    <message>
+        <source>the securities accounts are swapped: %1 would both pay and deliver</source>
+        <translation>证券账户填反了：%1 将既付款又交券</translation>
+    </message>
+    <message>
+        <source>the quantity and the price must be greater than zero</source>
+        <translation>数量和价格必须大于零</translation>
+    </message>
+    <message>
+        <source>a trade needs a price or an amount that is greater than zero</source>
+        <translation>交易需要大于零的价格或金额</translation>
+    </message>
+    <message>
+        <source>quantity times price: %1; specify the agreed amount instead of the price</source>
+        <translation>数量乘以价格：%1；请填写约定的金额，而不是价格</translation>
+    </message>
+    <message>
+        <source>quantity times price is %1, but the amount is %2</source>
+        <translation>数量乘以价格为 %1，但金额为 %2</translation>
     </message>
     <message>
         <source>no vote</source>

@@ -37,7 +37,7 @@ def one_unclear_row_opens_nothing(daemon):
             (good + "OLD-1,Old,B,EUR,5", "already exists"), (good + "OLD-1,Xu,A,EUR,5", "already exists"),
             (good + "DE88370400440532013000,Xu,B,EUR,5", "check digits"), (good + "6.22202E+18,Xu,B,EUR,5", "cannot open"),
             ("account,holder,bank,currency,status\nIDA-1,Ida,A,EUR,frozen", "frozen"), ("Balances in cents\n" + good, "first row"),
-            (good + "B/fees,Xu,B,EUR,5", "internal"), (HEADER, "no accounts"), (HEADER + "".join(f"N-{n},N,A,EUR,1\n" for n in range(5001)), "at most 5,?000")]:
+            (good + "B/fees,Xu,B,EUR,5", "internal"), (HEADER, "no rows"), (HEADER + "".join(f"N-{n},N,A,EUR,1\n" for n in range(5001)), "at most 5,?000")]:
         matches(cause, daemon.error(*command(daemon, content)))
     equal(daemon.client.balances(), {("A", "OLD-1"): 0})
     daemon.run("node", "crash", "B")

@@ -18,6 +18,7 @@
 #include "events/notes.h"
 #include "view/fold/accounts/account_line.h"
 #include "view/filter/filter.h"
+#include "base/instrument.h"
 
 namespace indoubt::client {
 namespace {
@@ -274,7 +275,10 @@ Result<std::size_t> GrpcClient::open_accounts(NodeId node, const std::vector<eve
             auto* line = request.add_lines();
             line->set_account(lines[at].account);
             line->set_holder(lines[at].holder);
-            line->set_currency(lines[at].currency.code());
+            if (lines[at].currency.is_instrument())
+                line->set_instrument(base::instrument_id(lines[at].currency));
+            else
+                line->set_currency(lines[at].currency.code());
             line->set_posted_minor(lines[at].posted_minor);
             line->set_limit_minor(lines[at].limit_minor);
             line->set_alone(lines[at].alone);

@@ -59,8 +59,9 @@ base::Result<TrialBalance> read_period(client::OperatorClient& client, const Per
     if (!days) return days.error();
     const auto clock = client.clock();
     if (!clock) return clock.error();
-    const auto accounts = client.accounts("", std::numeric_limits<std::size_t>::max());
+    auto accounts = client.accounts("", std::numeric_limits<std::size_t>::max());
     if (!accounts) return accounts.error();
+    std::erase_if(accounts->accounts, [](const view::AccountRow& row) { return row.currency.is_instrument(); });
     for (const client::Coverage& one : accounts->coverage)
         if (!one.reached && info->shape.participates(one.node) && !info->shape.has_external_accounts(one.node))
             return base::unavailable(msg("the books would be incomplete, because %1 is down or unreachable", one.node.name()));

@@ -4,43 +4,16 @@
 #include <algorithm>
 #include <set>
 
-#include "base/bounded_read.h"
-#include "base/plain_text.h"
+#include "base/instrument.h"
 #include "base/spelling.h"
 #include "base/written_amount.h"
-#include "payments/files/charset.h"
-#include "payments/files/csv_rows.h"
+#include "payments/files/plain_table.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
 namespace {
 
-constexpr std::size_t account_list_bytes_max = 4 << 20;
-
 using AccountCells = std::map<std::string, std::string>;  // by column
-
-base::Result<> check_account_header(const std::vector<std::string>& columns) {
-    const auto once = [&](const char* name) { return std::ranges::count(columns, name) == 1; };
-    if (once("account") && once("holder") && once("bank") && once("currency") && std::ranges::count(columns, "balance") <= 1)
-        return base::Ok{};
-    return base::invalid_argument(
-        msg("the first row must name the columns account, holder, bank, currency and optionally balance, each once"));
-}
-
-base::Result<AccountCells> account_cells(const std::vector<std::string>& columns, const CsvRow& row) {
-    AccountCells cells{{"account", ""}, {"holder", ""}, {"bank", ""}, {"currency", ""}, {"balance", ""}};
-    for (std::size_t i = 0; i < row.fields.size(); ++i) {
-        const std::string value = base::plain_text(row.fields[i]);
-        const auto cell = i < columns.size() ? cells.find(columns[i]) : cells.end();
-        if (cell != cells.end())
-            cell->second = value;
-        else if (!value.empty())
-            return base::invalid_argument(
-                msg("the value \"%1\" in column %2 would be ignored; only account, holder, bank, currency and balance are read",
-                    fitted(value, 40), i + 1));
-    }
-    return cells;
-}
 
 base::Result<base::NodeId> listed_bank(const std::string& written, const events::ClusterShape& shape) {
     std::vector<base::NodeId> found;
@@ -59,14 +32,16 @@ base::Result<base::NodeId> listed_bank(const std::string& written, const events:
     return found.front();
 }
 
-base::Result<ListedAccount> listed_account(AccountCells cells, const events::ClusterShape& shape) {
+base::Result<ListedAccount> listed_account(AccountCells cells, const events::ClusterShape& shape,
+                                           const std::vector<client::Instrument>& instruments) {
     for (const char* column : {"account", "holder"})
         if (cells[column].empty() || cells[column].size() > base::limits::text_bytes_max)
             return base::invalid_argument(msg("%1: must be 1 to %2 bytes", column, base::limits::text_bytes_max));
     const auto node = listed_bank(cells["bank"], shape);
     if (!node) return node.error();
-    for (char& letter : cells["currency"]) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
-    const auto currency = base::Currency::parse(cells["currency"]);
+    const std::string code = base::normal_code(cells["currency"]);
+    const auto instrument = std::ranges::find(instruments, code, &client::Instrument::code);
+    const auto currency = instrument != instruments.end() ? instrument->unit : base::Currency::parse(code);
     if (!currency) return currency.error();
     const auto balance = base::typed_amount(cells["balance"].empty() ? "0" : cells["balance"], *currency);
     if (!balance) return balance.error();
@@ -77,31 +52,16 @@ base::Result<ListedAccount> listed_account(AccountCells cells, const events::Clu
 
 }  // namespace
 
-base::Result<std::vector<ListedAccount>> read_account_list(const std::string& path, const events::ClusterShape& shape) {
-    const auto bytes = base::read_file(path, account_list_bytes_max);
-    if (!bytes) return bytes.error();
-    const auto text = decode_guessed(*bytes);
-    if (!text) return text.error();
-    const std::size_t separator = text->utf8.find_first_of(",;\t|");
-    std::vector<std::string> columns;
+base::Result<std::vector<ListedAccount>> read_account_list(const std::string& path, const events::ClusterShape& shape,
+                                                           const std::vector<client::Instrument>& instruments) {
+    const auto rows = read_plain_table(path, {{"account", "holder", "bank", "currency"}, {"balance"}, {}, listed_accounts_max});
+    if (!rows) return rows.error();
     std::vector<ListedAccount> accounts;
-    for (CsvRows rows(text->utf8, separator == std::string::npos ? ',' : text->utf8[separator]); !rows.done();) {
-        const auto row = rows.next();
-        if (!row) return row.error();
-        if (is_empty(*row) || (columns.empty() && row->fields.front() == "sep=")) continue;
-        if (columns.empty()) {
-            for (const std::string& field : row->fields) columns.push_back(base::spelled(base::plain_text(field)));
-            if (const auto valid = check_account_header(columns); !valid) return error_at(row->line, valid.error().message);
-            continue;
-        }
-        if (accounts.size() == listed_accounts_max)
-            return base::invalid_argument(msg("a file can list at most %1 accounts; split it", listed_accounts_max));
-        const auto cells = account_cells(columns, *row);
-        const auto account = cells ? listed_account(*cells, shape) : cells.error();
-        if (!account) return error_at(row->line, account.error().message);
+    for (const TableRow& row : *rows) {
+        const auto account = listed_account(row.cells, shape, instruments);
+        if (!account) return error_at(row.line, account.error().message);
         accounts.push_back(*account);
     }
-    if (accounts.empty()) return base::invalid_argument(msg("the file lists no accounts"));
     return accounts;
 }
 
@@ -144,7 +104,9 @@ base::Result<AccountPlan> plan_accounts(client::OperatorClient& client, const st
 base::Result<AccountPlan> plan_account_file(client::OperatorClient& client, const std::string& path) {
     const auto info = client.info();
     if (!info) return info.error();
-    const auto accounts = read_account_list(path, info->shape);
+    const auto instruments = client::list_instruments(client);
+    if (!instruments) return instruments.error();
+    const auto accounts = read_account_list(path, info->shape, *instruments);
     return accounts ? plan_accounts(client, *accounts) : accounts.error();
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 #include <map>
 
+#include "client/api/instrument_calls.h"
 #include "client/api/operator_client.h"
 
 namespace indoubt::workload {
@@ -21,7 +22,8 @@ struct AccountPlan {
 };
 
 // The columns are account, holder, bank, currency and optionally balance. Any other column with a value is refused.
-base::Result<std::vector<ListedAccount>> read_account_list(const std::string& path, const events::ClusterShape& shape);
+base::Result<std::vector<ListedAccount>> read_account_list(const std::string& path, const events::ClusterShape& shape,
+                                                           const std::vector<client::Instrument>& instruments = {});
 // Refuses a number that is mistyped or repeated, or that exists with another bank, holder or currency.
 base::Result<AccountPlan> plan_accounts(client::OperatorClient& client, const std::vector<ListedAccount>& accounts);
 base::Result<AccountPlan> plan_account_file(client::OperatorClient& client, const std::string& path);

@@ -86,7 +86,7 @@ Table payments_table(const RangeSummary& range, Span span, const Reader& reader)
         const events::Payment& paid = t.payment ? *t.payment : unknown;
         table.rows.push_back({verbatim(t.payment ? events::best_reference(paid) : t.xid.short_text()),
                               verbatim(party_name(paid.debtor, reader)), verbatim(party_name(paid.creditor, reader)),
-                              verbatim(t.payment ? base::text(paid.amount, true) : ""),
+                              verbatim(t.payment ? events::amounts_text(paid) : ""),
                               verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
                               base::duration_text(t.age_ns(reader.now_hlc))});
     }

@@ -113,7 +113,7 @@ void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPay
 std::string others_text(const View& view, const Transaction& t) {
     std::vector<std::string> others;
     for (const auto& other : view::open_of_same_payer(view, t))
-        others.push_back(events::best_reference(*other->payment) + " " + base::text(other->payment->amount, true));
+        others.push_back(events::best_reference(*other->payment) + " " + events::amounts_text(*other->payment));
     return joined(others, ", ");
 }
 
@@ -136,7 +136,7 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
     add_state(facts, t, reader);
     facts.push_back({msg("abort reason"), view::why_aborted(t)});
     facts.push_back({t.open() ? msg("cause") : msg("detail"), view::why(t, known.broken)});
-    facts.push_back({msg("on hold"), t.held_minor() > 0 ? amounts_text(t.held()) : ""});
+    facts.push_back({msg("on hold"), !t.held().empty() ? amounts_text(t.held()) : ""});
     add_advice(facts, view, t, known.attempts);
     add_customer(facts, t, known, reader);
     facts.push_back({msg("debtor's other open payments"), others_text(view, t)});
@@ -255,7 +255,7 @@ Report of_payment(const KnownPayment& known, const Transaction& t, const Reader&
     const std::int64_t begun = t.begun_hlc;
     Report report;
     report.title = msg("Payment");
-    report.subject = t.payment ? events::best_reference(*t.payment) + ", " + base::text(t.payment->amount, true) : t.xid.short_text();
+    report.subject = t.payment ? events::best_reference(*t.payment) + ", " + events::amounts_text(*t.payment) : t.xid.short_text();
     report.summary = known.missing;
     report.facts = facts_of(known, t, reader);
     report.tables = {steps_table(steps_of(known, t, reader), known.view, begun, reader), evidence_table(known.view, t, reader),
@@ -272,7 +272,7 @@ Report of_request(const view::PaymentStory& story, const View& view, const Reade
     known.orders.orders = story.actions;
     Report report;
     report.title = msg("Payment");
-    report.subject = events::best_reference(*row.payment) + ", " + base::text(row.payment->amount, true);
+    report.subject = events::best_reference(*row.payment) + ", " + events::amounts_text(*row.payment);
     if (!story.complete_until.exact()) report.summary.push_back(view::incomplete_text(story.complete_until, reader.zone));
     report.facts.push_back({msg("state"), view::label(view::status_of(row, story.now_hlc))});
     report.facts.push_back({msg("submitted"), time_text(view::submitted_hlc(row), reader.zone)});

@@ -124,6 +124,8 @@ bool is_payment(const base::Digest128& paid, const events::Payment& payment, std
 std::string request_digest(const events::Payment& sent) {
     DigestInput text;
     text.add(digest_text(payment_digest(sent))).add(sent.type).add(sent.follows).add(sent.debtor.bic).add(sent.creditor.bic);
+    if (const events::TradeTerms* trade = sent.trade.get())
+        text.add(trade->instrument).add(trade->quantity).add(trade->price).add(trade->buyer_securities).add(trade->seller_securities);
     return digest_text(sha256(text.text()));
 }
 

@@ -8,6 +8,7 @@
 #include <span>
 #include <utility>
 
+#include "base/instrument.h"
 #include "events/clearing_leg.h"
 #include "events/closing.h"
 #include "events/iso_status.h"
@@ -97,10 +98,15 @@ class DataWriter {
     void personal(std::string_view name, std::string_view value) {
         if (m_encoding.full) m_json.text(name, value);
     }
+    void unit(base::Currency currency) {
+        m_json.text("currency", currency.is_instrument() ? "XXX" : currency.code());
+        if (currency.is_instrument()) m_json.text("instrument", base::instrument_id(currency));
+    }
+
     void money(std::string_view name, std::int64_t minor, base::Currency currency) {
         m_json.open(name, '{');
         m_json.text("minor", std::to_string(minor));
-        m_json.text("currency", currency.code());
+        unit(currency);
         m_json.close('}');
     }
     void account(NodeId node, const std::string& name, const std::string& number, const std::string& bank) {
@@ -162,7 +168,7 @@ class DataWriter {
         account(m_fact.node, m_record.kind == events::RecordKind::account_set ? m_record.text.english() : line.name(), line.account,
                 line.bank);
         personal("holder", line.holder);
-        m_json.text("currency", line.currency.code());
+        unit(line.currency);
         m_json.text("kind", word(line.kind));
         m_json.text("state", word(line.state));
         if (opened) money("opening_balance", line.posted_minor, line.currency);

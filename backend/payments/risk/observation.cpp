@@ -32,6 +32,7 @@ Account account_of(const Leg& leg) {
 }
 
 bool is_own(const Leg& leg) { return is_internal(leg.node, leg.account); }
+bool is_customer_money(const Leg& leg) { return !is_own(leg) && !leg.amount.currency.is_instrument(); }
 
 template <class Visit>
 void each_leg(const events::Payment& payment, const Visit& visit) {
@@ -49,7 +50,7 @@ CustomerLegs customer_legs(const events::Payment& payment, std::optional<base::C
     const auto rank = [](const Leg& leg) { return std::tuple(leg.moves_money(), leg.amount.minor, std::string_view(leg.account)); };
     CustomerLegs found;
     each_leg(payment, [&](const Leg& leg) {
-        if ((currency && leg.amount.currency != *currency) || is_own(leg)) return;
+        if ((currency && leg.amount.currency != *currency) || !is_customer_money(leg)) return;
         const Leg*& chosen = events::takes(leg.kind) ? found.payer : found.payee;
         if (!chosen || rank(leg) > rank(*chosen)) chosen = &leg;
         if (leg.moves_money()) (events::takes(leg.kind) ? found.taken : found.given) += leg.amount.minor;
@@ -67,7 +68,7 @@ CurrencyPart part_in(const events::Payment& payment, base::Currency currency, co
 }
 
 std::optional<Observation> from_legs(const events::Payment& payment, std::string_view key, std::int64_t at_ns) {
-    if (payment.legs.empty() || types::is_settlement_type(payment.type)) return std::nullopt;
+    if (payment.legs.empty() || payment.amount.currency.is_instrument() || types::is_settlement_type(payment.type)) return std::nullopt;
     const CustomerLegs all = customer_legs(payment, std::nullopt);
     const CurrencyPart first = part_in(payment, all.payer ? all.payer->amount.currency : payment.amount.currency, all);
     Observation seen{.key = key_hash(key),
@@ -81,7 +82,7 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
     each_leg(payment, [&](const Leg& leg) {
         if (const std::uint64_t id = account_id(leg); id != seen.payer.id && id != seen.payee.id) seen.others.push_back(account_of(leg));
         const auto covers = [&](const CurrencyPart& part) { return part.amount.currency == leg.amount.currency; };
-        if (!covers(first) && leg.moves_money() && !is_own(leg) && std::ranges::none_of(seen.other_currencies, covers))
+        if (!covers(first) && leg.moves_money() && is_customer_money(leg) && std::ranges::none_of(seen.other_currencies, covers))
             seen.other_currencies.push_back(part_in(payment, leg.amount.currency, all));
     });
     return seen;

@@ -52,7 +52,7 @@ struct Observation {
 // The same payment as the rules see it in one of its other currencies.
 Observation in_currency(Observation payment, const CurrencyPart& part);
 
-// Returns nothing if rules do not apply: to follow-ups, loans, and payments between the banks' own accounts.
+// Returns nothing if rules do not apply: to follow-ups, loans, transfers of securities, and payments between the banks' own accounts.
 std::optional<Observation> observe(const events::Payment& payment, std::int64_t at_ns);
 // `committed`: the caller knows that it has committed, although its state may not show that yet.
 std::optional<Observation> observe(const view::Transaction& transaction, bool committed);

@@ -37,6 +37,10 @@ Text contradiction_in(const events::Payment& payment, const IsAccountOf& is_acco
 }
 
 Text why_not_reversible(const Type& type, const events::Payment& payment, const IsAccountOf& is_account_of, const IsInternal& is_internal) {
+    if (events::is_margin(payment)) return msg("it belongs to a margin run, which is corrected as a whole");
+    if (std::ranges::any_of(events::other_amounts(payment), [](const events::Amount& other) { return other.currency.is_instrument(); }))
+        return payment.trade && type.name == return_type && type.goes_back() ? Text()
+                                                                             : msg("it would move the cash without the securities");
     if (!type.goes_back()) return {};
     if (Text why = parties_against_legs(payment, is_account_of); !why.empty()) return why;
     for (const events::Leg& leg : payment.legs) {

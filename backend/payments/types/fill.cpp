@@ -48,6 +48,18 @@ void name_parties(events::Payment& payment, const Type& type, const Asked& asked
     payment.creditor = to && (!type.begins() || type.asks_payee()) ? to->party : own(true);
 }
 
+base::Result<> return_securities(events::Payment& reversal, const events::Payment& trade) {
+    if (reversal.amount != trade.amount)
+        return invalid_argument(msg("a trade can only be returned in full; for a part of it, settle an opposite trade"));
+    for (events::Leg leg : trade.legs) {
+        if (!leg.amount.currency.is_instrument()) continue;
+        leg.kind = leg.kind == LegKind::debit ? LegKind::credit : LegKind::debit;
+        leg.exempt = leg.kind == LegKind::debit;
+        reversal.legs.push_back(std::move(leg));
+    }
+    return base::Ok{};
+}
+
 }  // namespace
 
 std::string own_account(base::NodeId bank, const std::string& own) { return bank.name() + "/" + own; }
@@ -132,6 +144,8 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
     if (asked.left)  // the debits may exceed the requested amount
         if (Text why = beyond_rest(*asked.left, {taken_by(payment, payment.amount.currency), payment.amount.currency}); !why.empty())
             return base::failed_precondition(std::move(why));
+    if (asked.left && asked.left->payment->trade)
+        if (const auto added = return_securities(payment, *asked.left->payment); !added) return added.error();
     name_parties(payment, type, asked);
     if (auto valid = events::validate(payment); !valid) return valid.error();
     return payment;

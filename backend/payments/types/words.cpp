@@ -16,6 +16,8 @@ struct TypeWords {
 };
 constexpr TypeWords type_words[] = {
     {"transfer", translatable("Transfer"), translatable("paid")},
+    {"trade", translatable("Trade"), translatable("settled")},
+    {"variation-margin", translatable("Variation margin"), translatable("paid")},
     {"top-up", translatable("Top up"), translatable("topped up")},
     {"withdraw", translatable("Withdraw"), translatable("withdrawn from the wallet")},
     {"deposit", translatable("Deposit"), translatable("deposited")},

@@ -7,6 +7,7 @@
 #include "payments/types/fill.h"
 #include "service/accounts/client_legs.h"
 #include "service/host/act_parts.h"
+#include "view/queries/instruments.h"
 
 namespace indoubt::operators {
 
@@ -20,6 +21,9 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
         return host.hub().with_view([&](const view::View& view) { return view::own_account(view, node, purpose, currency); });
     };
     if (std::string name = known(); !name.empty()) return name;
+    if (auto registered = host.hub().with_view([&](const view::View& view) { return view::require_registered(view, currency); });
+        !registered)
+        return registered.error();
     const auto note = daemon_note(msg("open accounts"), msg("an account of the bank itself, for the first payment that needs it"));
     base::Error refused;
     for (const bool further : {false, true}) {  // the participant rejects a name that exists in another currency

@@ -146,6 +146,9 @@ Result<statements::LedgerStatement> statement_page(Host& host, const statements:
         return base::unavailable(msg("the service is behind in processing events; try again"));
     const auto row = host.hub().with_view([&](const view::View& view) { return account_named(view, query.account, query.node); });
     if (!row) return row.error();
+    if (row->currency.is_instrument())
+        return base::failed_precondition(
+            msg("account %1 holds securities, and a statement covers only money; see the account's history", row->account));
     const auto cursor = statement_cursor(host, *row, query.page_token);
     if (!cursor) return cursor.error();
     const auto past = host.past_account(row->node, row->account, statement_page_payments, cursor->below_lsn);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/instrument.h"
 #include "base/text.h"
 #include "events/clearing_leg.h"
 #include "service/accounts/account_settings.h"
@@ -16,6 +17,7 @@
 #include "service/payments/account_resolver.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/accounts/account_line.h"
+#include "view/queries/instruments.h"
 
 namespace indoubt::operators {
 namespace {
@@ -32,8 +34,11 @@ base::Error in_line(std::size_t index, base::Error error) {
 Result<events::AccountLine> valid_line(RequestedAccount&& given) {
     constexpr std::size_t bytes_max = base::limits::text_bytes_max;
     events::AccountLine line = std::move(given.line);
-    const auto currency = base::Currency::parse_any(given.currency);
-    if (!currency) return in_field("currency", currency.error());
+    const bool is_money = given.instrument.empty();
+    if (!is_money && !given.currency.empty())
+        return in_field("currency", base::invalid_argument(msg("cannot be given together with an instrument")));
+    const auto currency = is_money ? base::Currency::parse_any(given.currency) : base::parse_instrument_id(given.instrument);
+    if (!currency) return in_field(is_money ? "currency" : "instrument", currency.error());
     line.currency = *currency;
     if (line.account.empty() || line.account.size() > bytes_max)
         return base::invalid_argument(msg("account: must be 1 to %1 bytes", bytes_max));
@@ -72,6 +77,7 @@ Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& 
             if (auto one = is_nowhere_else(view, node, line.account); !one)
                 return in_line(i, {one.error().code, "account: " + one.error().message});
         }
+        if (auto known = view::check_new_holding(view, node, line); !known) return known;
         if (auto fits = fits_its_kind(node, line); !fits) return in_line(i, fits.error());
         if (line.posted_minor != 0 && line.account == events::clearing_account(node, line.currency))
             if (const auto lost = view.account(node, line.account); lost && lost->unopened && lost->kind == events::AccountKind::mirror)

@@ -16,6 +16,7 @@ struct RequestedAccount {
     events::AccountLine line;  // without its currency
     std::string currency;
     bool known_kind = true;  // false if the request names a kind that this version does not have
+    std::string instrument = {};
 };
 struct OpenedAccounts {
     std::uint64_t count = 0;

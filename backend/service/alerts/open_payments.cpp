@@ -37,7 +37,8 @@ OpenPaymentFigures measure_open_payments(const view::View& view, const std::vect
             if (!one->payment)
                 unknown.insert(branch.node);
             else
-                for (const auto& [currency, minor] : events::held_of(*one->payment, branch.node)) held[currency][branch.node] += minor;
+                for (const auto& [currency, minor] : events::held_of(*one->payment, branch.node))
+                    if (!currency.is_instrument()) held[currency][branch.node] += minor;
         }
     }
 

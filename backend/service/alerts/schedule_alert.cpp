@@ -27,6 +27,16 @@ Text failures_text(const view::ScheduledRow& latest, std::size_t count) {
     return msg("%1 payments were not paid, most recently %2, scheduled for %3 (%4)", count, reference, latest.due(), reason);
 }
 
+// The reference of a margin payment names its member. `text` has that of the last failure.
+Text with_margin_members(const Text& text, const std::vector<view::ScheduledRow>& failures) {
+    std::vector<Text> references;
+    for (auto row = std::next(failures.rbegin()); row != failures.rend() && references.size() < failures_in_filter_most; ++row)
+        if (events::is_margin(*row->payment()))
+            references.push_back(
+                base::verbatim(std::string(base::beginning(row->payment()->refs.reference, failure_reference_bytes_most))));
+    return references.empty() ? text : msg("%1; the others include %2", text, base::join(references));
+}
+
 // Selects the last attempts of the most recent failures. A payment that expired has none.
 std::string failures_filter(const std::vector<view::ScheduledRow>& failures) {
     std::string xids;
@@ -53,7 +63,7 @@ std::optional<events::Alert> ScheduleAlert::update(const view::View& view, base:
     std::erase_if(failures, [this](const view::ScheduledRow& row) {
         const bool failed = row.end() == events::ParkedEnd::refused || row.end() == events::ParkedEnd::expired;
         const bool never_accepted = row.in_review() || row.scheduled->parking->reason == events::ParkingReason::risk;
-        if (row.end() == events::ParkedEnd::refused && never_accepted) return true;
+        if (row.end() == events::ParkedEnd::refused && never_accepted && !events::is_margin(*row.payment())) return true;
         if (failed && row.queued() && !events::is_end_after_loss(*row.over)) return true;  // The feed has answered its sender.
         return !failed || failed_ns(row) <= m_acknowledged_ns;
     });
@@ -61,7 +71,7 @@ std::optional<events::Alert> ScheduleAlert::update(const view::View& view, base:
     std::stable_sort(failures.begin(), failures.end(), [](const auto& a, const auto& b) { return a.over->at_ns < b.over->at_ns; });
     if (m_since_ns == 0) m_since_ns = std::max(failures.front().over->at_ns, m_acknowledged_ns + 1);
     for (const view::ScheduledRow& row : failures) m_reported_ns = std::max(m_reported_ns, failed_ns(row));
-    const Text text = failures_text(failures.back(), failures.size());
+    const Text text = with_margin_members(failures_text(failures.back(), failures.size()), failures);
     if (text == m_text) return std::nullopt;
     m_text = text;
     return events::Alert{events::schedule_alert_rule, m_since_ns, true, text, failures_filter(failures)};

@@ -5,12 +5,16 @@
 #include "view/export/fields.h"
 #include "wire/by_fields.h"
 #include "wire/codec.h"
+#include "base/instrument.h"
 
 namespace indoubt::operators {
 
 void to_message(const events::Amount& amount, v1::Amount& out) {
     out.set_minor(amount.minor);
-    out.set_currency(amount.currency.code());
+    if (amount.currency.is_instrument())
+        out.set_instrument(base::instrument_id(amount.currency));
+    else
+        out.set_currency(amount.currency.code());
 }
 
 void to_message(const Xid& xid, v1::Xid& out) {
@@ -86,7 +90,7 @@ RequestedAccount from_message(const v1::AccountLine& message) {
     line.ceiling_minor = message.ceiling_minor();
     line.day_limit_minor = message.day_limit_minor();
     line.aliases = message.aliases();
-    return {std::move(line), message.currency(), v1::AccountKind_IsValid(message.kind())};
+    return {std::move(line), message.currency(), v1::AccountKind_IsValid(message.kind()), message.instrument()};
 }
 
 }  // namespace indoubt::operators

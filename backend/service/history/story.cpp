@@ -113,7 +113,8 @@ class StoryReader {
         const std::string& reference = view::shared_reference(*own.payment);
         view::Filter alike = view::with_account(own.payment->debtor.account);
         const auto amount = own.payment->amount;
-        if (const auto exact = view::Filter::parse("amount:" + base::decimal_text(amount.minor, amount.currency.minor_digits(), false)))
+        if (const auto exact = view::Filter::parse("amount:" + base::decimal_text(amount.minor, amount.currency.minor_digits(), false));
+            exact && !amount.currency.is_instrument())
             alike = alike.with(*exact);
         const std::string unfinished = "state:scheduled,held,in-progress,stuck,forced,damaged,dismissed";
         const std::string paid = "state:paid,partly-refunded,authorised,captured";

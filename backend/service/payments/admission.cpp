@@ -17,6 +17,7 @@
 #include "service/history/payment_history.h"
 #include "service/payments/account_resolver.h"
 #include "service/payments/series_admission.h"
+#include "service/payments/trade_admission.h"
 #include "view/fold/causes/reachability.h"
 #include "view/queries/payment_status.h"
 
@@ -108,6 +109,12 @@ Result<> validate_and_sign(PaymentRequest& request) {
     if (payment.idempotency_key.empty())
         return base::invalid_argument(
             msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));
+    if (payment.trade) {
+        if (auto valid = check_trade_request(payment); !valid) return valid;
+        payment.type = events::trade_type;
+    }
+    if (payment.recurrence && payment.recurrence->is_loan() && payment.amount.currency.is_instrument())
+        return base::invalid_argument(msg("a loan must be in a currency; securities cannot be lent"));
     const bool names_an_account = !payment.debtor.account.empty() || !payment.creditor.account.empty();
     if (payment.legs.empty() && payment.type.empty() && payment.follows.empty() && names_an_account) payment.type = "transfer";
     const bool typed = needs_expansion(payment);
@@ -171,7 +178,7 @@ void PaymentAdmission::stop() {
     m_risk.stop();
 }
 
-// Every branch but the second continues in admit(): after the check for duplicates, the payout or the expansion of the type.
+// Every branch but the second continues in admit(): after the check for duplicates, the payout, the trade or the expansion of the type.
 Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCallback progress) {
     if (auto valid = validate_and_sign(request); !valid) return valid;
     if (events::comes_from_file(request.payment))
@@ -179,7 +186,9 @@ Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCal
     else if (const auto withdrawn = withdrawn_before(m_admission.m_host, request.payment))
         progress(*withdrawn);
     else if (request.payment.recurrence && request.payment.recurrence->is_loan())
-        return m_admission.open_loan(std::move(request), std::move(progress));
+        return m_admission.prepare_and_admit(prepare_payout, std::move(request), std::move(progress));
+    else if (request.payment.trade)
+        return m_admission.prepare_and_admit(prepare_trade, std::move(request), std::move(progress));
     else if (needs_expansion(request.payment))
         m_admission.m_types.expand(std::move(request.payment), std::move(request.protocol), progress);
     else
@@ -213,10 +222,10 @@ Result<> PaymentAdmission::submit_internal(events::PaymentPtr payment, std::opti
     return admit(std::move(payment), std::move(protocol), std::move(progress), LegsBy::service);
 }
 
-Result<> PaymentAdmission::open_loan(PaymentRequest&& request, ProgressCallback progress) {
-    const bool queued = m_worker.run([this, request = std::move(request), progress = std::move(progress)] {
-        const auto payout = prepare_payout(m_host, request.payment);
-        const Result<> sent = payout ? submit_internal(*payout, request.protocol, progress) : payout.error();
+Result<> PaymentAdmission::prepare_and_admit(Prepare prepare, PaymentRequest&& request, ProgressCallback progress) {
+    const bool queued = m_worker.run([this, prepare = std::move(prepare), request = std::move(request), progress = std::move(progress)] {
+        const auto payment = prepare(m_host, request.payment);
+        const Result<> sent = payment ? submit_internal(*payment, request.protocol, progress) : payment.error();
         if (!sent) progress(failed_with(sent.error()));
     });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
@@ -249,6 +258,7 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
                                  LegsBy by, Waited waited) {
     auto named = resolve_accounts(m_host, payment);
     if (!named) return named.error();
+    if (auto held = check_securities_legs(m_host.facts().shape, *named->payment); !held) return held;
     if (by == LegsBy::client)
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
     if (waited == Waited::not_yet && (m_slowed != 0 || m_overloaded()))

@@ -58,7 +58,9 @@ class PaymentAdmission {
     enum class LegsBy : std::uint8_t { client, service };
     enum class Waited : std::uint8_t { not_yet, for_history, for_banks };
 
-    Result<> open_loan(PaymentRequest&& request, ProgressCallback progress);
+    using Prepare = std::function<Result<events::PaymentPtr>(Host&, const events::Payment&)>;
+
+    Result<> prepare_and_admit(Prepare prepare, PaymentRequest&& request, ProgressCallback progress);
     void check_preview(std::vector<PreviewedRow> rows);
     NextStep admission_of(LegsBy by);
     Result<> admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,

@@ -141,7 +141,7 @@ base::WideSum least_minor(const view::FilterDecimal& decimal, base::Currency cur
 }
 
 std::string sql_amount(const FilterValue& value, view::Compare compare, base::Currency currency) {
-    if (!value.currency.empty() && value.currency != currency) return "0";
+    if (currency.is_instrument() || (!value.currency.empty() && value.currency != currency)) return "0";
     const base::WideSum low = value.low_decimal ? least_minor(*value.low_decimal, currency, compare == view::Compare::more) : sql_lowest;
     const base::WideSum high =
         value.high_decimal ? least_minor(*value.high_decimal, currency, compare != view::Compare::less) - 1 : sql_highest;

@@ -103,7 +103,7 @@ PaymentColumns columns_of(const view::Transaction& payment) {
             .age = payment.open() ? 0 : payment.age_ns(0),
             .due = payment.next_due_ns(),
             .amount = amount.minor,
-            .currency = amount.currency.packed(),
+            .currency = static_cast<std::int64_t>(amount.currency.packed()),
             .state = static_cast<std::int64_t>(payment.state),
             .flags = flags_of(payment)};
 }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "base/instrument.h"
 #include "storage/read_model/schema.h"
 
 namespace indoubt::read_model {
@@ -36,7 +37,7 @@ std::vector<SortTerm> sort_terms(const view::PaymentQuery& query, const view::Pa
                      number}};
         case SortField::amount:
             return {missing("flags & " + std::to_string(flag::no_content)),
-                    {"currency", std::to_string(base::Currency::of(cursor.text).packed())},
+                    {"currency", std::to_string(base::unit_of_sort_text(cursor.text).packed())},
                     {"amount", number}};
         case SortField::due:
             return {missing("due = 0 OR flags & " + std::to_string(flag::no_content)),

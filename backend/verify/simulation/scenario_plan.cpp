@@ -13,6 +13,7 @@
 #include "verify/simulation/scheduler.h"
 #include "verify/simulation/shape.h"
 #include "wire/first_parse_error.h"
+#include "base/instrument.h"
 
 namespace indoubt::simulation {
 
@@ -155,7 +156,7 @@ class Planner {
     Result<PlannedAccounts> accounts(NodeId node, const google::protobuf::RepeatedPtrField<v1::Scenario::Account>& given) {
         std::vector<events::AccountLine> lines;
         for (const auto& account : given) {
-            const auto currency = base::Currency::parse_any(account.currency());
+            const auto currency = base::parse_unit(account.currency());
             if (!currency) return in("account " + account.account(), currency.error());
             if (account.account().empty() || account.account().size() > base::limits::text_bytes_max)
                 return invalid_argument("an account name must have 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes");
@@ -278,7 +279,7 @@ class Planner {
                                                                                            "check, own-out or own-in, not \"" + given.kind() + "\"");
             const auto node = member(given.node());
             if (!node) return in("pay", node.error());
-            const auto currency = base::Currency::parse_any(given.currency().empty() ? pay.currency() : given.currency());
+            const auto currency = base::parse_unit(given.currency().empty() ? pay.currency() : given.currency());
             if (!currency) return in("pay", currency.error());
             const auto amount = base::parse_amount(given.amount(), *currency);
             if (!amount) return in("pay", amount.error());

@@ -351,6 +351,11 @@ static Sentences words_on_state(const view::View& view, const view::Transaction&
 
 Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     Sentences words = words_on_state(view, t, attempts);
+    for (const events::Amount& other : t.payment ? events::other_amounts(*t.payment) : std::vector<events::Amount>()) {
+        const std::string first = base::text(t.payment->amount), second = base::text(other);
+        words.push_back(other.currency.is_instrument() ? msg("This concerns the trade of %1 against %2.", second, first)
+                                                       : msg("This payment has two amounts: %1 and %2.", first, second));
+    }
     for (Finding& finding : related_findings(t, attempts))
         if (!finding.customer.empty()) words.push_back(std::move(finding.customer));
     return words;

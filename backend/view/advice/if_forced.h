@@ -22,6 +22,7 @@ struct Wrong {
     std::vector<base::NodeId> branches;  // their outcome contradicts the decision
     events::Sums differs;                // the sum of the legs booked in that case; positive: a surplus; balanced currencies are omitted
     events::Sums stake;                  // what these branches would have moved, or should not have
+    Text exposed = {};  // of a trade or an exchange: who has given one leg without receiving the other; empty if nobody has
     bool none() const { return branches.empty() && differs.empty(); }
 };
 Wrong wrong_after(const view::Transaction& payment, events::Outcome decision, const Forcing& forcing);

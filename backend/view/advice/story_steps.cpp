@@ -92,7 +92,7 @@ std::string_view word(StoryStep::Kind kind) {
 std::vector<StoryStep> steps_of(const view::PaymentStory& story) {
     std::vector<StoryStep> steps;
     const auto amount_and_status = [&](const view::Transaction& row) {
-        return msg("%1, %2", base::text(row.payment->amount), view::label(view::status_of(row, story.now_hlc)));
+        return msg("%1, %2", events::amounts_text(*row.payment), view::label(view::status_of(row, story.now_hlc)));
     };
     if (story.original)
         steps.push_back(

@@ -5,6 +5,7 @@
 
 #include "view/advice/closing.h"
 #include "view/advice/evidence.h"
+#include "view/advice/if_forced.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/view.h"
 
@@ -108,6 +109,10 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
             msg("%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.", report.way);
     for (const view::Branch& branch : transaction.branches)
         if (branch.in_doubt() && outcome_at(branch) == Outcome::none && reached(view, branch.node)) plan.to_force.push_back(branch.node);
+    const Text exposed =
+        wrong_after(transaction, wanted == Outcome::commit ? Outcome::abort : Outcome::commit, {wanted, plan.to_force}).exposed;
+    if (!exposed.empty() && advice.toward != wanted)
+        report.way = msg("%1 If an unreachable bank follows the opposite decision, %2.", report.way, exposed);
     return plan;
 }
 

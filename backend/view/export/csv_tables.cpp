@@ -110,7 +110,7 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
 
 CsvCells whole_payment_heads() {
     CsvCells heads = payment_heads();
-    heads.insert(heads.end(), {"payment_state", "attempts", "execution_date", "type"});
+    heads.insert(heads.end(), {"payment_state", "attempts", "execution_date", "type", "other_amounts"});
     return heads;
 }
 
@@ -119,6 +119,9 @@ CsvCells whole_payment_cells(const Transaction& row, std::int64_t now_hlc, const
     cells.insert(cells.end(), {std::string(word(status_of(row, now_hlc))), std::to_string(attempts_of(row)),
                                row.payment ? row.payment->execution_date : std::string()});
     cells.emplace_back(row.payment ? types::type_of(*row.payment) : std::string_view());
+    std::string& others = cells.emplace_back();
+    if (row.payment)
+        for (const events::Amount& other : events::other_amounts(*row.payment)) others += (others.empty() ? "" : " / ") + base::text(other);
     return cells;
 }
 

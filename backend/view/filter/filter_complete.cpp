@@ -71,7 +71,7 @@ void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, 
         if (field.field == FilterField::uetr) offer(payment.refs.uetr);
         if (field.field == FilterField::file) offer(payment.refs.file);
         if (field.field == FilterField::party) offer(payment.debtor.name), offer(payment.creditor.name);
-        if (field.field == FilterField::currency) offer(payment.amount.currency.code());
+        if (field.field == FilterField::currency && !payment.amount.currency.is_instrument()) offer(payment.amount.currency.code());
         if (field.field == FilterField::bic) offer(payment.debtor.bic), offer(payment.creditor.bic);
     }
     for (const std::string& text : seen) completion.candidates.push_back({quoted(text), {}});

@@ -169,6 +169,7 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
 }  // namespace
 
 bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency) {
+    if (currency.is_instrument()) return false;
     for (const FilterValue& value : term.values) {
         if (!value.currency.empty() && value.currency != currency) continue;
         bool good = true;

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/instrument.h"
 #include "events/lock_blockers.h"
 #include "events/references.h"
 #include "view/fold/text_match.h"
@@ -57,7 +58,7 @@ std::string awaited_lock_of(const Transaction& payment) {
 }
 
 PaymentKey content_key(const events::Payment& content, const Transaction& payment, SortField field) {
-    const auto amount = [&](std::int64_t minor) { return PaymentKey{false, content.amount.currency.code(), minor, {}}; };
+    const auto amount = [&](std::int64_t minor) { return PaymentKey{false, base::unit_sort_text(content.amount.currency), minor, {}}; };
     switch (field) {
         case SortField::best_reference:
             return text_key(events::best_reference(content));

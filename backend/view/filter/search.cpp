@@ -49,7 +49,7 @@ SearchWord::SearchWord(std::string_view text, bool alone) : m_needle(text), m_he
 }
 
 bool SearchWord::fits_amount(const events::Amount& amount) const {
-    if (m_decimals.empty() || m_minor[static_cast<std::size_t>(amount.currency.minor_digits())] != amount.minor) return false;
+    if (m_decimals.empty() || amount.currency.is_instrument() || m_minor[static_cast<std::size_t>(amount.currency.minor_digits())] != amount.minor) return false;
     return m_currency.empty() || amount.currency == m_currency;
 }
 

@@ -79,7 +79,7 @@ class View {
     bool has_other_account_names() const;  // some account is called NUMBER@BANK, or has had an alias
     std::optional<std::int64_t> balance_at(NodeId node, std::string_view account, std::int64_t hlc) const;  // nothing: not known, or not open then
     std::vector<Posting> postings(NodeId node, std::string_view account) const;  // those seen, oldest first
-    std::map<Currency, std::int64_t> sums() const;
+    std::map<Currency, std::int64_t> sums() const;            // of money, without instruments
     std::vector<FaultRow> faults() const;
     const std::vector<AlertRow>& alerts() const;              // rules that ring, first come first
     std::vector<CutLink> cuts() const;                        // for every payment; two that undo each other's direction are one

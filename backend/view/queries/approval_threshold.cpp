@@ -11,7 +11,7 @@ namespace indoubt::view {
 // Checks every currency that moves, because a payment in euros may be funded in dollars.
 std::optional<events::Amount> second_above(const std::vector<events::Amount>& limits, const Transaction& payment) {
     if (limits.empty()) return std::nullopt;
-    if (!payment.payment) return limits.front();  // the amount is unknown
+    if (!payment.payment || payment.payment->amount.currency.is_instrument()) return limits.front();  // the value is unknown
     events::Stake stake;
     std::set<base::NodeId> nodes;
     for (const events::Leg& leg : payment.payment->legs)

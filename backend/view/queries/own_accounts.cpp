@@ -19,7 +19,7 @@ events::AccountKind own_kind(std::string_view purpose) {
 
 events::AccountLine own_line(NodeId node, std::string_view purpose, Currency currency, bool further) {
     events::AccountLine line;
-    line.account = node.name() + "/" + std::string(purpose) + (further ? "-" + currency.code() : "");
+    line.account = node.name() + "/" + std::string(purpose) + (further || currency.is_instrument() ? "-" + currency.code() : "");
     line.holder = node.name() + " " + std::string(purpose);
     line.currency = currency;
     line.kind = own_kind(purpose);

@@ -46,7 +46,7 @@ bool repeats(const Transaction& tx, const Transaction& other) {
         (tx.payment->debtor.account != other.payment->debtor.account || tx.payment->creditor.account != other.payment->creditor.account))
         return false;
     return tx.payment && other.payment && tx.payment->amount == other.payment->amount && shares(tx, other, events::LegKind::debit) &&
-           shares(tx, other, events::LegKind::credit);
+           shares(tx, other, events::LegKind::credit) && events::other_amounts(*tx.payment) == events::other_amounts(*other.payment);
 }
 
 const std::string& shared_reference(const events::Payment& payment) {

@@ -223,11 +223,7 @@ struct PayloadCodec::Reader : events::ByType<Reader> {
         const std::uint8_t index = byte();
         x = index == 255 ? NodeId{} : rows.m_nodes[index];
     }
-    void get(base::Currency& x) {
-        const std::uint64_t packed = varint();
-        const char code[3] = {static_cast<char>(packed >> 16), static_cast<char>(packed >> 8), static_cast<char>(packed)};
-        x = packed == 0 ? base::Currency{} : base::Currency::of(std::string_view(code, 3));
-    }
+    void get(base::Currency& x) { x = base::Currency::from_packed(varint()); }
     void get(std::string& x) {
         if (&x == account)
             if (const std::uint64_t known = varint(); known != 0) {

@@ -40,7 +40,8 @@ void add(Volumes& volumes, const Volumes& added) {
 }
 
 Volume volume_of(const view::Transaction& payment) {
-    const base::Amount amount = payment.payment ? payment.payment->amount : base::Amount{};
+    const base::Amount amount =
+        payment.payment && !payment.payment->amount.currency.is_instrument() ? payment.payment->amount : base::Amount{};
     return {{amount.currency, amount.minor}, 1};
 }
 

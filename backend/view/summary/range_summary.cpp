@@ -7,6 +7,7 @@
 namespace indoubt::summary {
 
 void add(Sums& sums, base::Currency currency, base::WideSum minor) {
+    if (currency.is_instrument()) return;
     auto place = std::ranges::find_if(sums, [&](const Sum& sum) { return !(sum.currency < currency); });
     if (place == sums.end() || place->currency != currency) place = sums.insert(place, Sum{currency, 0});
     place->minor += minor;

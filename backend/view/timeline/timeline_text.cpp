@@ -105,7 +105,7 @@ class Sheet {
     void heading() {
         std::string line;
         if (m_model.payment) {
-            line = events::best_reference(*m_model.payment) + "  " + base::text(m_model.payment->amount, true);
+            line = events::best_reference(*m_model.payment) + "  " + events::amounts_text(*m_model.payment);
             if (!m_model.payment->debtor.name.empty()) line += "  " + m_model.payment->debtor.name + " -> " + m_model.payment->creditor.name;
         }
         const bool over = m_model.state == PaymentState::committed || m_model.state == PaymentState::aborted;

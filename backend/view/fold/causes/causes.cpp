@@ -69,7 +69,7 @@ void sum_up(Cause& cause, std::vector<const Transaction*>& payments) {
     for (const Transaction* tx : payments) {
         cause.payments.push_back(tx->xid);
         for (const auto& [currency, minor] : cause.kind == Kind::damage ? known_damage_sums(*tx) : tx->held())
-            if (minor != 0) events::add(cause.held_minor, currency, minor);
+            if (minor != 0 && !currency.is_instrument()) events::add(cause.held_minor, currency, minor);
     }
 }
 

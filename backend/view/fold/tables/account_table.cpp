@@ -97,7 +97,8 @@ void AccountTable::set(NodeId node, const events::AccountLine& line, std::int64_
 
 std::map<Currency, std::int64_t> AccountTable::sums() const {
     std::map<Currency, std::int64_t> sums;
-    for (const auto& [currency, sum] : m_sums) sums[currency] = base::saturated(sum);
+    for (const auto& [currency, sum] : m_sums)
+        if (!currency.is_instrument()) sums[currency] = base::saturated(sum);
     return sums;
 }
 

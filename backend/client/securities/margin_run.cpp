@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/securities/margin_run.h"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "base/check.h"
+#include "base/limits.h"
+#include "client/api/named_account.h"
+#include "client/api/operator_client.h"
+#include "client/securities/stored_payments.h"
+#include "events/clearing_leg.h"
+#include "payments/files/text.h"
+#include "view/fold/accounts/account_identity.h"
+#include "view/fold/outcomes/booked_result.h"
+
+namespace indoubt::securities {
+namespace {
+
+constexpr const char *margin_filter = "type:variation-margin", *date_entry = "margin_date", *figures_entry = "margin_figures";
+
+view::AccountId id_of(const view::AccountRow& row) { return {row.node, row.account}; }
+
+std::string key_prefix(const std::string& date, const view::AccountId& house, const view::AccountId& member) {
+    const std::uint64_t accounts =
+        base::Hasher().add(house.node.packed()).add(house.name).add(member.node.packed()).add(member.name).value();
+    return fmt::format("{}{}/{:016x}-", events::margin_key_prefix, date, accounts);
+}
+
+std::string margin_key(const MarginDay& day, const MarginLine& line) {
+    return key_prefix(day.date, id_of(day.house), id_of(line.member)) + std::to_string(line.next_number);
+}
+
+// It depends only on the amounts, so the same files in another order or format have the same digest.
+std::string figures_digest(const MarginDay& day) {
+    base::Hasher hasher;
+    for (const auto& [member, due_minor] : day.calls)
+        if (due_minor != 0) hasher.add(member.node.packed()).add(member.account).add(static_cast<std::uint64_t>(due_minor));
+    return fmt::format("{:016x}", hasher.value());
+}
+
+// What has become of one idempotency key. Of several attempts, the highest result counts.
+struct MarginPayment {
+    enum class Standing : std::uint8_t { failed, pending, spent, paid };  // spent: it is unpaid, and its key cannot be used again
+    Standing standing = Standing::failed;
+    Text detail = {};
+    std::int64_t at_ns = 0, minor = 0;
+    view::AccountId member = {};
+    std::string date = {}, figures = {};
+
+    bool is_unpaid() const { return standing == Standing::failed || standing == Standing::spent; }
+};
+using Standing = MarginPayment::Standing;
+using MarginHistory = std::map<std::string, MarginPayment>;
+
+void add_to_history(MarginHistory& history, const view::AccountId& house, const events::Payment& payment, MarginPayment entry) {
+    for (const auto* legs : {&payment.legs, &payment.elsewhere})
+        for (const events::Leg& leg : *legs) {
+            if (view::identity_of(leg) == house || events::keeps_position(leg)) continue;
+            entry.member = view::identity_of(leg);
+            entry.minor = leg.signed_minor();
+        }
+    for (const auto& [key, value] : payment.metadata) {
+        if (key == date_entry) entry.date = value;
+        if (key == figures_entry) entry.figures = value;
+    }
+    const bool of_house = payment.idempotency_key.starts_with(key_prefix(entry.date, house, entry.member));
+    if (!of_house) return;
+    MarginPayment& known = history[payment.idempotency_key];
+    if (entry.standing >= known.standing) known = std::move(entry);
+}
+
+MarginPayment standing_of(const view::Transaction& attempt) {
+    const view::BookedResult result = view::booked_result(attempt);
+    if (result == view::BookedResult::kept_rollback) return {Standing::spent, {}, attempt.begun_hlc};
+    if (result == view::BookedResult::dismissed)
+        return {Standing::paid,
+                msg("the damage of %1 was dismissed, so it counts as settled by hand; check the accounts", attempt.xid.short_text()),
+                attempt.begun_hlc};
+    const events::Outcome outcome = view::booked_outcome(attempt);
+    if (outcome == events::Outcome::none)
+        return {Standing::pending, msg("%1 is not resolved", attempt.xid.short_text()), attempt.begun_hlc};
+    return {outcome == events::Outcome::commit ? Standing::paid : Standing::failed, {}, attempt.begun_hlc};
+}
+
+// The schedule is read first, so that a payment that starts in between is seen at least once.
+Result<MarginHistory> read_margin_history(client::OperatorClient& client, const MarginDay& day) {
+    const auto schedule = read_schedule(client, margin_filter);
+    if (!schedule) return schedule.error();
+    if (day.date > schedule->today) return base::invalid_argument(msg("the prices are dated %1, which is in the future", day.date));
+    MarginHistory history;
+    for (const auto& [key, row] : schedule->by_key) {
+        const bool ended = row.state != "waiting" && row.state != "started";
+        const Text detail = ended ? row.reason : row.why == "review" ? msg("held for review") : msg("it is accepted, but has not finished");
+        const bool keeps_key = row.why == "review" && row.state != "expired";  // A user has rejected or cancelled a held payment.
+        add_to_history(history, id_of(day.house), *row.payment,
+                       {!ended      ? Standing::pending
+                        : keeps_key ? Standing::spent
+                                    : Standing::failed,
+                        detail, row.parked_ns});
+    }
+    const auto read = client.export_payments({.filter = margin_filter}, [&](const auto& rows) {
+        for (const view::TransactionPtr& row : rows)
+            if (MarginPayment entry = standing_of(*row); entry.standing != Standing::failed)
+                add_to_history(history, id_of(day.house), *row->payment, std::move(entry));
+        return true;
+    });
+    if (!read) return read.error();
+    if (!read->complete_until.exact())
+        return base::unavailable(
+            msg("it is unknown what has been paid, because %1; repeat the run later", view::cause_text(read->complete_until)));
+    return history;
+}
+
+// The numbers can have gaps, because the schedule forgets a spent key after some weeks.
+Result<> apply_history(const MarginDay& day, const MarginHistory& history, MarginLine& line) {
+    const std::string prefix = key_prefix(day.date, id_of(day.house), id_of(line.member));
+    std::map<std::uint32_t, const MarginPayment*> numbered;
+    for (auto found = history.lower_bound(prefix); found != history.end() && found->first.starts_with(prefix); ++found)
+        numbered[static_cast<std::uint32_t>(std::strtoul(found->first.c_str() + prefix.size(), nullptr, 10))] = &found->second;
+    for (const auto& [number, payment] : numbered) {
+        const bool is_outdated = payment->is_unpaid() && payment->minor != line.open_minor();
+        line.detail = is_outdated ? Text() : payment->detail;
+        if (payment->standing == Standing::pending) line.pending_minor = payment->minor;
+        if (payment->standing == Standing::paid && !base::add_minor(line.settled_minor, payment->minor))
+            return base::invalid_argument(msg("the amount is too large"));
+        line.next_number = payment->standing >= Standing::spent ? number + 1 : number;
+    }
+    return base::Ok{};
+}
+
+// A day's amounts sum to zero, so whatever was collected beyond its payouts is still owed to members. An overdraft is not the house's own
+// money.
+Result<> check_cover(client::OperatorClient& client, const MarginHistory& history, MarginRun& run) {
+    std::map<std::string, base::WideSum> surpluses;
+    for (const auto& [key, payment] : history)
+        if (payment.standing == Standing::paid && payment.date != run.day.date) surpluses[payment.date] -= payment.minor;
+    for (const auto& [date, surplus] : surpluses) run.reserved_minor += std::max<base::WideSum>(surplus, 0);
+    base::WideSum payouts = 0;
+    for (const MarginLine& line : run.lines) payouts += std::max({line.open_minor(), line.pending_minor.value_or(0), std::int64_t{0}});
+    const auto house = client::one_account(client, run.day.house.account, run.day.house.node);
+    if (!house) return house.error();
+    const base::WideSum funds = std::min(house->available_minor(), house->posted_minor - house->held_minor) - run.reserved_minor;
+    run.lacking_minor = payouts == 0 ? 0 : std::max<base::WideSum>(payouts - funds, 0);
+    return base::Ok{};
+}
+
+Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day) {
+    const auto history = read_margin_history(client, day);
+    if (!history) return history.error();
+    std::map<view::AccountId, MarginLine> lines;
+    for (const MarginCall& call : day.calls) lines.emplace(id_of(call.member), MarginLine{call});
+    MarginRun run{day};
+    const std::string figures = figures_digest(day);
+    const MarginPayment* last = nullptr;
+    for (const auto& [key, payment] : *history) {
+        if (payment.date > day.date && run.next_date.empty()) run.next_date = payment.date;  // The keys are in the order of their dates.
+        if (payment.date != day.date || payment.is_unpaid()) continue;
+        if (!last || payment.at_ns > last->at_ns) last = &payment;
+        run.has_other_figures = run.has_other_figures || payment.figures != figures;
+        if (lines.contains(payment.member)) continue;
+        const auto dropped = client::one_account(client, payment.member.name, payment.member.node);  // A correction no longer lists it.
+        if (!dropped) return dropped.error();
+        lines.emplace(payment.member, MarginLine{{*dropped}});
+    }
+    for (auto& [id, line] : lines) {
+        if (const auto applied = apply_history(day, *history, line); !applied) return applied.error();
+        run.lines.push_back(std::move(line));
+    }
+    run.corrects = last && last->figures != figures && !run.is_settled();
+    if (const auto checked = check_cover(client, *history, run); !checked) return checked.error();
+    return run;
+}
+
+events::Payment margin_payment(const MarginDay& day, const MarginLine& line, const std::string& figures, const std::string& actor) {
+    INDOUBT_CHECK(!line.pending_minor && line.open_minor() != 0, "a member has at most one margin payment under way");
+    const bool collects = line.open_minor() < 0;
+    const view::AccountRow &payer = collects ? line.member : day.house, &payee = collects ? day.house : line.member;
+    events::Payment payment;
+    payment.idempotency_key = margin_key(day, line);
+    payment.type = events::margin_type;
+    payment.refs.reference = fmt::format("Margin {} {}", day.date, line.member.holder.empty() ? line.member.account : line.member.holder);
+    payment.debtor = view::party_of(payer);
+    payment.creditor = view::party_of(payee);
+    payment.amount = {std::abs(line.open_minor()), day.house.currency};
+    payment.legs = {view::leg_on(payer, events::LegKind::debit, payment.amount.minor),
+                    view::leg_on(payee, events::LegKind::credit, payment.amount.minor)};
+    payment.metadata = {{date_entry, day.date}, {figures_entry, figures}};
+    payment.by = workload::fitted(actor, base::limits::text_bytes_max);
+    return payment;
+}
+
+Result<std::size_t> count_unfinished(client::OperatorClient& client, const MarginDay& day) {
+    const std::string of_day = fmt::format("{} ref:\"Margin {}\" ", margin_filter, day.date);
+    const auto stored = client.scheduled(of_day + "state:scheduled", 1);
+    if (!stored) return stored.error();
+    const auto open = client.list(of_day + "is:open", 1);
+    if (!open) return open.error();
+    return static_cast<std::size_t>(stored->matched + open->matched.value_or(0));
+}
+
+// Submits the collections or the payouts. `errors` receives the answers that leave no trace in the history, by key.
+Result<MarginRun> run_phase(client::OperatorClient& client, const MarginRun& run, bool collects, const std::string& actor,
+                            std::map<std::string, Text>& errors) {
+    INDOUBT_CHECK(collects || run.lacking_minor == 0, "payouts start only if all of them are covered");
+    const std::string figures = figures_digest(run.day);
+    for (const MarginLine& line : run.lines) {
+        if (line.pending_minor || line.open_minor() == 0 || (line.open_minor() < 0) != collects) continue;
+        const events::Payment payment = margin_payment(run.day, line, figures, actor);
+        const auto reply = client.submit(payment, std::nullopt, client::Wait::decided);
+        if (!reply || reply->outcome == events::Outcome::abort)
+            errors[payment.idempotency_key] = reply ? reply->text : reply.error().message;
+    }
+    if (const auto waited = await_progress([&] { return count_unfinished(client, run.day); }); !waited) return waited.error();
+    return read_run(client, run.day);
+}
+
+}  // namespace
+
+std::string_view word(MarginState state) {
+    static constexpr std::array words{translatable("settled"), translatable("to collect"), translatable("to pay"), translatable("pending"),
+                                      translatable("failed")};
+    return words.at(static_cast<std::size_t>(state));
+}
+
+MarginState MarginLine::state() const {
+    if (pending_minor) return MarginState::pending;
+    if (open_minor() == 0) return MarginState::settled;
+    if (!detail.empty()) return MarginState::failed;
+    return open_minor() < 0 ? MarginState::to_collect : MarginState::to_pay;
+}
+
+bool MarginRun::is_settled() const {
+    return std::ranges::all_of(lines, [](const MarginLine& line) { return line.state() == MarginState::settled; });
+}
+
+Text MarginRun::summary() const {
+    if (!has_other_figures || next_date.empty()) return amounts_summary();
+    return msg("%1 If the run of %2 began from the wrong prices, correct it too.", amounts_summary(), next_date);
+}
+
+Text MarginRun::amounts_summary() const {
+    if (is_settled()) return msg("The margin of %1 is settled.", day.date);
+    base::WideSum to_collect = 0, to_pay = 0;
+    for (const MarginLine& line : lines) (line.open_minor() < 0 ? to_collect : to_pay) += std::abs(line.open_minor());
+    const auto money = [this](base::WideSum minor) { return base::wide_sum_text(minor, day.house.currency); };
+    Text text = msg("Margin of %1: %2 to collect, %3 to pay out.", day.date, money(to_collect), money(to_pay));
+    if (lacking_minor > 0) text = msg("%1 Payouts wait until the clearing house has %2 more.", text, money(lacking_minor));
+    if (lacking_minor > 0 && reserved_minor > 0) text = msg("%1 Of its balance, %2 is owed for other days.", text, money(reserved_minor));
+    return corrects ? msg("%1 This day was run with other figures, so this is a correction that pays only the differences.", text) : text;
+}
+
+Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string& house, const std::string& positions_path,
+                              const std::string& prices_path) {
+    const auto day = calculate_margin(house, positions_path, prices_path, account_finder(client));
+    return day ? read_run(client, *day) : day.error();
+}
+
+Result<MarginRun> run_margin(client::OperatorClient& client, const MarginDay& day, bool correct, const std::string& actor) {
+    std::map<std::string, Text> errors;
+    auto run = read_run(client, day);
+    for (const bool collects : {true, false}) {
+        if (!run) return run;
+        if (run->corrects && !correct)
+            return base::failed_precondition(
+                msg("%1 was already run with other figures; to pay the differences, confirm it as a correction (--correct)", day.date));
+        if (collects || run->lacking_minor == 0) run = run_phase(client, *run, collects, actor, errors);
+    }
+    if (!run) return run;
+    for (MarginLine& line : run->lines)
+        if (const auto error = errors.find(margin_key(day, line)); error != errors.end() && !line.pending_minor)
+            line.detail = error->second;
+    return run;
+}
+
+}  // namespace indoubt::securities

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Previews and settles trades, for the command line and the console. The functions block.
+#pragma once
+#include "client/api/replies.h"
+
+namespace indoubt::securities {
+
+inline constexpr std::size_t listed_trades_max = 5000;
+
+struct TradeOrder {
+    std::string id;             // The same ID never settles twice.
+    std::string buyer, seller;  // their cash accounts
+    events::TradeTerms terms;
+    std::string amount, date;  // An empty date is that of the earlier trade with this ID, or else today.
+};
+
+enum class TradeState : std::uint8_t { planned, settled, settled_before, scheduled, waiting, held, rejected, unknown };
+std::string_view word(TradeState state);
+
+struct Trade {
+    events::Payment payment;  // with the legs that the service will derive
+    TradeState state = TradeState::planned;
+    Text detail = {};
+    base::Xid xid = {};
+
+    bool needs_attention() const { return state >= TradeState::waiting; }
+    base::Amount quantity() const { return payment.legs.back().amount; }
+};
+using Trades = std::vector<Trade>;
+
+// The numbers of the order may have a regional format.
+base::Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order);
+// One invalid row refuses the whole file.
+base::Result<Trades> plan_trade_file(client::OperatorClient& client, const std::string& path);
+// Submits the trades in their order, and waits briefly for those that are due.
+base::Result<Trades> settle_trades(client::OperatorClient& client, Trades trades, const std::string& actor);
+
+}  // namespace indoubt::securities
