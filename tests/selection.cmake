@@ -21,9 +21,9 @@ indoubt_label(long
   "cli\\.(refund_keys|refused_orders|report_commands|restrictions|rule_commands|scheduled_commands|slow_past|standard_names|totals)_test"
   "cli\\.(treasurer|usage)_test"
   "console\\.(.*_pictures|console_oracle|payment_states|desk_(approval|found|many|reminders)|feed_(invariants|past)|i18n_window|lab_teaching)_test"
-  "console\\.(log_(past|sort)|money_waits|pay_file|watch_history|working_day)_test"
+  "console\\.(log_(past|sort)|money_waits|pay_file|securities|watch_history|working_day)_test"
   "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
-  "(model|recovery|intents|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(closing|loans|review|sums)" "forced\\.closing" "outbox\\.(stream_test|books\\.daemon)"
+  "(model|recovery|intents|statements|workbook|mapping|securities|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(closing|loans|review|sums)" "forced\\.closing" "outbox\\.(stream_test|books\\.daemon)"
   "(subscriptions|http.*|caller_context)\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.tls_link_test" "compatibility\\.release" "docs\\.command_reference"
   "packaging\\.(run_script|subproject)_test"
   # These executables take long to compile for the few tests that they have.
@@ -45,7 +45,7 @@ indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series
 indoubt_label(backend/storage "(formats|compatibility|recovery)\\..*" "cluster\\.(backup|kill|power|lost).*")
 indoubt_label(backend/storage/backup ".*\\.backup(_test)?")
 indoubt_label(backend/cluster/repair "recovery\\..*")
-indoubt_label(backend/client "(cli|growth|mapping|series|statements|workbook)\\..*")
+indoubt_label(backend/client "(cli|growth|mapping|securities|series|statements|workbook)\\..*")
 indoubt_label(backend/service "(model|forced)\\..*")
 indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
 indoubt_label(backend/messaging/subscriptions "subscriptions\\..*")

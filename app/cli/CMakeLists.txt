@@ -5,7 +5,7 @@ list(FILTER sources INCLUDE REGEX "\\.cpp$")
 add_executable(indoubtctl ${sources})
 target_include_directories(indoubtctl PRIVATE ${PROJECT_SOURCE_DIR}/app)
 target_compile_definitions(indoubtctl PRIVATE INDOUBT_ENGLISH_ONLY)  # base/text.h
-target_link_libraries(indoubtctl PRIVATE types client books maintenance batch report databases drill recovery takeover backup brokers delivery factory camt import load security hosts etcd http classroom figure course simulation checks advice arguments indoubt_version indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt)
+target_link_libraries(indoubtctl PRIVATE types client books securities maintenance batch report databases drill recovery takeover backup brokers delivery factory camt import load security hosts etcd http classroom figure course simulation checks advice arguments indoubt_version indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_inlines_from(indoubtctl base events commit ledger view checks runtime wire storage simulation)
 if(NOT INDOUBT_UNITY)  # else the whole folder reads them once
   indoubt_precompile(indoubtctl <CLI/CLI.hpp> <fmt/format.h> <nlohmann/json.hpp> <algorithm> <memory> <string> <vector>)

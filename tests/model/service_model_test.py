@@ -12,6 +12,7 @@ from functools import partial
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+import trades
 from controls import coverage
 from controls.deployment import Deployment
 from controls.steps import ControlSequence
@@ -73,7 +74,7 @@ def new_sequence(seed, arguments, directory):
 
         return OutageSequence(seed, partial(ThreeHosts, arguments.bin, directory, arguments.hosts), arguments.patience)
     service = partial(SimulatedService, seed=seed) if arguments.simulated else Service
-    return Sequence(seed, partial(service, arguments.bin, directory), arguments.patience)
+    return (trades.TradeSequence if arguments.trades else Sequence)(seed, partial(service, arguments.bin, directory), arguments.patience)
 
 
 def run_sequence(seed, arguments, wanted):
@@ -88,7 +89,7 @@ def run_sequence(seed, arguments, wanted):
             print("The end of the log of indoubtd:", *Path(directory, "daemon.log").read_text().splitlines()[-10:], sep="\n    ")
             print(f"FAILED: seed {seed}, step {sequence.steps_begun}: {error if isinstance(error, Failure) else traceback.format_exc()}")
             replay = [sys.executable, "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
-            replay += ["--controls"] * arguments.controls
+            replay += ["--controls"] * arguments.controls + ["--trades"] * arguments.trades
             replay += ["--hosts", arguments.hosts, "--steps", arguments.steps] if arguments.hosts else []  # The outages depend on the steps.
             replay += [] if arguments.features is coverage.FEATURES else ["--features", *arguments.features]
             print("Replay:", shlex.join(map(str, replay + ["--simulated"] * arguments.simulated)))
@@ -102,6 +103,7 @@ def main():
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--simulated", action="store_true", help="run the service over a simulated cluster and clock")
     mode.add_argument("--controls", action="store_true", help="generate risk rules, reviews, standing orders, loans and external accounts")
+    mode.add_argument("--trades", action="store_true", help="generate trades in securities")
     mode.add_argument("--hosts", choices=("etcd-2pc", "raft-2pc"), help="run on three hosts with this protocol, each host dead in turn")
     parser.add_argument(
         "--features", nargs="*", choices=coverage.FEATURES, default=coverage.FEATURES, help="with --controls, leave out the other features"
@@ -116,7 +118,7 @@ def main():
     )
     arguments = parser.parse_args()
 
-    required = labels(coverage.OUTCOMES if arguments.controls else OUTAGES if arguments.hosts else OUTCOMES)
+    required = labels(coverage.OUTCOMES if arguments.controls else OUTAGES if arguments.hosts else trades.OUTCOMES if arguments.trades else OUTCOMES)
     seen = Counter()
     seeds = range(arguments.seed, arguments.seed + arguments.sequences)
     for seed in seeds:

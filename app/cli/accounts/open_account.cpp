@@ -6,6 +6,7 @@
 #include "base/written_amount.h"
 #include "cli/accounts/accounts.h"
 #include "cli/common/render.h"
+#include "client/api/instrument_calls.h"
 #include "client/api/named_account.h"
 #include "client/api/recovery_calls.h"
 
@@ -63,7 +64,9 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     if (options.node.empty()) return context.fail(base::invalid_argument("--node is required: the participant that will keep the account"));
     auto node = base::NodeId::parse(options.node);
     if (!context.take(node)) return;
-    auto currency = base::Currency::parse_any(options.currency.empty() ? "EUR" : options.currency);
+    auto currency = lost && options.currency == lost->currency.code()
+                        ? lost->currency
+                        : client::unit_named(client, options.currency.empty() ? "EUR" : options.currency);
     if (!context.take(currency)) return;
     auto balance = base::typed_amount(options.balance.empty() ? "0" : options.balance, *currency);
     if (!context.take(balance)) return;
@@ -121,7 +124,7 @@ void add_open_account(CLI::App& account, Context& context) {
     command->add_option("--balance", options->balance, "the opening balance, such as 2480.00 (default: 0, unless it is lost)")
         ->type_name("DECIMAL");
     command->add_option("--node,--at", options->node, "the participant that keeps the account")->type_name("NODE");
-    command->add_option("--currency", options->currency, "the ISO 4217 currency code (default: EUR)");
+    command->add_option("--currency", options->currency, "the ISO 4217 currency code, or the code of an instrument (default: EUR)");
     command->add_option("--holder", options->holder, "the name of the account holder");
     command->add_option("--bank", options->bank, "the BIC, if the account number alone is not unique");
     command->add_option("--kind", options->kind, "the account type")->capture_default_str()->check(CLI::IsMember(account_kind_words()));

@@ -18,11 +18,12 @@ Proof proof_of(const view::Transaction& tx) {
 
 std::string Consequence::text() const {
     const std::string stakes = stake.empty() ? "an unknown amount" : amounts(stake);
+    const std::string risk = stakes + " at risk" + (exposed.empty() ? "." : ", and " + exposed.english() + ".");
     const char* other = commit ? "ABORT" : "COMMIT";
     if (proof.outcome == events::Outcome::none)
         return "No logged decision is known. If the decision was or becomes " + std::string(other) + ", " + branch.name() +
-               " contradicts it: " + stakes + " at risk.";
-    return contradicts() ? proof.text + ": the forced outcome at " + branch.name() + " contradicts it, " + stakes + " at risk."
+               " contradicts it: " + risk;
+    return contradicts() ? proof.text + ": the forced outcome at " + branch.name() + " contradicts it, " + risk
                          : proof.text + ": the forced outcome at " + branch.name() + " matches it.";
 }
 

@@ -21,6 +21,7 @@ struct Consequence {
     events::Sums stake;
     bool commit = false;
     base::NodeId branch;
+    Text exposed = {};  // as in advice::Wrong
 
     bool contradicts() const { return proof.outcome == (commit ? events::Outcome::abort : events::Outcome::commit); }
     std::string text() const;

@@ -56,6 +56,10 @@ Json to_json(const client::Coverages& coverage) {
 Json to_json(const events::References& refs) { return fields_of(refs, true); }
 Json to_json(const events::Party& party) { return fields_of(party, true); }
 
+static void add_other_amounts(Json& json, const events::Payment& payment) {
+    for (const auto& [minor, currency] : events::other_amounts(payment)) json["other_amounts"].push_back({{"amount_minor", minor}, {"currency", currency.code()}});
+}
+
 Json to_json(const client::ParkedPayment& scheduled) {
     const events::Payment& payment = *scheduled.payment;
     Json json{{"key", payment.idempotency_key},
@@ -76,6 +80,7 @@ Json to_json(const client::ParkedPayment& scheduled) {
         json["series"] = {{"key", events::series_key(payment.idempotency_key)}, {"every", events::word(series->every)}, {"number", series->number}, {"count", series->count}};
     if (!payment.by.empty()) json["by"] = payment.by;
     add_fields(json, scheduled, false, {"payment", "parked_ns", "over_ns"});
+    add_other_amounts(json, payment);
     return json;
 }
 
@@ -109,6 +114,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["votes"] = votes;
     json["amount_minor"] = payment.amount.minor;
     json["currency"] = payment.amount.currency.code();
+    add_other_amounts(json, payment);
     json["reason"] = tx.reason;
     json["iso_status"] = view::iso_text(tx);
     json["remark"] = payment.remark;

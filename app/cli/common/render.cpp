@@ -104,6 +104,10 @@ std::string money(std::int64_t minor, base::Currency currency) {
     return currency.empty() && minor == 0 ? "-" : base::text({minor, currency}, true);  // of a database's transaction nobody knows
 }
 
+std::string money(const events::Payment& payment) {
+    return payment.amount.currency.empty() ? money(payment.amount.minor, {}) : events::amounts_text(payment);
+}
+
 std::string amounts(const events::Sums& sums) {
     std::vector<std::string> parts;
     for (const auto& [currency, minor] : sums)

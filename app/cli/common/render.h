@@ -50,6 +50,7 @@ std::string join(const std::vector<Text>& parts, const std::string& between);
 std::string capitalized(std::string text);
 std::string shell_quoted(const std::string& text);  // as one word of a shell, whatever it holds
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes);
+std::string money(const events::Payment& payment);  // both sides of a trade or an exchange
 std::string amounts(const events::Sums& sums);  // "119.40 EUR and 100 JPY"
 std::string missing_coverage(const std::vector<client::Coverage>& coverage);  // "not reached: T (as of ...)", or empty
 

@@ -8,6 +8,7 @@ namespace indoubt::cli {
 void add_story_commands(CLI::App& app, Context& context);
 void add_review_commands(CLI::App& app, Context& context);
 void add_loan_commands(CLI::App& app, Context& context);
+void add_securities_commands(CLI::App& app, Context& context);
 
 // Waits briefly for the outcome of a stored payment that is due, and returns its last known state.
 client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored);

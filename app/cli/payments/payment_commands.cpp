@@ -23,6 +23,7 @@
 #include "payments/files/text.h"
 #include "client/load/traffic_run.h"
 #include "view/fold/accounts/account_identity.h"
+#include "client/api/instrument_calls.h"
 
 namespace indoubt::cli {
 
@@ -189,7 +190,7 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     if (!to) return to.error();
     payment.debtor = {payment.debtor.name, from->number, from->bank};
     payment.creditor = {payment.creditor.name, to->number, to->bank};
-    auto currency = base::Currency::parse_any(options.currency);
+    auto currency = client::unit_named(client, options.currency);
     if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
     auto amount = base::typed_amount(options.amount, *currency);
     if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
@@ -279,7 +280,7 @@ void submit(Context& context, SubmitOptions options) {
                reply->outcome == events::Outcome::none ? "not decided" : state_colour(reply->xid.empty() && reply->outcome == events::Outcome::abort ? "rejected" : outcome));
     if (const auto& original = options.continued)
         say("{} of {}  {}  {}\n", options.payment.type, original->xid.short_text(), events::best_reference(*original->payment),
-            money(original->payment->amount.minor, original->payment->amount.currency));
+            money(*original->payment));
     if (!reply->text.empty()) say("{}\n", reply->text);
     if (reply->duplicate) say("This idempotency key was already used; {}.\n", reply->outcome == events::Outcome::commit ? "nothing was paid again" : "no new attempt was made");
     if (reply->outcome == events::Outcome::none)
@@ -298,7 +299,7 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--from", payment.debtor.account, "the debtor account; use NUMBER@BANK if several banks have this number")->type_name("ACCOUNT");
     command->add_option("--to", payment.creditor.account, "the creditor account, in the same form")->type_name("ACCOUNT");
     command->add_option("--amount", options->amount, "the amount, such as 120.00; both 1.250,50 and 1,250.50 are accepted")->type_name("DECIMAL");
-    command->add_option("--currency", options->currency, "the ISO 4217 currency code (default: EUR, or the currency of the payment "
+    command->add_option("--currency", options->currency, "the ISO 4217 currency code, or the code of an instrument (default: EUR, or the currency of the payment "
                                                          "given with --of)");
     command->add_option("--fee", options->fee, "the part of the amount to credit to --fee-account")->type_name("DECIMAL");
     command->add_option("--fee-account", options->fee_account, "the account that receives the fee")->type_name("ACCOUNT");

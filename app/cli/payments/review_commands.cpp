@@ -55,7 +55,7 @@ void list_held(Context& context, client::OperatorClient& client, const ReviewOpt
         row["awaits_history"] = assessment.awaits_history;
         for (const events::RuleHit& hit : assessment.unknown)
             if (!hit.shadow) rules += fmt::format("{}{} unknown ({:+})", rules.empty() ? "" : ", ", hit.rule, hit.points);
-        std::string amount = money(payment.amount.minor, payment.amount.currency);
+        std::string amount = money(payment);
         if (const auto& series = payment.recurrence; series && series->number == 1)
             amount += fmt::format(" every {}, {}", events::word(series->every),
                                   series->count == 0 ? "until cancelled" : fmt::format("{} in all", series->count));

@@ -64,8 +64,7 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
                  {""}});
     for (const auto& scheduled : found->payments) {
         const events::Payment& payment = *scheduled.payment;
-        table.row({scheduled.due, money(payment.amount.minor, payment.amount.currency), party_name(payment.debtor),
-                   party_name(payment.creditor), events::best_reference(payment),
+        table.row({scheduled.due, money(payment), party_name(payment.debtor), party_name(payment.creditor), events::best_reference(payment),
                    is_held(scheduled) ? "held" : state_label(scheduled.state), end_of(scheduled)});
     }
     table.print();
@@ -122,8 +121,7 @@ void withdraw(Context& context, client::OperatorClient& client, const ScheduledO
 
 void print_scheduled(const client::ParkedPayment& scheduled) {
     const events::Payment& payment = *scheduled.payment;
-    say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
-        party_name(payment.debtor), party_name(payment.creditor));
+    say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment), party_name(payment.debtor), party_name(payment.creditor));
     if (payment.recurrence) say("{}\n", series_text(*payment.recurrence));
     if (is_held(scheduled))
         say("held for review; see `indoubtctl review list`\n");

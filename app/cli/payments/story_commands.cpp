@@ -81,8 +81,8 @@ void print_payments(const client::TransactionList& found) {
         const events::Payment& payment = content_of(*row);
         const view::PaymentStatus status = view::status_of(*row, found.now_hlc);
         table.row({local_time(view::submitted_hlc(*row)), events::best_reference(payment), party_name(payment.debtor),
-                   party_name(payment.creditor), money(payment.amount.minor, payment.amount.currency), std::string(view::word(status)),
-                   std::to_string(view::attempts_of(*row)), status_detail(*row, status)});
+                   party_name(payment.creditor), money(payment), std::string(view::word(status)), std::to_string(view::attempts_of(*row)),
+                   status_detail(*row, status)});
     }
     table.print();
     if (const std::uint64_t matched = found.matched.value_or(0); matched > found.transactions.size())
@@ -181,8 +181,8 @@ void show_story(Context& context, client::OperatorClient& client, const StoryOpt
         return warn_if_incomplete(context, story->complete_until);
     }
     const events::Payment& payment = content_of(row);
-    say("{}  {}  {} -> {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
-        party_name(payment.debtor), party_name(payment.creditor), view::label(view::status_of(row, story->now_hlc)));
+    say("{}  {}  {} -> {}  {}\n", events::best_reference(payment), money(payment), party_name(payment.debtor), party_name(payment.creditor),
+        view::label(view::status_of(row, story->now_hlc)));
     say("key {}\n", payment.idempotency_key);
     for (const auto& entry : payment.metadata) say("metadata {}\n", base::shown(entry.text()));
     if (!payment.traceparent.empty()) say("trace context {}\n", payment.traceparent);

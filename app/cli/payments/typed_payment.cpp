@@ -8,6 +8,7 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "client/api/instrument_calls.h"
 #include "client/api/named_account.h"
 #include "client/api/type_calls.h"
 #include "payments/types/bank_books.h"
@@ -90,7 +91,7 @@ std::string amount_of(const client::ChainedPayment& one) { return money(one.paym
 base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context& context, client::OperatorClient& client,
                                                                    const TypedOptions& options, events::Payment& payment) {
     payment.type = types::type_name(payment.type);
-    auto currency = base::Currency::parse_any(options.currency.empty() ? "EUR" : options.currency);
+    auto currency = client::unit_named(client, options.currency.empty() ? "EUR" : options.currency);
     if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
     std::optional<client::ChainedPayment> before;
     if (!options.of.empty()) {

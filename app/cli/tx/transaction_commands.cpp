@@ -111,9 +111,9 @@ void list(Context& context, const PaymentOptions& options) {
         for (const auto& way : view::forced_outcomes(*tx)) forced += way.outcome == events::Outcome::commit ? ", forced COMMIT" : ", forced ROLLBACK";
         if (view::ended_externally(*tx)) forced = ", ended outside Indoubt";
         table.row({tx->xid.short_text(), events::best_reference(payment), parties(payment),
-                   money(payment.amount.minor, payment.amount.currency),
+                   money(payment),
                    state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),
-                   base::duration_text(tx->age_ns(found->now_hlc)), tx->held_minor() ? money(tx->held_minor(), payment.amount.currency) : "-",
+                   base::duration_text(tx->age_ns(found->now_hlc)), tx->held().empty() ? "-" : amounts(tx->held()),
                    with_server_names(tx->open() || tx->reason.empty() || tx->contradictory() ? view::why(*tx, broken) : view::why_aborted(*tx), *tx)});
     }
     const std::size_t rows = found->transactions.size();
@@ -134,7 +134,7 @@ void list(Context& context, const PaymentOptions& options) {
 void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::Broken& broken) {
     static const events::Payment none;
     const auto& payment = tx.payment ? *tx.payment : none;
-    say("{}  {}  {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency), parties(payment),
+    say("{}  {}  {}  {}\n", events::best_reference(payment), money(payment), parties(payment),
                state_colour(std::string(view::word(tx.state))) + damage_word(tx));
     say("{}  {}{}  started {}{}\n", tx.xid.text(), tx.protocol.name, tx.protocol.cooperative ? " (cooperative)" : "",
                local_time(tx.begun_hlc), (tx.open() ? ", " : ", duration ") + base::duration_text(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
@@ -152,6 +152,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     for (const events::ReferenceKind& kind : events::reference_kinds) line(kind.title, payment.refs.*kind.text);
     if (payment.assessment) line("risk", risk_summary(*payment.assessment));
     if (tx.label != events::FraudLabel::none) line("label", std::string(word(tx.label)));
+    if (payment.trade) line("price", payment.trade->price);
     line("key", payment.idempotency_key);
     line("submitted by", payment.by);
     for (const auto& entry : payment.metadata) line("metadata", base::shown(entry.text()));
@@ -186,9 +187,10 @@ void print_payment(client::OperatorClient& client, const view::Transaction& tx, 
     Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"REASON", Align::left, 90}});
     for (const auto& branch : tx.branches) {
         const std::string state(branch.state()), stand = branch.stand == view::Branch::Stand::none ? "" : ", " + state;
+        const events::Sums held = branch.locked && tx.payment ? events::held_of(*tx.payment, branch.node) : events::Sums();
         branches.row({branch.node.name(), view::blocked(tx, branch) ? state_colour("blocked") + stand : state,
                       std::string(events::word(branch.vote)),
-                      branch.held_minor && tx.payment ? money(branch.held_minor, tx.payment->amount.currency) : "-",
+                      held.empty() ? "-" : amounts(held),
                       branch.heuristic == events::Heuristic::none ? "-" : std::string(events::word(branch.heuristic)),
                       acknowledged(tx, branch) ? "yes" : "-", view::why(tx, branch, broken)});
     }
@@ -297,13 +299,17 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
         if (auto before = client->show(*xid)) {
             const view::Transaction& tx = **before;
             const auto* forced = tx.branch(*request.branch);  // before: then this order says what stands, and forces nothing
-            if (!forced || forced->heuristic == events::Heuristic::none) {
+            if (options.dry_run ? forced && forced->in_doubt() : !forced || forced->heuristic == events::Heuristic::none) {
                 const bool commit = action == client::Action::force_commit;
                 const auto outcome = commit ? events::Outcome::commit : events::Outcome::abort;
                 const auto wrong = advice::wrong_after(tx, commit ? events::Outcome::abort : events::Outcome::commit, {outcome, {*request.branch}});
-                consequence = {proof_of(tx), wrong.stake, commit, *request.branch};
+                consequence = {proof_of(tx), wrong.stake, commit, *request.branch, wrong.exposed};
             }
         }
+    }
+    if (options.dry_run) {
+        if (!consequence) return context.fail(base::failed_precondition("there is no preview, because the payment cannot be read or that branch is not in doubt"));
+        return context.json ? context.print({{"xid", xid->text()}, {"consequence", consequence->text()}}) : say("{}\nNothing was forced.\n", consequence->text());
     }
     std::string taken_from;  // who has it until now
     if (action == client::Action::claim)
@@ -393,7 +399,7 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
     commit->excludes(rollback);
     auto* all = command->add_flag("--all-branches", options->all_branches, "apply the outcome to every branch, and force it only if there is no safe way");
     command->add_option("--branch", options->branch, "force only the branch of this participant")->excludes(all)->type_name("NODE");
-    command->add_flag("--dry-run", options->dry_run, "with --all-branches, only show the preview")->needs(all);
+    command->add_flag("--dry-run", options->dry_run, "only show the preview");
     command->add_option("--reason", options->reason, "the reason to record in the audit log; required, except with --dry-run")->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
     command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
