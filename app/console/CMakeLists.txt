@@ -13,7 +13,7 @@ indoubt_console_library(feed LAYERS session text stream queries filter invariant
 # Ninja starts targets in this order. The shell takes longest to compile, so it stands before the places that it uses.
 indoubt_console_library(shell LAYERS startup frame dialogs clusters books help notifications reports tour xa
                         ARROWS imports watch desk timeline log money lab xa feed widgets theme
-                        BACKEND books maintenance types databases drill recovery takeover client report import load cluster commit)
+                        BACKEND books securities maintenance types databases drill recovery takeover client report import load cluster commit)
 indoubt_translations(console_shell)
 # The manual is one generated file, so that editing a page compiles nothing else.
 set(resources ${PROJECT_SOURCE_DIR}/resources)

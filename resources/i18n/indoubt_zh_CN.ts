@@ -4071,6 +4071,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Every branch has committed.</source>
         <translation>所有分支均已提交。</translation>
     </message>
+    <message>
+        <source>%1; heuristic damage is recorded under your name</source>
+        <translation>%1；启发式损害将记录在您的名下</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -10287,10 +10291,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>户名</translation>
     </message>
     <message>
-        <source>Currency</source>
-        <translation>币种</translation>
-    </message>
-    <message>
         <source>Overdraft limit</source>
         <translation>透支额度</translation>
     </message>
@@ -10325,6 +10325,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The accounts of %1 are external. Open the account in that service or database.</source>
         <translation>%1 使用外部账户。请在相应的服务或数据库中开户。</translation>
+    </message>
+    <message>
+        <source>Currency or instrument</source>
+        <translation>币种或证券</translation>
     </message>
 </context>
 <context>
@@ -12534,6 +12538,53 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::InstrumentsDialog</name>
+    <message>
+        <source>Instruments</source>
+        <translation>证券品种</translation>
+    </message>
+    <message>
+        <source>code</source>
+        <translation>代码</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>decimals</source>
+        <translation>小数位数</translation>
+    </message>
+    <message>
+        <source>ISIN or code</source>
+        <translation>ISIN 或代码</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>姓名</translation>
+    </message>
+    <message>
+        <source>Decimals</source>
+        <translation>小数位数</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Register</source>
+        <translation>登记</translation>
+    </message>
+    <message>
+        <source>Registering...</source>
+        <translation>正在登记…</translation>
+    </message>
+    <message>
+        <source>Reading...</source>
+        <translation>正在读取…</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::JournalDialog</name>
     <message>
         <source>Export the journal</source>
@@ -13002,6 +13053,65 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 more results; add a word</source>
         <translation>还有 %1 条结果；请增加关键词</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::MarginDialog</name>
+    <message>
+        <source>Variation margin</source>
+        <translation>变动保证金</translation>
+    </message>
+    <message>
+        <source>Clearing house</source>
+        <translation>清算所</translation>
+    </message>
+    <message>
+        <source>Futures positions</source>
+        <translation>期货持仓</translation>
+    </message>
+    <message>
+        <source>Settlement prices</source>
+        <translation>结算价</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>会员</translation>
+    </message>
+    <message>
+        <source>margin</source>
+        <translation>保证金</translation>
+    </message>
+    <message>
+        <source>outstanding</source>
+        <translation>未还本金</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>请选择文件。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Settling...</source>
+        <translation>正在结算…</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Pay the correction</source>
+        <translation>收付更正差额</translation>
+    </message>
+    <message>
+        <source>Collect and pay</source>
+        <translation>收取并支付</translation>
     </message>
 </context>
 <context>
@@ -13672,6 +13782,17 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::PreviewedDialog</name>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
     </message>
 </context>
 <context>
@@ -14787,6 +14908,129 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::TradesDialog</name>
+    <message>
+        <source>Import trades</source>
+        <translation>导入证券交易</translation>
+    </message>
+    <message>
+        <source>Settle a trade</source>
+        <translation>交收证券交易</translation>
+    </message>
+    <message>
+        <source>CSV file</source>
+        <translation>CSV 文件</translation>
+    </message>
+    <message>
+        <source>trade</source>
+        <translation>交易</translation>
+    </message>
+    <message>
+        <source>date</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>buyer → seller</source>
+        <translation>买方 → 卖方</translation>
+    </message>
+    <message>
+        <source>quantity</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Trade ID</source>
+        <translation>交易编号</translation>
+    </message>
+    <message>
+        <source>the same ID never settles twice</source>
+        <translation>同一编号不会重复交收</translation>
+    </message>
+    <message>
+        <source>ISIN or code</source>
+        <translation>ISIN 或代码</translation>
+    </message>
+    <message>
+        <source>Quantity</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>价格</translation>
+    </message>
+    <message>
+        <source>of one unit</source>
+        <translation>每单位</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>instead of the price</source>
+        <translation>用于代替价格</translation>
+    </message>
+    <message>
+        <source>Buyer&apos;s cash</source>
+        <translation>买方资金账户</translation>
+    </message>
+    <message>
+        <source>Buyer&apos;s securities</source>
+        <translation>买方证券账户</translation>
+    </message>
+    <message>
+        <source>Seller&apos;s cash</source>
+        <translation>卖方资金账户</translation>
+    </message>
+    <message>
+        <source>Seller&apos;s securities</source>
+        <translation>卖方证券账户</translation>
+    </message>
+    <message>
+        <source>Settlement date</source>
+        <translation>交收日</translation>
+    </message>
+    <message>
+        <source>today, or YYYY-MM-DD</source>
+        <translation>默认今天，或 YYYY-MM-DD</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>请选择文件。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Settle the trade</source>
+        <translation>交收这笔交易</translation>
+    </message>
+    <message>
+        <source>Settle %1 trades</source>
+        <translation>交收 %1 笔交易</translation>
+    </message>
+    <message>
+        <source>Settling...</source>
+        <translation>正在结算…</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::Traffic</name>
     <message>
         <source>not connected</source>
@@ -15485,6 +15729,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Export the journal...</source>
         <translation>导出日记账...</translation>
+    </message>
+    <message>
+        <source>Instruments</source>
+        <translation>证券品种</translation>
+    </message>
+    <message>
+        <source>Settle a trade...</source>
+        <translation>交收证券交易…</translation>
+    </message>
+    <message>
+        <source>Import trades...</source>
+        <translation>导入证券交易…</translation>
+    </message>
+    <message>
+        <source>Run variation margin...</source>
+        <translation>结算变动保证金…</translation>
     </message>
 </context>
 <context>

@@ -47,7 +47,7 @@ int exactness(const view::Transaction& t, const QString& typed) {
     for (const QString& one : typed.split(u' ') + QStringList{typed}) {
         const std::string text = one.toStdString();
         const auto isAmount = [word = view::SearchWord(text)](const events::Amount& amount) {
-            return word.minor_amounts().at(static_cast<std::size_t>(amount.currency.minor_digits())) == amount.minor;
+            return !amount.currency.is_instrument() && word.minor_amounts().at(static_cast<std::size_t>(amount.currency.minor_digits())) == amount.minor;
         };
         const auto isName = [&](const QString& name) { return view::Needle(text).within(name.toStdString()) && view::Needle(name.toStdString()).within(text); };
         if (isAmount(t.payment->amount) || std::ranges::any_of(names, isName)) ++score;

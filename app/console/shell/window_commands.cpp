@@ -27,6 +27,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/command_palette.h"
 #include "ui/widgets/typed_text.h"
+#include "shell/books/securities_dialogs.h"
 
 namespace indoubt::console::shell {
 
@@ -114,6 +115,10 @@ void WindowCommands::addApplicationCommands(FileOpener* files, Language language
     add("books.trial", tr("Trial balance"), "", [=, this] { (new TrialBalanceDialog(m_context, cluster(), window))->open(); }, true);
     add("books.journal", tr("Export the journal..."), "", [=, this] { (new JournalDialog(m_context, cluster(), window))->open(); }, true);
     add("money.loans", tr("Loans and their schedules"), "", [=, this] { (new LoansDialog(m_context, cluster(), window))->open(); }, true);
+    add("money.instruments", tr("Instruments"), "", [=, this] { (new InstrumentsDialog(m_context, window))->open(); }, true);
+    add("trade.settle", tr("Settle a trade..."), "", [=, this] { (new TradesDialog(m_context, cluster(), false, window))->open(); }, true);
+    add("trade.import", tr("Import trades..."), "", [=, this] { (new TradesDialog(m_context, cluster(), true, window))->open(); }, true);
+    add("margin.run", tr("Run variation margin..."), "", [=, this] { (new MarginDialog(m_context, cluster(), window))->open(); }, true);
     add("app.preferences", tr("Preferences..."), "", [=, this] { (new PreferencesDialog(m_context, language, window))->open(); });
     add("help.manual", tr("Manual"), "F1", [=, this] { ManualWindow::open(window, m_cluster.live() ? m_workspace.places()->current() : QString()); });
     add("help.about", tr("About Indoubt"), "", [window] { showAbout(window); });

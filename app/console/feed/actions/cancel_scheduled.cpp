@@ -44,7 +44,7 @@ void askToCancel(const Context& context, const events::Payment& payment, const s
     dialog->addWords(
         CancelScheduled::tr(
             "The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.")
-            .arg(amountText(payment.amount.minor, payment.amount.currency), name(payment.debtor), name(payment.creditor), dayText(due)));
+            .arg(qs(events::amounts_text(payment)), name(payment.debtor), name(payment.creditor), dayText(due)));
     if (payment.recurrence) dialog->addWords(CancelScheduled::tr("All later payments of this standing order or loan are cancelled too."));
     if (events::is_instalment(payment))
         dialog->addWords(localized(events::write_off_text(payment, businessToday().toString(Qt::ISODate).toStdString())));

@@ -259,7 +259,12 @@ QString accountText(std::string_view account, const Session& session) {
 
 QString partiesText(const view::Transaction& t) {
     if (!t.payment) return Wording::tr("not yet seen");
-    return partiesText(t.payment->debtor, t.payment->creditor);
+    return withOtherAmounts(*t.payment, partiesText(t.payment->debtor, t.payment->creditor));
+}
+
+QString withOtherAmounts(const events::Payment& payment, QString text) {
+    for (const auto& [minor, currency] : events::other_amounts(payment)) text.prepend(amountText(minor, currency) + QStringLiteral(" · "));
+    return text;
 }
 
 QString partiesText(const events::Party& debtor, const events::Party& creditor) {

@@ -60,6 +60,7 @@ theme::Glyph voteGlyph(events::Vote vote, view::VoteStage stage);
 
 QString accountText(std::string_view account, const Session& session);            // masked unless unmasked
 QString partiesText(const view::Transaction& transaction);                        // "Mara Lindholm → Velo Atelier"
+QString withOtherAmounts(const events::Payment& payment, QString text);           // "100 SAP · " before the text, for a trade or an exchange
 QString partiesText(const events::Party& debtor, const events::Party& creditor);
 QString referenceText(const view::Transaction& transaction);                      // best reference, or the short xid
 QString referenceText(const events::References& references);                      // what the parties quote, else the end-to-end id

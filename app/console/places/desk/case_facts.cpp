@@ -176,9 +176,8 @@ QList<CellRow> evidenceRows(const view::View& view, const view::Transaction& t, 
 QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, const feed::Session& session) {
     QList<CellRow> rows;
     if (!t.payment) return rows;
-    std::int64_t sum = 0;
+    events::Sums sums;
     bool moves = false;
-    base::Currency currency = t.payment->amount.currency;
     for (const auto& leg : t.payment->legs) {
         const bool passed = passedOver(t, leg);
         const auto account = view.account(leg.node, leg.name());
@@ -188,14 +187,13 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
         row.cells = {name, text(feed::localized(base::term(events::word(leg.kind))), Tone::Muted), passed ? text(tr("not posted"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
                      account ? money(account->posted_minor, account->currency) : text(view::is_external(view, leg.node) ? tr("external") : tr("unknown"), Tone::Muted),
                      !account ? text({}) : account->held_minor == 0 ? text(QStringLiteral("–"), Tone::Muted) : money(account->held_minor, account->currency)};
-        sum += passed ? 0 : leg.signed_minor();
+        events::add(sums, leg.amount.currency, passed ? 0 : leg.signed_minor());
         moves = moves || !passed;
         rows << row;
     }
-    CellRow total;
-    total.tint = widgets::RowTint::Sum;
-    total.cells = {text(moves ? tr("Sum of legs") : tr("No funds moved"), Tone::Strong), text({}), money(sum, currency), text({}), text({})};
-    rows << total;
+    sums.try_emplace(t.payment->amount.currency);
+    for (const auto& [currency, sum] : sums)
+        rows << CellRow{{text(moves ? tr("Sum of legs") : tr("No funds moved"), Tone::Strong), text({}), money(sum, currency), text({}), text({})}, widgets::RowTint::Sum};
     return rows;
 }
 

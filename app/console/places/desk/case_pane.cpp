@@ -365,7 +365,6 @@ void CasePane::fitReference() {
 
 void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_reference->setText(feed::referenceText(t));
-    const auto currency = t.payment ? t.payment->amount.currency : base::Currency{};
     if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount));
     m_parties->setText(feed::partiesText(t));
     const bool forced = t.heuristic != events::Heuristic::none;
@@ -390,8 +389,8 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
                    : reminder == 0  ? tr("due %1").arg(feed::dueText(t.next_due_ns(), now, zone))
                    : reminder < now ? tr("reminder due since %1").arg(feed::momentText(reminder, now, zone, feed::Precision::Minutes))
                                     : tr("reminder %1").arg(feed::hourText(reminder, now, zone)));
-    m_held->setVisible(t.held_minor() > 0);
-    m_held->setText(tr("%1 on hold").arg(feed::amountText(t.held_minor(), currency)));
+    m_held->setVisible(!t.held().empty());
+    m_held->setText(tr("%1 on hold").arg(feed::amountsText(t.held())));
     const auto waiting = m_context.feed->view().waiting_behind(t.xid).size();
     m_waits->setVisible(waiting > 0);
     m_waits->setText(m_narrow ? tr("%1 waiting").arg(waiting) : feed::counted(waiting, tr("blocks 1 payment"), tr("blocks %1 payments")));

@@ -25,7 +25,7 @@ constexpr qint64 patience_ns = 4'000'000'000;  // longer than a delivery with it
 // What all branches together say of the money: each did what the outcome says, nothing is left on hold, legs sum to zero.
 Checked checkWhole(const view::View& view, const view::Transaction& t, std::int64_t waitedNs) {
     int all = 0, there = 0, alike = 0;
-    std::int64_t sum = 0;
+    events::Sums sums;
     QStringList silent, slow;
     const bool commits = t.decision == Outcome::commit;
     for (const auto& branch : t.branches) {
@@ -38,19 +38,20 @@ Checked checkWhole(const view::View& view, const view::Transaction& t, std::int6
         else (advice::reached(view, branch.node) ? slow : silent) << feed::nodeTitle(view, branch.node);
         if (posted && t.payment)
             for (const auto& leg : t.payment->legs)
-                if (leg.node == branch.node && leg.moves_money()) sum += leg.signed_minor();
+                if (leg.node == branch.node && leg.moves_money()) events::add(sums, leg.amount.currency, leg.signed_minor());
     }
+    std::erase_if(sums, [](const auto& sum) { return sum.second == 0; });
     Checked checked;
     if (there == all && t.decision != Outcome::none) {
         checked.final = true;
-        checked.good = t.held_minor() == 0 && sum == 0 && (!t.damage || view::compensated(t));
+        checked.good = t.held().empty() && sums.empty() && (!t.damage || view::compensated(t));
         const QString word = commits ? tr("committed") : tr("rolled back");
         // One that refused, or was never asked, has nothing to roll back.
         if (!commits && alike < all && t.damage) checked.text = tr("Verified: the posted entries were reversed");
         else if (!commits && alike < all) checked.text = tr("Verified: nothing was posted");
         else checked.text = all == 1 ? tr("Verified: the only branch %1").arg(word) : tr("Verified: %1 of %2 branches %3").arg(there).arg(all).arg(word);
-        checked.text += t.held_minor() == 0 ? tr(", hold released") : tr(", but %1 is still on hold").arg(feed::amountText(t.held_minor(), t.payment->amount.currency));
-        checked.text += sum == 0 ? tr(", legs balanced.") : tr(", but the legs are out of balance by %1.").arg(feed::amountText(sum, t.payment->amount.currency));
+        checked.text += t.held().empty() ? tr(", hold released") : tr(", but %1 is still on hold").arg(feed::amountsText(t.held()));
+        checked.text += sums.empty() ? tr(", legs balanced.") : tr(", but the legs are out of balance by %1.").arg(feed::amountsText(sums));
         return checked;
     }
     if (waitedNs < patience_ns && silent.isEmpty()) {
@@ -69,7 +70,7 @@ Checked checkForced(const view::View& view, const view::Transaction& t, const vi
     const auto against = advice::forced_against(view, t).branches;
     const bool contradicts = view::damage_open(t, branch) || std::find(against.begin(), against.end(), branch.node) != against.end();
     Checked checked{true, !contradicts, tr("Verified: %1 logged %2 (record %3)").arg(bank, commits ? tr("HEURISTIC COMMIT") : tr("HEURISTIC ROLLBACK"), feed::countText(branch.decided_lsn))};
-    checked.text += branch.held_minor == 0 ? tr(", hold released.") : tr(", hold not released.");
+    checked.text += !branch.locked ? tr(", hold released.") : tr(", hold not released.");
     if (contradicts) checked.text += u' ' + tr("This contradicts the decision: heuristic damage.");
     else if (t.decision == Outcome::none) checked.text += u' ' + tr("%1's decision is still unknown; the payment stays listed until the "
                                                                     "two are compared.").arg(qs(t.xid.coordinator.name()));

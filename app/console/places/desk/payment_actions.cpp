@@ -114,9 +114,7 @@ void PaymentActions::confirm(Action action) {
         const QString account = feed::accountText(one.account, *m_context.session);
         return one.name.empty() ? account : QStringLiteral("%1 (%2)").arg(feed::qs(one.name), account);
     };
-    dialog->addWords(
-        tr("%1 from %2 to %3.")
-            .arg(feed::amountText(content.amount.minor, content.amount.currency), party(content.debtor), party(content.creditor)));
+    dialog->addWords(tr("%1 from %2 to %3.").arg(feed::qs(events::amounts_text(content)), party(content.debtor), party(content.creditor)));
     const bool reviews = action == Release || action == Reject;
     if (reviews && content.recurrence && content.recurrence->number > 1)
         dialog->addWords(tr("A release applies only to this payment of the standing order. A rejection ends the whole order."));

@@ -40,7 +40,8 @@ QString riskText(const view::View& view, const view::Transaction& payment, const
     for (const auto& branch : payment.branches)
         if (request.branch.empty() ? branch.in_doubt() : branch.node == request.branch) forcing.at.push_back(branch.node);
     const auto other = request.commit ? events::Outcome::abort : events::Outcome::commit;
-    const QString wrong = wrongText(advice::wrong_after(payment, other, forcing), payment.payment->amount.currency);
+    const advice::Wrong damage = advice::wrong_after(payment, other, forcing);
+    const QString wrong = damage.exposed.empty() ? wrongText(damage, payment.payment->amount.currency) : feed::localized(damage.exposed);
     return (request.commit ? RequestBox::tr("If %1 decided ABORT: %2.") : RequestBox::tr("If %1 decided COMMIT: %2."))
         .arg(qs(payment.xid.coordinator.name()), wrong);
 }

@@ -157,6 +157,8 @@ QString consequenceText(const view::View& view, const view::Transaction& t, cons
     const WhatIf what = whatIf(view, t, force);
     const auto& against = what.wrong(decision).branches;
     if (what.agrees(decision)) return tr("consistent, difference %1").arg(feed::amountText(0, what.currency));
+    if (const Text& exposed = what.wrong(decision).exposed; !exposed.empty())
+        return tr("%1; heuristic damage is recorded under your name").arg(feed::localized(exposed));
     if (what.wrong(decision).differs.empty()) {
         return (decision == Outcome::commit ? tr("%1 rolled back against the decision: the legs balance, but %2 will be recorded as "
                                                  "heuristic damage under your name")

@@ -176,8 +176,9 @@ void CustomerPage::showPayments(const feed::PaymentPages& query, const List& lis
             continue;
         const bool pays =
             leg == payment.legs.end() || !leg->moves_money() ? m_account.name == payment.debtor.account : events::takes(leg->kind);
-        const base::Amount amount = named ? payment.amount : leg->amount;
-        const events::Party& other = pays ? payment.creditor : payment.debtor;
+        const bool isOtherSide = leg != payment.legs.end() && leg->amount.currency != payment.amount.currency;
+        const base::Amount amount = named && !isOtherSide ? payment.amount : leg->amount;
+        const events::Party& other = pays != (isOtherSide && leg->amount.currency.is_instrument()) ? payment.creditor : payment.debtor;
         Line& line = lines.emplace_back();
         line.xid = row->xid;
         line.key = feed::exact(row->xid.text());
@@ -187,7 +188,9 @@ void CustomerPage::showPayments(const feed::PaymentPages& query, const List& lis
              widgets::Tone::Muted},
             {feed::referenceText(*row), widgets::Tone::Reference},
             {.text = other.name.empty() ? feed::accountText(other.account, *m_context.session) : feed::qs(other.name),
-             .tail = payment.recurrence ? feed::seriesText(*payment.recurrence) : QString()},
+             .tail = payment.recurrence                       ? feed::seriesText(*payment.recurrence)
+                     : events::other_amounts(payment).empty() ? QString()
+                                                              : feed::qs(events::amounts_text(payment))},
             amountCell(pays ? -amount.minor : amount.minor, amount.currency, true),
             {feed::statusWord(*row, now), widgets::Tone::Text, feed::statusGlyph(*row)}};
         if (!view::is_paid(view::status_of(*row, now))) line.cells[3].tone = widgets::Tone::Muted;

@@ -16,6 +16,7 @@
 #include "ui/widgets/segmented_control.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/accounts/external.h"
+#include "view/queries/instruments.h"
 
 namespace indoubt::console::money {
 
@@ -41,9 +42,9 @@ OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* pare
     beginRow();
     m_number = add(tr("Number"), "open.number");
     m_holder = add(tr("Holder"), "open.holder");
-    m_currency = add(tr("Currency"), "open.currency");
+    m_currency = add(tr("Currency or instrument"), "open.currency");
     m_currency->setText(QStringLiteral("EUR"));
-    m_currency->setMaximumWidth(90);
+    m_currency->setMaximumWidth(160);
     endRow();
     beginRow();
     m_credit = add(tr("Overdraft limit"), "open.credit", false);
@@ -67,7 +68,7 @@ QLineEdit* OpenAccountDialog::add(const QString& label, const char* name, bool r
 }
 
 base::Result<events::AccountLine> OpenAccountDialog::wanted() const {
-    const auto currency = base::Currency::parse_any(m_currency->text().trimmed().toUpper().toStdString());
+    const auto currency = view::unit_named(m_context.feed->newest(), m_currency->text().toStdString());
     if (!currency) return currency.error();
     const base::AccountName name = view::find_account(m_context.feed->newest(), {m_number->text().trimmed().toStdString()}).name;
     events::AccountLine line{name.number, m_holder->text().simplified().toStdString(), *currency, 0, -1};

@@ -180,7 +180,9 @@ ScheduledRows::Columns ScheduledRows::describe() const {
     using Row = view::ScheduledRow;
     constexpr auto left = Qt::AlignLeft;
     const auto reference = [](const Row& row) { return feed::referenceText(row.payment()->refs); };
-    const auto parties = [](const Row& row) { return feed::partiesText(row.payment()->debtor, row.payment()->creditor); };
+    const auto parties = [](const Row& row) {
+        return feed::withOtherAmounts(*row.payment(), feed::partiesText(row.payment()->debtor, row.payment()->creditor));
+    };
     const auto account = [this](const Row& row) { return feed::accountText(row.payment()->creditor.account, *m_context.session); };
     const auto amount = [](const Row& row) { return feed::amountText(row.payment()->amount.minor, row.payment()->amount.currency); };
     const auto taken = [this](const Row& row) {

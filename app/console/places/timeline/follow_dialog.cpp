@@ -21,8 +21,7 @@ namespace indoubt::console::timeline {
 using feed::qs;
 
 QString doneText(const events::Payment& payment) {
-    const QString done = QStringLiteral("%1 %2").arg(feed::localized(types::done_word(payment)),
-                                                     feed::amountText(payment.amount.minor, payment.amount.currency));
+    const QString done = QStringLiteral("%1 %2").arg(feed::localized(types::done_word(payment)), feed::qs(events::amounts_text(payment)));
     return payment.reason_code.empty() ? done : QStringLiteral("%1 (%2)").arg(done, qs(payment.reason_code));
 }
 

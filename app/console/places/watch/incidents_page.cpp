@@ -177,7 +177,7 @@ void IncidentsPage::showTables(const report::Figures& figures) {
     m_actions.rows->setRows(actions);
     for (const view::Transaction& one : figures.range.first)
         payments << widgets::CellRow{{{feed::referenceText(one)},
-                                      {one.payment ? feed::amountText(one.payment->amount.minor, one.payment->amount.currency) : QString()},
+                                      {one.payment ? feed::qs(events::amounts_text(*one.payment)) : QString()},
                                       {feed::localized(summary::state_text(one, {}))}},
                                      widgets::RowTint::None,
                                      feed::exact(one.xid.text())};

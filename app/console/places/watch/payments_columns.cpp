@@ -77,7 +77,9 @@ PaymentsModel::Columns PaymentsModel::describe() {
     };
     const auto amount = ordered([](const P& p, const Cell&) { return feed::amountText(p.amount.minor, p.amount.currency); });
     const auto held = ordered([](const P& p, const Cell& cell) {
-        return cell.payment.held_minor() == 0 ? QStringLiteral("–") : feed::amountText(cell.payment.held_minor(), p.amount.currency);
+        if (cell.payment.held_minor() != 0) return feed::amountText(cell.payment.held_minor(), p.amount.currency);
+        const events::Sums others = cell.payment.held();
+        return others.empty() ? QStringLiteral("–") : feed::amountsText(others);
     });
     const auto waiting = [](const Cell& cell) {
         const auto waits = cell.context.feed->view().waiting_behind(cell.payment.xid).size();

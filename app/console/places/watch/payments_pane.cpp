@@ -397,7 +397,7 @@ QString PaymentsPane::cellFilter(const QModelIndex& index) const {
         case M::Reference: return t->payment && !events::best_reference(*t->payment).empty() ? feed::filterTerm("ref", events::best_reference(*t->payment)) : QStringLiteral("xid:") + feed::qs(t->xid.text());
         case M::XidColumn: return QStringLiteral("xid:") + feed::qs(t->xid.text());
         case M::Parties: return t->payment && !t->payment->debtor.name.empty() ? feed::filterTerm("party", t->payment->debtor.name) : QString();
-        case M::Amount: return t->payment ? QStringLiteral("amount:%1%2").arg(feed::qs(base::decimal_text(t->payment->amount.minor, t->payment->amount.currency.minor_digits())), feed::qs(t->payment->amount.currency.code())) : QString();
+        case M::Amount: return t->payment && !t->payment->amount.currency.is_instrument() ? QStringLiteral("amount:%1%2").arg(feed::qs(base::decimal_text(t->payment->amount.minor, t->payment->amount.currency.minor_digits())), feed::qs(t->payment->amount.currency.code())) : QString();
         case M::LastEvent: return t->refusal != events::Refusal::none ? feed::filterTerm("reason", events::word(t->refusal)) : QString();
         case M::Waiting: return QStringLiteral("waiting>0");
         case M::Behind: return QStringLiteral("is:waiting");

@@ -14,6 +14,7 @@ AccountField::AccountField(const feed::Context& context) {
     const auto offer = [&](const view::AccountRow& row) {
         QString label = QStringList{feed::qs(row.node.name()), feed::accountText(row.account, *context.session), feed::qs(row.holder)}.join(
             QStringLiteral(" · "));
+        if (row.currency.is_instrument()) label += QStringLiteral(" · ") + feed::qs(row.currency.code());
         while (m_offered.contains(label)) label += u' ';  // Masked numbers can look alike.
         m_offered.insert(label, {row.account, row.node.name()});
         labels << label;

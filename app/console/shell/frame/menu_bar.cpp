@@ -16,14 +16,14 @@ MenuBar::MenuBar(const feed::Context& context, QWidget* parent) : QMenuBar(paren
     addCommandMenu("view", tr("&View"),
                    {"open.watch", "open.desk", "open.timeline", "open.log", "open.money", "open.lab", "-", "time.pause", "time.live",
                     "time.go", "-", "view.larger", "view.smaller", "view.usual", "view.full", "window.tearoff"});
-    addCommandMenu(
-        "payments", tr("&Payments"),
-        {"payment.new", "payment.file", "money.parked", "desk.review", "-", "money.payer", "money.payee", "payment.claim", "payment.note",
-         "payment.retry", "payment.rollback", "payment.commit", "payment.force", "-", "cause.retry", "cause.deliver"});
+    addCommandMenu("payments", tr("&Payments"),
+                   {"payment.new", "payment.file", "trade.settle", "trade.import", "margin.run", "money.parked", "desk.review", "-",
+                    "money.payer", "money.payee", "payment.claim", "payment.note", "payment.retry", "payment.rollback", "payment.commit",
+                    "payment.force", "-", "cause.retry", "cause.deliver"});
     addCommandMenu(
         "books", tr("&Books"),
-        {"money.open", "accounts.import", "statement.export", "statement.reconcile", "books.trial", "books.journal", "money.loans",
-         "money.positions", "money.risk", "-", "report.day", "report.shift", "report.payment", "report.incident"});
+        {"money.open", "accounts.import", "money.instruments", "statement.export", "statement.reconcile", "books.trial", "books.journal",
+         "money.loans", "money.positions", "money.risk", "-", "report.day", "report.shift", "report.payment", "report.incident"});
     addCommandMenu("cluster", tr("&Cluster"),
                    {"cluster.settings", "people.rights", "watch.alerts", "watch.incidents", "watch.subscriptions", "-", "cluster.bank",
                     "backup.make", "backup.restore", "log.verify", "recovery.review", "-", "node.", "open.lab.faults", "fault.clear",

@@ -20,6 +20,8 @@ struct Amount {
     qint64 minor = 0;
     QString currency;
     int digits = 2;          // JPY 0, EUR 2, KWD 3
+    // An instrument may have a code or a fraction that is too long for the columns. It is then shown as plain text.
+    bool fitsColumns() const { return currency.size() <= 3 && digits <= 4; }
     bool operator==(const Amount&) const = default;
 };
 QString amountNumber(const Amount& amount, bool sign = false);     // "184,000", "120.00", "−120.00"

@@ -224,6 +224,13 @@ void AmountDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyl
     style.ink = toneInk(tone, tokens);
     painter.setFont(toneFont(tone == Tone::Mono || tone == Tone::MonoMuted ? Tone::Text : tone));
     const auto amount = value.value<Amount>();
+    if (!amount.fitsColumns()) {
+        const QString text = m_currency ? amountText(amount, m_sign) : amountNumber(amount, m_sign);
+        const QFontMetrics metrics(painter.font());
+        if (const int missing = metrics.horizontalAdvance(text) + 1 - cell.width(); missing > 0) needRoom(index, missing);
+        painter.setPen(style.ink);
+        return painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, metrics.elidedText(text, Qt::ElideRight, cell.width()));
+    }
     const qreal least = theme::tabularWidth(painter.font(), amountNumber(amount, m_sign)) + amountGap + (m_currency ? amountCurrencyColumn : 0);
     const qreal wanted = m_aligned ? std::max(least, amountWidth(QFontMetricsF(painter.font()), amount, m_currency)) : least;
     if (wanted > cell.width()) needRoom(index, wanted - cell.width());
