@@ -4,13 +4,13 @@ import re
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
-PAGE = TESTS.parent / "resources/docs/concepts/guarantees.md"
+PAGE = TESTS.parent / "resources/docs/concepts/overview.md"
 SECTIONS = "Payments", "Payment files", "Operator actions"
 
 
 def promised():
     for section in SECTIONS:
-        text = PAGE.read_text().split(f"## {section}\n")[1].split("\n## ")[0]
+        text = PAGE.read_text().split(f"### {section}\n")[1].split("\n#")[0]
         text = re.sub(r"\[(.*?)\]\(.*?\)", r"\1", re.sub(r"^- (\*\*.*?\*\*)?", "", text, flags=re.MULTILINE))
         yield from re.split(r"(?<=\.) ", " ".join(text.split()))
 
