@@ -43,6 +43,8 @@ Result<Currency> make_instrument(std::string_view code, int decimals) {
             msg("\"%1\" is neither an ISIN nor a code of up to 11 letters, digits, full stops and hyphens", beginning(code, 40)));
     if (isin && code.back() != isin_check_digit(code.substr(0, packed_characters)))
         return invalid_argument(msg("the ISIN %1 has a wrong check digit", code));
+    if (code.size() == packed_characters && code.find_first_not_of(code_letters) == 2 && code.find_last_not_of("0123456789") == 1)
+        return invalid_argument(msg("%1 looks like an ISIN that lacks a digit", code));
     if (code.find_first_of(code_letters) == code.npos || Currency::parse_any(code))
         return invalid_argument(msg("%1 would be mistaken for a currency or a number; add its exchange, as in 600519.SH or AMD.US", code));
     if (decimals < 0 || decimals > instrument_decimals_max)

@@ -2599,6 +2599,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>closed as unpaid</source>
         <translation>已按未支付结案</translation>
     </message>
+    <message>
+        <source>for %1 · %2</source>
+        <translation>对价 %1 · %2</translation>
+    </message>
 </context>
 <context>
     <name>XaDetails</name>
@@ -4073,7 +4077,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>%1; heuristic damage is recorded under your name</source>
-        <translation>%1；启发式损害将记录在您的名下</translation>
+        <translation>%1；启发式不一致将记录在您的名下</translation>
     </message>
 </context>
 <context>
@@ -8337,10 +8341,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>更换协议…</translation>
     </message>
     <message>
-        <source>not available in production</source>
-        <translation>生产环境中不可用</translation>
-    </message>
-    <message>
         <source>not connected</source>
         <translation>未连接</translation>
     </message>
@@ -8351,6 +8351,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Inject faults</source>
         <translation>注入故障</translation>
+    </message>
+    <message>
+        <source>this cluster does not allow faults</source>
+        <translation>此集群不允许注入故障</translation>
     </message>
 </context>
 <context>
@@ -11568,10 +11572,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>当前状态：%1</translation>
     </message>
     <message>
-        <source>not available in production</source>
-        <translation>生产环境中不可用</translation>
-    </message>
-    <message>
         <source>%1 crashed. Writes that were not on disk are lost.</source>
         <translation>%1 已崩溃，未落盘的写入已丢失。</translation>
     </message>
@@ -11686,6 +11686,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 is running. A restart aborts or delays its payments in progress.</source>
         <translation>%1 正在运行。重启会中止或延迟其进行中的支付。</translation>
+    </message>
+    <message>
+        <source>this cluster does not allow faults</source>
+        <translation>此集群不允许注入故障</translation>
     </message>
 </context>
 <context>
@@ -12250,10 +12254,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>协调者在送达决定之前崩溃</translation>
     </message>
     <message>
-        <source>not available in production</source>
-        <translation>生产环境中不可用</translation>
-    </message>
-    <message>
         <source>the demo accounts are required</source>
         <translation>需要演示账户</translation>
     </message>
@@ -12264,6 +12264,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 submitted. T will crash after it logs its decision.</source>
         <translation>已发起 %1。T 将在决定落盘后崩溃。</translation>
+    </message>
+    <message>
+        <source>this cluster does not allow faults</source>
+        <translation>此集群不允许注入故障</translation>
     </message>
 </context>
 <context>
@@ -13054,6 +13058,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 more results; add a word</source>
         <translation>还有 %1 条结果；请增加关键词</translation>
     </message>
+    <message>
+        <source>Include internals</source>
+        <translation>包含内部实现文档</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::MarginDialog</name>
@@ -13082,10 +13090,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>保证金</translation>
     </message>
     <message>
-        <source>outstanding</source>
-        <translation>未还本金</translation>
-    </message>
-    <message>
         <source>state</source>
         <translation>状态</translation>
     </message>
@@ -13112,6 +13116,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Collect and pay</source>
         <translation>收取并支付</translation>
+    </message>
+    <message>
+        <source>unsettled</source>
+        <translation>未结算</translation>
     </message>
 </context>
 <context>

@@ -1184,6 +1184,10 @@
         <translation>ISIN %1 的校验位有误</translation>
     </message>
     <message>
+        <source>%1 looks like an ISIN that lacks a digit</source>
+        <translation>%1 像是少了一位数字的 ISIN</translation>
+    </message>
+    <message>
         <source>%1 would be mistaken for a currency or a number; add its exchange, as in 600519.SH or AMD.US</source>
         <translation>%1 会被误认为币种或数字；请加上交易所后缀，如 600519.SH 或 AMD.US</translation>
     </message>
@@ -3581,7 +3585,7 @@
     </message>
     <message>
         <source>the damage of %1 was dismissed, so it counts as settled by hand; check the accounts</source>
-        <translation>%1 的损害已被忽略，因此视为已手工结清；请核对账户</translation>
+        <translation>%1 的不一致已被忽略，因此视为已手工结清；请核对账户</translation>
     </message>
     <message>
         <source>%1 is not resolved</source>
@@ -3604,6 +3608,10 @@
         <translation>无法确定已支付的金额，因为%1；请稍后重新结算</translation>
     </message>
     <message>
+        <source>it still owes margin for %1; repeat that run first</source>
+        <translation>该会员仍欠 %1 的保证金；请先重新运行当日结算</translation>
+    </message>
+    <message>
         <source>settled</source>
         <translation>已结束</translation>
     </message>
@@ -3622,6 +3630,10 @@
     <message>
         <source>failed</source>
         <translation>失败</translation>
+    </message>
+    <message>
+        <source>withheld</source>
+        <translation>已暂扣</translation>
     </message>
     <message>
         <source>%1 If the run of %2 began from the wrong prices, correct it too.</source>
@@ -3650,6 +3662,10 @@
     <message>
         <source>%1 was already run with other figures; to pay the differences, confirm it as a correction (--correct)</source>
         <translation>%1 已按其他数据结算过；如需收付差额，请确认这是一次更正（--correct）</translation>
+    </message>
+    <message>
+        <source>the holders differ: "%1" pays "%2", but "%3" delivers to "%4"</source>
+        <translation>持有人不一致：“%1”向“%2”付款，但由“%3”向“%4”交付证券</translation>
     </message>
     <message>
         <source>a trade needs an ID, so that it cannot settle twice</source>

@@ -22,8 +22,8 @@ class InstrumentTest : public QObject {
     }
 
     void an_unclear_code_is_refused() {
-        for (const char* id :
-             {":0", "EUR:2", "600519:0", "-A:0", "A B:0", "sap:0", "SAP:9", "SAP", "SAP:-", "ABCDEFGHIJKLM:0", "FESX-2027-03:0"})
+        for (const char* id : {":0", "EUR:2", "600519:0", "-A:0", "A B:0", "sap:0", "SAP:9", "SAP", "SAP:-", "ABCDEFGHIJKLM:0",
+                               "FESX-2027-03:0", "DE000716460:0"})
             QVERIFY2(!base::parse_instrument_id(id), id);
     }
 

@@ -81,8 +81,9 @@ void submit_trades(Context& context, client::OperatorClient& client, const Trade
     const auto plan = from_file ? securities::plan_trade_file(client, options.file) : securities::plan_trade(client, options.order);
     if (!context.take(plan)) return;
     if (options.dry_run) return print_trades(context, *plan);
-    if (from_file && !options.yes && !context.json) print_trades(context, *plan);
-    if (from_file && !confirmed(context, options.yes, "Settle " + counted(plan->size(), "trade"))) return;
+    const bool asks = from_file || plan->front().needs_attention();
+    if (asks && !options.yes) print_trades(context, *plan);
+    if (asks && !confirmed(context, options.yes, "Settle " + counted(plan->size(), "trade"))) return;
     const auto trades = securities::settle_trades(client, *plan, context.actor);
     if (!context.take(trades)) return;
     if (std::ranges::any_of(*trades, &securities::Trade::needs_attention)) context.fail_expectation();
@@ -121,8 +122,8 @@ void settle_margin(Context& context, client::OperatorClient& client, const Margi
     const auto plan = securities::plan_margin(client, options.house, options.positions, options.prices);
     if (!context.take(plan)) return;
     if (options.dry_run || plan->is_settled()) return print_margin(context, *plan);
-    if (!options.yes && !context.json) print_margin(context, *plan);
     const bool will_be_refused = plan->corrects && !options.correct;
+    if (will_be_refused ? !context.json : !options.yes) print_margin(context, *plan);
     if (!will_be_refused && !confirmed(context, options.yes, "Collect and pay the open amounts")) return;
     const auto run = securities::run_margin(client, plan->day, options.correct, context.actor);
     if (!context.take(run)) return;
@@ -161,6 +162,7 @@ void add_trade_commands(CLI::App& app, Context& context) {
     add("--seller", order.seller, "ACCOUNT", "the account that is paid")->required();
     add("--seller-securities", order.terms.seller_securities, "ACCOUNT", "the account that delivers the securities")->required();
     add("--date", order.date, "DATE", "the settlement date (default: today)");
+    settle->add_flag("--yes", options->yes, "do not ask if a securities account has another holder than its cash account");
     settle->callback([&context, options] { context.connected(submit_trades, *options, false); });
     auto* list = group->add_subcommand("import", "settle the trades of a CSV file");
     list->add_option("file", options->file, "a file whose columns are named like the options of `trade settle`")

@@ -68,7 +68,8 @@ void add_to_history(MarginHistory& history, const view::AccountId& house, const 
     const bool of_house = payment.idempotency_key.starts_with(key_prefix(entry.date, house, entry.member));
     if (!of_house) return;
     MarginPayment& known = history[payment.idempotency_key];
-    if (entry.standing >= known.standing) known = std::move(entry);
+    const bool both_failed = entry.standing == Standing::failed && known.standing == Standing::failed;
+    if (both_failed ? known.detail.empty() && entry.at_ns > known.at_ns : entry.standing >= known.standing) known = std::move(entry);
 }
 
 MarginPayment standing_of(const view::Transaction& attempt) {
@@ -101,9 +102,7 @@ Result<MarginHistory> read_margin_history(client::OperatorClient& client, const 
                         detail, row.parked_ns});
     }
     const auto read = client.export_payments({.filter = margin_filter}, [&](const auto& rows) {
-        for (const view::TransactionPtr& row : rows)
-            if (MarginPayment entry = standing_of(*row); entry.standing != Standing::failed)
-                add_to_history(history, id_of(day.house), *row->payment, std::move(entry));
+        for (const view::TransactionPtr& row : rows) add_to_history(history, id_of(day.house), *row->payment, standing_of(*row));
         return true;
     });
     if (!read) return read.error();
@@ -128,6 +127,23 @@ Result<> apply_history(const MarginDay& day, const MarginHistory& history, Margi
         line.next_number = payment->standing >= Standing::spent ? number + 1 : number;
     }
     return base::Ok{};
+}
+
+// A member is in default if its last payment of an earlier day is an unpaid collection that no correction has replaced.
+void withhold_from_defaulters(const MarginHistory& history, MarginRun& run) {
+    std::map<std::string, const MarginPayment*> last_of_day;
+    std::map<view::AccountId, std::map<std::string, const MarginPayment*>> last_of_member;
+    for (const auto& [key, payment] : history)
+        for (const MarginPayment** last : {&last_of_day[payment.date], &last_of_member[payment.member][payment.date]})
+            if (!*last || payment.at_ns > (*last)->at_ns) *last = &payment;
+    for (MarginLine& line : run.lines)
+        for (const auto& [date, last] : last_of_member[id_of(line.member)]) {
+            const bool is_owed = last->minor < 0 && last->standing != Standing::paid && last->figures == last_of_day[date]->figures;
+            if (!is_owed || date >= run.day.date || line.pending_minor || line.open_minor() <= 0) continue;
+            line.is_withheld = true;
+            line.detail = msg("it still owes margin for %1; repeat that run first", date);
+            break;
+        }
 }
 
 // A day's amounts sum to zero, so whatever was collected beyond its payouts is still owed to members. An overdraft is not the house's own
@@ -168,6 +184,7 @@ Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day)
         if (const auto applied = apply_history(day, *history, line); !applied) return applied.error();
         run.lines.push_back(std::move(line));
     }
+    withhold_from_defaulters(*history, run);
     run.corrects = last && last->figures != figures && !run.is_settled();
     if (const auto checked = check_cover(client, *history, run); !checked) return checked.error();
     return run;
@@ -206,7 +223,7 @@ Result<MarginRun> run_phase(client::OperatorClient& client, const MarginRun& run
     INDOUBT_CHECK(collects || run.lacking_minor == 0, "payouts start only if all of them are covered");
     const std::string figures = figures_digest(run.day);
     for (const MarginLine& line : run.lines) {
-        if (line.pending_minor || line.open_minor() == 0 || (line.open_minor() < 0) != collects) continue;
+        if (line.pending_minor || line.is_withheld || line.open_minor() == 0 || (line.open_minor() < 0) != collects) continue;
         const events::Payment payment = margin_payment(run.day, line, figures, actor);
         const auto reply = client.submit(payment, std::nullopt, client::Wait::decided);
         if (!reply || reply->outcome == events::Outcome::abort)
@@ -219,14 +236,15 @@ Result<MarginRun> run_phase(client::OperatorClient& client, const MarginRun& run
 }  // namespace
 
 std::string_view word(MarginState state) {
-    static constexpr std::array words{translatable("settled"), translatable("to collect"), translatable("to pay"), translatable("pending"),
-                                      translatable("failed")};
+    static constexpr std::array words{translatable("settled"), translatable("to collect"), translatable("to pay"),
+                                      translatable("pending"), translatable("failed"),     translatable("withheld")};
     return words.at(static_cast<std::size_t>(state));
 }
 
 MarginState MarginLine::state() const {
     if (pending_minor) return MarginState::pending;
     if (open_minor() == 0) return MarginState::settled;
+    if (is_withheld) return MarginState::withheld;
     if (!detail.empty()) return MarginState::failed;
     return open_minor() < 0 ? MarginState::to_collect : MarginState::to_pay;
 }
@@ -242,12 +260,15 @@ Text MarginRun::summary() const {
 
 Text MarginRun::amounts_summary() const {
     if (is_settled()) return msg("The margin of %1 is settled.", day.date);
-    base::WideSum to_collect = 0, to_pay = 0;
+    base::WideSum to_collect = 0, to_pay = 0, expected = 0;
+    for (const MarginLine& line : lines)
+        if (line.state() == MarginState::to_collect) expected -= line.open_minor();
     for (const MarginLine& line : lines) (line.open_minor() < 0 ? to_collect : to_pay) += std::abs(line.open_minor());
     const auto money = [this](base::WideSum minor) { return base::wide_sum_text(minor, day.house.currency); };
     Text text = msg("Margin of %1: %2 to collect, %3 to pay out.", day.date, money(to_collect), money(to_pay));
-    if (lacking_minor > 0) text = msg("%1 Payouts wait until the clearing house has %2 more.", text, money(lacking_minor));
-    if (lacking_minor > 0 && reserved_minor > 0) text = msg("%1 Of its balance, %2 is owed for other days.", text, money(reserved_minor));
+    if (lacking_minor > expected) text = msg("%1 Payouts wait until the clearing house has %2 more.", text, money(lacking_minor));
+    if (lacking_minor > expected && reserved_minor > 0)
+        text = msg("%1 Of its balance, %2 is owed for other days.", text, money(reserved_minor));
     return corrects ? msg("%1 This day was run with other figures, so this is a correction that pays only the differences.", text) : text;
 }
 

@@ -11,14 +11,15 @@
 
 namespace indoubt::securities {
 
-enum class MarginState : std::uint8_t { settled, to_collect, to_pay, pending, failed };
+enum class MarginState : std::uint8_t { settled, to_collect, to_pay, pending, failed, withheld };
 std::string_view word(MarginState state);
 
 struct MarginLine : MarginCall {
     std::int64_t settled_minor = 0;                  // All amounts are positive if the member receives them.
     std::optional<std::int64_t> pending_minor = {};  // of a payment whose result is not final
     std::uint32_t next_number = 1;
-    Text detail = {};  // why its last payment failed or is pending
+    bool is_withheld = false;  // Its payout waits, because it has not paid for an earlier day.
+    Text detail = {};          // why its payment has failed, is pending or is withheld
 
     std::int64_t open_minor() const { return due_minor - settled_minor; }
     MarginState state() const;

@@ -32,6 +32,14 @@ Result<std::string> default_date(client::OperatorClient& client, const TradeOrde
     return calendar->today;
 }
 
+// A custodian may hold the securities for either side, but another holder can also mean a mistyped account.
+Text holders_warning(const events::Payment& trade, const view::FindAccount& find) {
+    const std::string from = find({{}, trade.trade->seller_securities, {}})->holder,
+                      to = find({{}, trade.trade->buyer_securities, {}})->holder;
+    if (from == trade.creditor.name && to == trade.debtor.name) return {};
+    return msg("the holders differ: \"%1\" pays \"%2\", but \"%3\" delivers to \"%4\"", trade.debtor.name, trade.creditor.name, from, to);
+}
+
 Result<Trade> planned_trade(const TradeOrder& order, const view::FindAccount& find) {
     if (order.id.empty()) return base::invalid_argument(msg("a trade needs an ID, so that it cannot settle twice"));
     if (!events::day_of(order.date))
@@ -52,7 +60,7 @@ Result<Trade> planned_trade(const TradeOrder& order, const view::FindAccount& fi
     }
     auto payment = view::expand_trade(std::move(request), find);
     if (!payment) return payment.error();
-    return Trade{std::move(*payment)};
+    return Trade{*payment, TradeState::planned, holders_warning(*payment, find)};
 }
 
 // What the buyer and the seller lack. The banks' answer would name only the first of the two.
@@ -72,6 +80,7 @@ Text shortfalls_of(const events::Payment& trade, const view::FindAccount& find) 
 void submit_trade(client::OperatorClient& client, Trade& trade, const std::string& actor) {
     events::Payment request = trade.payment;
     request.legs.clear();
+    trade.detail = {};
     request.by = workload::fitted(actor, base::limits::text_bytes_max);
     const auto reply = client.submit(request, std::nullopt, client::Wait::decided);
     if (!reply) {

@@ -20,10 +20,10 @@ std::string_view word(TradeState state);
 struct Trade {
     events::Payment payment;  // with the legs that the service will derive
     TradeState state = TradeState::planned;
-    Text detail = {};
+    Text detail = {};  // For a planned trade, it is a warning that the user must confirm.
     base::Xid xid = {};
 
-    bool needs_attention() const { return state >= TradeState::waiting; }
+    bool needs_attention() const { return state >= TradeState::waiting || !detail.empty(); }
     base::Amount quantity() const { return payment.legs.back().amount; }
 };
 using Trades = std::vector<Trade>;

@@ -227,7 +227,9 @@ Result<view::TransactionPtr> only_payment(view::Rows matches, const std::string&
     std::erase_if(matches, [&](const view::TransactionPtr& row) { return row->payment && keys.contains(row->payment->follows); });
     const view::TransactionPtr& newest = matches.front();
     const auto repeated = [&](const view::TransactionPtr& row) {
-        return row == newest || (view::is_similar(*newest, *row) && !view::shared_reference(*row->payment).empty());
+        const bool has_same_key = keys.size() == 1 && row->payment && newest->payment && keys.contains(row->payment->idempotency_key) &&
+                                  keys.contains(newest->payment->idempotency_key);
+        return row == newest || has_same_key || (view::is_similar(*newest, *row) && !view::shared_reference(*row->payment).empty());
     };
     if (std::ranges::all_of(matches, repeated)) return newest;
     std::vector<Text> names;

@@ -64,7 +64,7 @@ class SecuritiesTest : public QObject {
         QVERIFY2(risk.contains("is left with neither 125.00 EUR nor 10 ACME") && risk.contains("Ida"), qPrintable(risk));
         m_console->context().navigator->openFiltered("desk", "ref:T-1");
         QTRY_COMPARE(m_console->text("caseReference"), QString("T-1"));
-        QVERIFY(console::feed::partiesText(view.at(0)).startsWith("10 ACME"));
+        QVERIFY(console::feed::partiesText(view.at(0)).startsWith("for 10 ACME"));
         QVERIFY(m_console->context().commands->run("payment.commit") && tests::appears(*m_console, "wholeDialog"));
         QVERIFY(m_console->type("wholeReason", "T has decided") && m_console->press("wholeConfirm"));
         QTRY_VERIFY(balance("IDA") == 87'500 && balance("BEN") == 12'500 && balance("IN") == 10 && balance("OUT") == 20);

@@ -109,6 +109,25 @@ def a_default_stops_all_payouts(bank):
     expect_euros(bank, POOR=0, BROKE=0, RICH=930, SMALL=1, LARGE=99, CCP=30)
 
 
+def a_defaulter_receives_no_later_gain(bank):
+    open_members(bank, {"LATE": 0, "CLEARED": 0, "X": 100, "Y": 0})
+    first, second = {"LATE": -20, "CLEARED": -5, "X": 25}, {"LATE": 7, "CLEARED": 2, "Y": 1, "X": -10}
+
+    def run_day(day, positions, code=1):
+        one_contract(bank, positions, day=day)
+        return bank(*RUN, codes=(code,))
+    run_day(30, first)
+    for today in "2056-02-01", "2056-06-01":  # By then, the schedule has forgotten the failures.
+        bank.restart(today)
+        equal(states(eventually(lambda: run_day(31, second))), {"LATE": "withheld", "CLEARED": "withheld", "X": "settled", "Y": "settled"})
+    expect_euros(bank, LATE=0, CLEARED=0, X=90, Y=1, CCP=9)
+    deposit(bank, "LATE", 18)
+    run_day(30, {"LATE": -18, "X": 18}, 0)
+    matches("18.00 EUR", bank.ctl("payment", "show", "Margin 2056-01-30 Firm LATE"))
+    run_day(31, second, 0)
+    expect_euros(bank, LATE=7, CLEARED=2, X=108, Y=1, CCP=0)
+
+
 def a_correction_pays_only_differences(bank):
     open_members(bank, {"X": 1000, "Y": 1000, "Z": 1000})
     one_contract(bank, {"X": -10, "Y": 10}, 5)
@@ -178,4 +197,4 @@ def wrong_files_pay_nothing(bank):
 
 if __name__ == "__main__":
     run(__doc__, [several_days, a_default_stops_all_payouts, a_correction_pays_only_differences, a_run_is_killed_between_its_payouts,
-                  a_spent_key_does_not_stop_the_day, wrong_files_pay_nothing])
+                  a_defaulter_receives_no_later_gain, a_spent_key_does_not_stop_the_day, wrong_files_pay_nothing])

@@ -52,6 +52,9 @@ def unclear_terms_move_nothing(bank):
                          ({"buyer_securities": "OUT", "seller_securities": "IN"}, "swapped"), ({"date": "2056-02-30"}, "not a date")]:
         matches(cause, bank.error(*command(**terms)))
     matches("in the past", settle(bank, date="2056-01-30")["detail"])
+    bank.open("STRANGER", "B", "0", "EUR")
+    matches("holders differ", bank(*command(seller="STRANGER"), "--dry-run")["trades"][0]["detail"])
+    equal(bank(*command(seller="STRANGER"), codes=(2,))["trades"][0]["state"], "planned")
     matches("cannot be lent", bank.error("loan", "open", "L", "--account", "IN", "--amount", 1200, "--rate", 0, "--months", 2))
     matches("only be debited", bank.error("submit", "--type", "fee", "--from", "OUT", "--amount", 1, "--currency", SAP))
     bank.expect_balances(UNTOUCHED)
@@ -86,7 +89,7 @@ def quantities_are_not_money(bank):
     equal(bank("tx", "list", "--filter", "amount>20")["transactions"], [])
     for report in ["settle positions", "books trial-balance", "report day", "report shift"]:
         text = bank.ctl("--json", *report.split())
-        assert "EUR" in text and SAP not in text, text
+        assert "EUR" in text and SAP not in text.replace(f"A/outside-{SAP}", ""), text
     matches("holds securities", bank.error("account", "statement", "IN"))
     matches(f"150 {SAP}", bank.ctl("account", "history", "IN"))
 

@@ -263,7 +263,7 @@ QString partiesText(const view::Transaction& t) {
 }
 
 QString withOtherAmounts(const events::Payment& payment, QString text) {
-    for (const auto& [minor, currency] : events::other_amounts(payment)) text.prepend(amountText(minor, currency) + QStringLiteral(" · "));
+    for (const auto& [minor, currency] : events::other_amounts(payment)) text = Wording::tr("for %1 · %2").arg(amountText(minor, currency), text);
     return text;
 }
 

@@ -389,7 +389,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case GlyphRole: return int(feed::statusGlyph(*t));
         case PartiesRole:  // A queue has room only for the payer.
             if (!m_text.isEmpty() || !t->payment) return feed::partiesText(*t);
-            return t->payment->debtor.name.empty() ? feed::accountText(t->payment->debtor.account, *m_context.session) : feed::qs(t->payment->debtor.name);
+            return feed::withOtherAmounts(*t->payment, t->payment->debtor.name.empty() ? feed::accountText(t->payment->debtor.account, *m_context.session) : feed::qs(t->payment->debtor.name));
         case widgets::TailRole: return column == Reference && listed() == m_reminders && !t->claimed_by.empty() ? QVariant(feed::qs(t->claimed_by)) : QVariant();
         case Qt::AccessibleDescriptionRole:
             return m_text.isEmpty() ? index.data(PartiesRole) : QVariant(QStringList{m_columns[State].text(*t), index.data(DateRole).toString(), feed::partiesText(*t)}.join(QStringLiteral(", ")));

@@ -145,8 +145,12 @@ void TradesDialog::carryOut() {
         [this](const securities::Trades& trades) { showTrades(trades, {}); });
 }
 
+static QStringList firstProblems(const QStringList& problems) {
+    constexpr int shown = 5;
+    return problems.size() <= shown ? problems : problems.first(shown) << TradesDialog::tr("and %1 more").arg(problems.size() - shown);
+}
+
 void TradesDialog::showTrades(const securities::Trades& trades, const QString& action) {
-    constexpr int problemsShown = 5;
     m_trades = trades;
     QList<widgets::CellRow> rows;
     QStringList problems;
@@ -163,8 +167,7 @@ void TradesDialog::showTrades(const securities::Trades& trades, const QString& a
         if (trade.needs_attention()) problems << tr("%1: %2").arg(id, trade.detail.empty() ? state : feed::localized(trade.detail));
     }
     showRows(rows, action);
-    if (problems.size() > problemsShown) problems = problems.first(problemsShown) << tr("and %1 more").arg(problems.size() - problemsShown);
-    showResult(problems.join(u'\n'), true);
+    showResult(firstProblems(problems).join(u'\n'), true);
 }
 
 MarginDialog::MarginDialog(const feed::Context& context, client::Connection cluster, QWidget* parent)
@@ -175,7 +178,7 @@ MarginDialog::MarginDialog(const feed::Context& context, client::Connection clus
       m_prices(addPath("prices", tr("Settlement prices"), Path::File)) {
     addPreview(new widgets::CellsModel({{"member", tr("member"), 170},
                                         {"due", tr("margin"), 135, Qt::AlignRight},
-                                        {"open", tr("outstanding"), 135, Qt::AlignRight},
+                                        {"open", tr("unsettled"), 135, Qt::AlignRight},
                                         {"state", tr("state"), -1}},
                                        this),
                9);
@@ -203,17 +206,17 @@ void MarginDialog::showRun(const securities::MarginRun& run, bool isPreview) {
     m_run = run;
     const auto amount = [&](std::int64_t minor) { return widgets::Cell{feed::amountText(minor, run.day.house.currency, true)}; };
     QList<widgets::CellRow> rows;
+    QStringList problems;
     for (const securities::MarginLine& line : run.lines) {
         const QString state = feed::localized(base::term(securities::word(line.state())));
-        rows << widgets::CellRow{
-            {{line.member.holder.empty() ? feed::accountText(line.member.account, *context().session) : feed::qs(line.member.holder)},
-             amount(line.due_minor),
-             amount(line.open_minor()),
-             {line.detail.empty() ? state : tr("%1: %2").arg(state, feed::localized(line.detail))}},
-            line.detail.empty() ? widgets::RowTint::None : widgets::RowTint::Blocked};
+        const QString member =
+            line.member.holder.empty() ? feed::accountText(line.member.account, *context().session) : feed::qs(line.member.holder);
+        if (!line.detail.empty()) problems << tr("%1: %2").arg(member, feed::localized(line.detail));
+        rows << widgets::CellRow{{{member}, amount(line.due_minor), amount(line.open_minor()), {state}},
+                                 line.detail.empty() ? widgets::RowTint::None : widgets::RowTint::Blocked};
     }
     showRows(rows, !isPreview || run.is_settled() ? QString() : run.corrects ? tr("Pay the correction") : tr("Collect and pay"));
-    showResult(feed::localized(run.summary()), run.corrects || (!isPreview && !run.is_settled()));
+    showResult((firstProblems(problems) << feed::localized(run.summary())).join(u'\n'), run.corrects || (!isPreview && !run.is_settled()));
 }
 
 }  // namespace indoubt::console::shell
