@@ -106,13 +106,23 @@ class ShellMenusTest : public QObject {
         QVERIFY(m_console->type("manual.search", "prune JOURNAL"));
         QTest::keyClick(m_console->find<QLineEdit>("manual.search"), Qt::Key_Return);
         QVERIFY(page->source().toString().endsWith("guides/own-database.md#prune-the-journal") && page->verticalScrollBar()->value() > 0);
-        page->setSource(QUrl("repair-a-store.md#the-store-is-ahead"));
-        QVERIFY(page->toPlainText().startsWith("Repair a store") && page->verticalScrollBar()->value() > 0);
-        page->setSource(QUrl("own-cluster.md"));
+        page->setSource(QUrl("../concepts/external-accounts.md#the-store-is-ahead"));
+        QVERIFY(page->toPlainText().startsWith("External accounts") && page->verticalScrollBar()->value() > 0);
+        page->setSource(QUrl("../guides/own-cluster.md"));
         QVERIFY(!page->document()
                      ->resource(QTextDocument::ImageResource, QUrl("../../screenshots/watch-incident-light.png"))
                      .value<QImage>()
                      .isNull());
+        const auto* results = m_console->find<QListWidget>("manual.list");
+        QVERIFY(m_console->type("manual.search", "presumed abort"));
+        QTest::keyClick(m_console->find<QLineEdit>("manual.search"), Qt::Key_Return);
+        QVERIFY(page->source().path().contains("/concepts/"));
+        QVERIFY(results->item(0)->data(Qt::AccessibleDescriptionRole).toString().contains("presumed abort", Qt::CaseInsensitive));
+        QVERIFY(results->sizeHintForRow(0) > 3 * results->fontMetrics().height());
+        QVERIFY(m_console->type("manual.search", "PaymentAdmission"));
+        QCOMPARE(results->item(0)->text(), QString("No results"));
+        m_console->find<QCheckBox>("manual.internals")->click();
+        QVERIFY(results->item(0)->text().startsWith("Backend code"));
         QVERIFY(m_console->type("manual.search", "zzzyx"));
         QCOMPARE(m_console->find<QListWidget>("manual.list")->item(0)->text(), QString("No results"));
     }

@@ -26,13 +26,14 @@ void readSections(const QString& path, QList<ManualSection>& sections) {
     bool inCode = false;
     for (const QString& line : QString::fromUtf8(file.readAll()).split(u'\n')) {
         inCode = inCode != line.startsWith(QLatin1String("```"));
-        const QString text = withoutMarkup(line);
+        const QString text =
+            withoutMarkup(line.startsWith(u'|') ? QString(line).replace(QLatin1String(" | "), QStringLiteral(" · ")) : line);
         if (!inCode && line.startsWith(u'#')) {
             sections << ManualSection{pageTitle.isEmpty() ? ManualEntry{page, {}, text}
                                                           : ManualEntry{page, anchorOf(text), pageTitle + QStringLiteral(" › ") + text},
                                       {}};
             if (pageTitle.isEmpty()) pageTitle = text;
-        } else if (!pageTitle.isEmpty() && !line.startsWith(QLatin1String("```"))) {
+        } else if (!pageTitle.isEmpty() && !line.startsWith(QLatin1String("```")) && !line.startsWith(QLatin1String("|--"))) {
             sections.last().text += text + u' ';
         }
     }
@@ -69,24 +70,39 @@ QString anchorOf(const QString& heading) {
     return heading.toLower().remove(dropped).replace(u' ', u'-');
 }
 
-QList<ManualEntry> searchManual(const QString& words) {
-    const QStringList wanted = words.simplified().split(u' ', Qt::SkipEmptyParts);
+// Whole words around the position, from the start of its sentence if that is near.
+static QString excerptAt(const QString& text, qsizetype position) {
+    constexpr qsizetype before = 40, length = 130;
+    const qsizetype earliest = std::max<qsizetype>(position - before, 0), sentence = text.lastIndexOf(QLatin1String(". "), position);
+    const bool startsSentence = sentence >= earliest;
+    const qsizetype first = startsSentence ? sentence + 2 : earliest == 0 ? 0 : text.lastIndexOf(u' ', earliest) + 1;
+    const qsizetype last = text.indexOf(u' ', first + length);
+    const QString dots = QStringLiteral("…");
+    return (startsSentence || first == 0 ? QString() : dots) + text.mid(first, last < 0 ? -1 : last - first).simplified() +
+           (last < 0 ? QString() : dots);
+}
+
+QList<ManualEntry> searchManual(const QString& words, bool withInternals) {
+    constexpr qsizetype titlePoints = 20, phrasePoints = 15, countedMax = 5, readerPoints = 5;
+    const QString phrase = words.simplified();
+    const QStringList wanted = phrase.split(u' ', Qt::SkipEmptyParts);
     if (wanted.isEmpty()) return {};
     QList<std::pair<qsizetype, ManualEntry>> found;
     for (const auto& [entry, text] : manualSections()) {
-        qsizetype score = entry.page.startsWith(QLatin1String("internals/")) ? -1000
-                          : entry.page.startsWith(QLatin1String("guides/"))  ? 5
-                                                                             : 0;
+        const QString folder = entry.page.section(u'/', 0, 0);
+        if (entry.page == u"README.md" || (folder == u"internals" && !withInternals)) continue;
+        qsizetype at = text.indexOf(phrase, 0, Qt::CaseInsensitive);
+        qsizetype score = (at >= 0 ? phrasePoints : 0) + (folder == u"guides" || folder == u"concepts" ? readerPoints : 0);
         bool complete = true;
         for (const QString& word : wanted) {
             const qsizetype inText = text.count(word, Qt::CaseInsensitive);
             const bool inTitle = entry.title.contains(word, Qt::CaseInsensitive);
             complete = complete && (inTitle || inText > 0);
-            score += (inTitle ? 20 : 0) + std::min<qsizetype>(inText, 5);
+            score += (inTitle ? titlePoints : 0) + std::min(inText, countedMax);
+            if (at < 0) at = text.indexOf(word, 0, Qt::CaseInsensitive);
         }
-        if (!complete) continue;
-        const qsizetype at = text.lastIndexOf(u' ', std::max<qsizetype>(text.indexOf(wanted.first(), 0, Qt::CaseInsensitive) - 20, 0));
-        found.emplace_back(score, ManualEntry{entry.page, entry.anchor, entry.title, text.mid(at + 1, 160).simplified()});
+        if (complete)
+            found.emplace_back(score, ManualEntry{entry.page, entry.anchor, entry.title, excerptAt(text, std::max<qsizetype>(at, 0))});
     }
     std::ranges::stable_sort(found, std::greater(), &std::pair<qsizetype, ManualEntry>::first);
     QList<ManualEntry> entries;

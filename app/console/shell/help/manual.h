@@ -16,8 +16,8 @@ struct ManualEntry {
 QString manualFolder();                    // in Qt's resources
 QString anchorOf(const QString& heading);  // as links in the manual spell it
 QString withoutMarkup(QString line);
-// The sections that contain every word. Those with the words in their heading come first.
-QList<ManualEntry> searchManual(const QString& words);
+// The sections that contain every word. Those with the words in their heading, or with the whole phrase, come first.
+QList<ManualEntry> searchManual(const QString& words, bool withInternals);
 // The page about a place of the window.
 ManualEntry manualEntryFor(const QString& place);
 

@@ -2,6 +2,7 @@
 #include "shell/help/manual_window.h"
 
 #include <QAbstractTextDocumentLayout>
+#include <QCheckBox>
 #include <QFile>
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -11,6 +12,7 @@
 #include <QScrollBar>
 #include <QShortcut>
 #include <QSplitter>
+#include <QStyledItemDelegate>
 #include <QSvgRenderer>
 #include <QTextBlock>
 #include <QTextBrowser>
@@ -138,14 +140,60 @@ class ManualPage : public QTextBrowser {
     }
 };
 
+constexpr int excerptRole = Qt::AccessibleDescriptionRole;
+
+// Draws a search result as its title above its excerpt.
+class ExcerptDelegate : public QStyledItemDelegate {
+  public:
+    explicit ExcerptDelegate(QListWidget* list) : QStyledItemDelegate(list), m_list(list) {}
+
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const auto document = laidOut(index);
+        return document ? document->size().toSize() : QStyledItemDelegate::sizeHint(option, index);
+    }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        const auto document = laidOut(index);
+        if (!document) return QStyledItemDelegate::paint(painter, option, index);
+        m_list->style()->drawControl(QStyle::CE_ItemViewItem, &option, painter, m_list);
+        QAbstractTextDocumentLayout::PaintContext context;
+        context.palette.setBrush(QPalette::Text,
+                                 option.state.testFlag(QStyle::State_Selected) ? option.palette.highlightedText() : option.palette.text());
+        painter->save();
+        painter->translate(option.rect.topLeft());
+        document->documentLayout()->draw(painter, context);
+        painter->restore();
+    }
+
+  private:
+    // Null for a row without an excerpt.
+    std::unique_ptr<QTextDocument> laidOut(const QModelIndex& index) const {
+        const QString excerpt = index.data(excerptRole).toString();
+        if (excerpt.isEmpty()) return nullptr;
+        auto document = std::make_unique<QTextDocument>();
+        document->setDocumentMargin(6);
+        document->setTextWidth(m_list->viewport()->width());
+        QTextCursor cursor(document.get());
+        QTextCharFormat format;
+        format.setFont(theme::font(theme::TextRole::Strong));
+        cursor.insertText(index.data().toString(), format);
+        format.setFont(theme::font(theme::TextRole::Small));
+        cursor.insertText(u'\n' + excerpt, format);
+        return document;
+    }
+
+    QListWidget* m_list;
+};
+
 // The links of the manual's first page, below their headings.
-QList<ManualEntry> tableOfContents() {
+QList<ManualEntry> tableOfContents(bool withInternals) {
     static const QRegularExpression item(QStringLiteral("^## (.+)$|\\[([^\\]]+)\\]\\(([^)#]+)\\)"), QRegularExpression::MultilineOption);
     QFile file(manualFolder() + QStringLiteral("README.md"));
     QList<ManualEntry> entries;
     if (!file.open(QIODevice::ReadOnly)) return entries;
     for (auto found = item.globalMatch(QString::fromUtf8(file.readAll())); found.hasNext();) {
         const auto match = found.next();
+        if (match.captured(1) == u"Internals" && !withInternals) break;
         if (match.hasCaptured(1))
             entries << ManualEntry{QStringLiteral("README.md"), anchorOf(match.captured(1)), match.captured(1)};
         else if (!entries.isEmpty())
@@ -157,7 +205,11 @@ QList<ManualEntry> tableOfContents() {
 }  // namespace
 
 ManualWindow::ManualWindow(QWidget* parent)
-    : QWidget(parent, Qt::Window), m_search(new QLineEdit), m_list(new QListWidget), m_page(new ManualPage) {
+    : QWidget(parent, Qt::Window),
+      m_search(new QLineEdit),
+      m_internals(new QCheckBox(tr("Include internals"))),
+      m_list(new QListWidget),
+      m_page(new ManualPage) {
     setObjectName("manual");
     setProperty("needsNoCluster", true);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -171,6 +223,10 @@ ManualWindow::ManualWindow(QWidget* parent)
     m_list->setAccessibleName(tr("Contents and results"));
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setWordWrap(true);
+    m_list->setResizeMode(QListView::Adjust);
+    m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_list->setItemDelegate(new ExcerptDelegate(m_list));
+    m_internals->setObjectName("manual.internals");
     m_page->setObjectName("manual.page");
     m_page->setAccessibleName(tr("Page of the manual"));
     m_page->setFrameShape(QFrame::NoFrame);
@@ -183,6 +239,7 @@ ManualWindow::ManualWindow(QWidget* parent)
     head->addWidget(m_search, 1);
     column->addLayout(head);
     column->addWidget(m_list, 1);
+    column->addWidget(m_internals);
     auto* splitter = new QSplitter;
     splitter->addWidget(side);
     splitter->addWidget(m_page);
@@ -193,6 +250,7 @@ ManualWindow::ManualWindow(QWidget* parent)
     connect(back, &QPushButton::clicked, m_page, &QTextBrowser::backward);
     connect(m_page, &QTextBrowser::backwardAvailable, back, &QWidget::setEnabled);
     connect(m_search, &QLineEdit::textChanged, this, &ManualWindow::listEntries);
+    connect(m_internals, &QCheckBox::toggled, this, &ManualWindow::listEntries);
     connect(m_search, &QLineEdit::returnPressed, this, [this] {
         m_list->setCurrentRow(0);
         m_list->setFocus();
@@ -225,14 +283,15 @@ void ManualWindow::showEntry(const ManualEntry& entry) {
 void ManualWindow::listEntries() {
     constexpr qsizetype resultsMax = 100;
     const bool searching = !m_search->text().trimmed().isEmpty();
-    m_entries = searching ? searchManual(m_search->text()) : tableOfContents();
+    m_entries = searching ? searchManual(m_search->text(), m_internals->isChecked()) : tableOfContents(m_internals->isChecked());
     const qsizetype total = m_entries.size();
     if (searching) m_entries = m_entries.mid(0, resultsMax);
     m_list->clear();
     for (const ManualEntry& entry : std::as_const(m_entries)) {
-        auto* item = new QListWidgetItem(entry.title, m_list);
-        item->setToolTip(entry.excerpt);
+        auto* item = new QListWidgetItem(entry.title);
+        item->setData(excerptRole, entry.excerpt);
         if (!searching && !entry.anchor.isEmpty()) item->setFont(theme::font(theme::TextRole::Strong));
+        m_list->addItem(item);  // Changing an item that is in the list lays out all rows again.
     }
     if (total == 0 || total > m_entries.size())
         (new QListWidgetItem(total == 0 ? tr("No results") : tr("%1 more results; add a word").arg(total - m_entries.size()), m_list))

@@ -5,6 +5,7 @@
 
 #include "shell/help/manual.h"
 
+class QCheckBox;
 class QLineEdit;
 class QListWidget;
 class QTextBrowser;
@@ -23,6 +24,7 @@ class ManualWindow : public QWidget {
     void listEntries();
 
     QLineEdit* m_search;
+    QCheckBox* m_internals;
     QListWidget* m_list;
     QTextBrowser* m_page;
     QList<ManualEntry> m_entries;  // as listed
