@@ -7,7 +7,7 @@ from support.cases import ROOT
 from support.checks import equal, eventually
 from support.ports import free_port
 
-PAGE = ROOT / "resources/docs/operating/gateways.md"
+PAGE = ROOT / "resources/docs/operating/several-hosts.md"
 
 
 @contextmanager

@@ -32,7 +32,7 @@ def main():
     flink = Path(os.environ.get("INDOUBT_TEST_SERVERS", f"{cache}/indoubt-test-servers")) / "flink"
     if not (flink / "bin/java").exists():
         skip(f"Flink is not installed in {flink}; see packaging/test.sh --all")
-    sql = re.search(r"```sql.*?\n(.*?)```", (ROOT / "resources/docs/guides/stream-processing.md").read_text(), re.DOTALL)[1]
+    sql = re.search(r"```sql.*?\n(.*?)```", (ROOT / "resources/docs/guides/publish-events.md").read_text(), re.DOTALL)[1]
     with Source(programs, ()) as source:
         def pay(*numbers):
             for number in numbers:

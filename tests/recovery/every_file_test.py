@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Damages each file of a data directory in each way, running and stopped, and takes each step of resources/docs/operating/recovery.md.
+"""Damages each file of a data directory in each way, running and stopped, and takes each step of resources/docs/operating/backup-and-restore.md.
 
 A case is named FILE:DAMAGE:running|stopped:STEP. The steps are alternatives, and only a cluster that asks for a recovery takes them.
 """

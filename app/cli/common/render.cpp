@@ -171,7 +171,7 @@ std::string missing_coverage(const std::vector<client::Coverage>& coverage) {
         if (!one.reached)
             missing.push_back(full_name(one.node) + (one.unreachable_host.empty() ? "" : " on host " + one.unreachable_host) +
                               (one.as_of_ns > 0 ? " (as of " + local_time(one.as_of_ns) + ")" : ""));
-    return missing.empty() ? "" : "Unreachable: " + join(missing, ", ");
+    return missing.empty() ? "" : "No current data from " + join(missing, ", ");
 }
 
 std::string event_line(const events::Event& event) {

@@ -90,7 +90,7 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
                                        }});
     };
     using view::NodeState;
-    const auto sandbox = [this] { return m_context.session->faultsAllowed() ? QString() : tr("not available in production"); };
+    const auto sandbox = [this] { return m_context.session->faultsAllowed() ? QString() : tr("this cluster does not allow faults"); };
     add("crash", tr("Crash %1"), theme::Glyph::Crash, NodeAction::crash, tr("%1 crashed. Writes that were not on disk are lost."),
         [=, this] { return !sandbox().isEmpty() ? sandbox() : state() == NodeState::down ? tr("the node is down") : QString(); });
     add("restart", tr("Restart %1"), theme::Glyph::Restart, NodeAction::restart, tr("%1 restarted and recovered from its log."), [=, this] { return state() == NodeState::up && !isProduction() ? tr("the node is running") : QString(); });

@@ -29,7 +29,7 @@ struct Message {
 std::string title(const Message& message);  // one line, such as "Indoubt: many refusals"
 std::string body(const Message& message);   // the text, the start time and the rule's filter
 
-// The webhook formats, which resources/docs/guides/notifications.md describes.
+// The webhook formats, which resources/docs/guides/alerts.md describes.
 std::string as_json(const Message& message);
 std::string as_slack(const Message& message);
 // Alertmanager identifies an alert by its labels, so this also resolves `previous`, the rule's last delivered message, if its labels

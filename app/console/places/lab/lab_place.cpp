@@ -74,7 +74,7 @@ void LabPlace::addCommands() {
             context().navigator->open(id());
         };
         const auto whyNot = [this] {
-            if (!context().session->faultsAllowed()) return tr("not available in production");
+            if (!context().session->faultsAllowed()) return tr("this cluster does not allow faults");
             return executor().hasClient() ? QString() : tr("not connected");
         };
         context().commands->add(this, {QLatin1String(name), text, title(), {}, theme::Glyph::Lab, run, whyNot});

@@ -13,7 +13,7 @@ namespace indoubt::console::shell {
 Drill::Drill(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context) {
     context.commands->add(this, {QStringLiteral("drill.stuck"), tr("Drill: resolve a stuck payment"), tr("the coordinator crashes before it delivers its decision"), {}, theme::Glyph::Desk, [this] { begin(); },
                                  [this] {
-                                     if (!m_context.session->faultsAllowed()) return tr("not available in production");
+                                     if (!m_context.session->faultsAllowed()) return tr("this cluster does not allow faults");
                                      if (const QString why = feed::whyNotNow(m_context); !why.isEmpty()) return why;
                                      return storyAccounts(m_context.feed->newest()) ? QString() : tr("the demo accounts are required");
                                  }});

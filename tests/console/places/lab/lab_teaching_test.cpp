@@ -239,7 +239,7 @@ steps { pay { reference: "P1" currency: "EUR"
         Console production(options);
         QTRY_VERIFY_WITH_TIMEOUT(production.window().live(), 15'000);
         QCOMPARE(whyNot(production.context(), "sandbox.protocol"), QStringLiteral("available only in the sandbox"));
-        QCOMPARE(whyNot(production.context(), "open.lab.lessons"), QStringLiteral("not available in production"));
+        QCOMPARE(whyNot(production.context(), "open.lab.lessons"), QStringLiteral("this cluster does not allow faults"));
     }
 };
 
