@@ -161,8 +161,9 @@ def the_api_and_the_feed(bank):
     bank.expect_balances(SETTLED)
     matches("different payment", refusal_of(bank, "Submit", payment=payment | {"trade": terms | {"quantity": "50", "price": "24.10"}}))
 
-    # Released clients reject a currency that is not in ISO 4217.
-    for reply in [bank.client.call("ListAccounts"), bank.client.call("ListTransactions"), bank.client.call("ListParked")]:
+    # Released clients reject an account without a currency, and an unknown currency in a payment.
+    equal({(row.currency, row.instrument) for row in bank.client.call("ListAccounts").accounts}, {("EUR", ""), ("XXX", f"{SAP}:0")})
+    for reply in [bank.client.call("ListTransactions"), bank.client.call("ListParked")]:
         equal(set(re.findall(r'^ *currency: "(.*)"', str(reply), re.MULTILINE)), {"EUR"})
         matches(f'instrument: "{SAP}:0"', reply)
 
