@@ -41,6 +41,13 @@ Result<ActionReply> take_step(Host& host, const view::Transaction& payment, cons
     return execute_plan(host, intent.facts.request.kind, note, payment, forced);
 }
 
+// A branch refuses a decision that it has just received from the coordinator, and the view shows that only a moment later.
+bool may_be_overtaken(const advice::ClosingStep& step, const base::Error& error) {
+    using enum events::OrderKind;
+    const bool delivers = step.kind == retry || step.kind == deliver_commit || step.kind == deliver_abort;
+    return delivers && error.code == base::ErrorCode::failed_precondition;
+}
+
 }  // namespace
 
 advice::WholePlan plan_whole(Host& host, const view::Transaction& payment, const events::ApprovalRequest& asked) {
@@ -61,7 +68,7 @@ Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote
         const bool may_force = !plan.to_force.empty() && !intent.facts.request.safe_only;
         if (!plan.safe_step && !may_force && plan.closing_steps.empty()) return base::Ok{};
         const bool repeated = std::ranges::count(taken, std::pair(plan.safe_step, plan.closing_steps)) > 0;
-        if (repeated && !last && !plan.closing_steps.empty()) return last;
+        if (repeated && !last && !plan.closing_steps.empty() && !may_be_overtaken(plan.closing_steps.front(), last.error())) return last;
         if (resumed && (repeated || (plan.safe_step && plan.safe_step->order == Action::retry))) return last;
         if (repeated) {
             host.clock().sleep_for(pause);  // The protocol's own messages are under way.
