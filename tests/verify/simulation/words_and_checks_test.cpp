@@ -220,6 +220,15 @@ class Reader {
         return kept.size() == 1 ? *kept.begin() : Outcome::none;
     }
 
+    // A committed authorisation keeps the amount reserved until the payer's bank commits a follow-up.
+    bool is_unused_authorisation(Outcome end, NodeId bank) const {
+        if (m_tx->payment->type != "card-authorise" || end != Outcome::commit) return false;
+        return std::ranges::none_of(m_truth.trace.stories(), [&](const Story& other) {
+            return other.payment && other.payment->follows == m_tx->payment->idempotency_key && m_truth.committed(other, m_hlc) &&
+                   m_truth.any(other.decisions, bank, m_hlc);
+        });
+    }
+
     // Customers act on this advice immediately: one who is told that they may pay again will do so.
     void customer_is_so(const view::View& view) {
         std::string words;
@@ -249,7 +258,8 @@ class Reader {
             check(!held || !(says("ou may pay again") || says("o amount is reserved") || says("is released")),
                   "their money is still on hold", words);
             const bool over = m_truth.any(m_story->decisions, bank, m_hlc) || m_truth.any(m_story->heuristics, bank, m_hlc);
-            check(!over || held || payers_banks().size() > 1 || !says("he amount is reserved"), "their money is on hold no more", words);
+            const bool reserved = !over || held || is_unused_authorisation(end, bank);
+            check(reserved || payers_banks().size() > 1 || !says("he amount is reserved"), "their money is on hold no more", words);
         }
     }
 
