@@ -91,6 +91,16 @@ def a_kept_commit_is_paid_everywhere(bank):
     equal(bank("payment", "show", "kept")["state"], "refunded")
 
 
+def a_closing_waits_for_a_bank_that_is_writing_the_decision(bank):
+    crash_coordinator(bank, "commit")
+    bank.pay("slow", 120, codes=(1,))
+    xid = force(bank, "slow", "commit", "A")
+    bank("fault", "add", "slow disk 500ms at A")
+    bank("node", "start", "T")
+    assert close(bank, xid, "paid")["resolved"]
+    expect_paid(bank, 120)
+
+
 def a_kept_rollback_is_unpaid_everywhere(bank):
     forced_payment(bank, "undone", "commit", "rollback")
     close(bank, "undone", "unpaid")
@@ -412,6 +422,7 @@ def a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing(bank):
 
 if __name__ == "__main__":
     run(__doc__, [a_kept_commit_is_paid_everywhere, a_kept_rollback_is_unpaid_everywhere, closing_needs_a_reason_and_one_approval,
+                  a_closing_waits_for_a_bank_that_is_writing_the_decision,
                   a_closing_takes_before_it_gives_and_resumes, a_kept_outcome_survives_a_lost_log,
                   an_outcome_kept_without_the_coordinator_survives_a_lost_log, a_case_is_closed_although_the_decision_is_lost,
                   an_edited_file_does_not_repeat_a_row_that_only_the_payee_has_booked,
