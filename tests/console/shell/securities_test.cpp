@@ -6,6 +6,7 @@
 #include "console/support/desktop.h"
 #include "feed/text/wording.h"
 #include "places/desk/case_facts.h"
+#include "places/timeline/timeline_canvas.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -26,6 +27,17 @@ class SecuritiesTest : public QObject {
     }
     std::int64_t balance(const char* account) { return client::one_account(m_console->client(), account, {})->posted_minor; }
     QString table(const char* name) { return m_console->rows(name).join('\n'); }
+    // The amounts beside the timeline's lanes and on its locks.
+    QStringList drawnAmounts() {
+        const auto& scene = m_console->find<console::timeline::TimelineCanvas>({})->scene();
+        QStringList amounts;
+        for (const auto& lane : scene.lanes)
+            if (!lane.amount.isEmpty()) amounts << lane.amount;
+        for (const auto& span : scene.spans)
+            if (span.kind == console::timeline::SceneSpan::Kind::Lock) amounts << span.text;
+        amounts.sort();
+        return amounts;
+    }
     std::unique_ptr<tests::ConsoleUnderTest> m_console;
 
   private slots:
@@ -65,9 +77,13 @@ class SecuritiesTest : public QObject {
         m_console->context().navigator->openFiltered("desk", "ref:T-1");
         QTRY_COMPARE(m_console->text("caseReference"), QString("T-1"));
         QVERIFY(console::feed::partiesText(view.at(0)).startsWith("for 10 ACME"));
+        QVERIFY(console::desk::accountsLine(view, view.at(0), false).startsWith("IDA → BEN  ·  OUT → IN  ·"));
         QVERIFY(m_console->context().commands->run("payment.commit") && tests::appears(*m_console, "wholeDialog"));
         QVERIFY(m_console->type("wholeReason", "T has decided") && m_console->press("wholeConfirm"));
         QTRY_VERIFY(balance("IDA") == 87'500 && balance("BEN") == 12'500 && balance("IN") == 10 && balance("OUT") == 20);
+
+        m_console->context().navigator->openPayment("timeline", view.at(0).xid);
+        QTRY_COMPARE(drawnAmounts(), QStringList({"10 ACME", "10 ACME", "125.00", "125.00", "125.00 EUR", "125.00 EUR"}));
     }
 
     void a_margin_run_and_its_correction_are_previewed() {

@@ -296,14 +296,15 @@ WaitingHead waitingHead(const view::View& view, const view::Transaction& t, cons
 QString accountsLine(const view::View& view, const view::Transaction& t, bool banks) {
     QStringList parts;
     if (t.payment) {
-        QStringList between;
+        std::map<base::Currency, QStringList> between;
         for (const auto& leg : t.payment->legs) {
             const QString where = qs(events::mask_account(leg.account)) + (banks ? u' ' + feed::nodeTitle(view, leg.node) : QString());
             if (leg.kind == events::LegKind::fee) parts << tr("fee %1").arg(where);
             else if (leg.kind == events::LegKind::check) parts << tr("check %1").arg(where);
-            else if (leg.kind == events::LegKind::debit || leg.kind == events::LegKind::credit) between << where;  // not what banks book for themselves
+            else if (leg.kind == events::LegKind::debit || leg.kind == events::LegKind::credit) between[leg.amount.currency] << where;  // not what banks book for themselves
         }
-        parts.prepend(between.join(QStringLiteral(" → ")));
+        qsizetype position = 0;
+        for (const auto& [unit, accounts] : between) parts.insert(position++, accounts.join(QStringLiteral(" → ")));
     }
     parts << tr("XID %1").arg(qs(t.xid.short_text()));
     if (t.payment && !t.payment->refs.end_to_end_id.empty()) parts << tr("e2e %1").arg(qs(t.payment->refs.end_to_end_id));

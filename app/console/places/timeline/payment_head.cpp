@@ -166,7 +166,7 @@ int PaymentHead::rightEnd() const { return width() - 14 - (m_right ? m_right->si
 double PaymentHead::line1End() const {
     return left + wide(TextRole::Title, m_text.reference) + 14 + wide(TextRole::Title, m_text.amount) + 5 +
            wide(TextRole::Small, m_text.currency) + 15 +
-           QFontMetricsF(partiesFont()).horizontalAdvance(m_text.parties) +
+           theme::tabularWidth(partiesFont(), m_text.parties) +
            13;
 }
 

@@ -68,8 +68,10 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         if (commit::declared_of(model.protocol.name).uses_store) out.role = feed::localized(base::term(view::word(view::LaneRole::coordinator)));
     } else {
         out.role = feed::localized(base::term(view::word(lane.role)));
+        const bool needsUnit = model.payment && lane.amount.currency != model.payment->amount.currency;
         if (!lane.amount.currency.empty())
-            out.amount = qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
+            out.amount = needsUnit ? feed::amountText(lane.amount.minor, lane.amount.currency)
+                                   : qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
         out.sign = feed::voteGlyph(lane.vote, lane.vote_stage);
         if (lane.vote != events::Vote::none)
             out.word = lane.vote == events::Vote::yes ? Words::tr("YES") : lane.vote == events::Vote::no ? Words::tr("NO") : Words::tr("READ");
@@ -147,7 +149,12 @@ void addSpans(const view::TimelineModel& model, Scene& scene) {
     for (const view::TimelineLock& lock : model.locks) {
         // The leg that keeps a bank's position is the same money once more.
         const bool position = events::is_own_name(lock.account) && lock.account.find("/clearing") != std::string::npos;
-        const QString amount = position || lock.amount.currency.empty() || lock.amount.minor == 0
+        // So are securities that a bank moves between two of its accounts.
+        const bool moved = lock.amount.currency.is_instrument() && !events::takes(lock.leg) &&
+                           std::ranges::any_of(model.locks, [&](const view::TimelineLock& other) {
+                               return other.lane == lock.lane && other.amount == lock.amount && events::takes(other.leg);
+                           });
+        const QString amount = position || moved || lock.amount.currency.empty() || lock.amount.minor == 0
                                    ? QString()
                                    : feed::amountText(lock.amount.minor, lock.amount.currency);
         const auto same = std::find_if(rails.begin(), rails.end(), [&](const SceneSpan& rail) {
