@@ -216,7 +216,8 @@ void MarginDialog::showRun(const securities::MarginRun& run, bool isPreview) {
                                  line.detail.empty() ? widgets::RowTint::None : widgets::RowTint::Blocked};
     }
     showRows(rows, !isPreview || run.is_settled() ? QString() : run.corrects ? tr("Pay the correction") : tr("Collect and pay"));
-    showResult((firstProblems(problems) << feed::localized(run.summary())).join(u'\n'), run.corrects || (!isPreview && !run.is_settled()));
+    const bool needsAttention = !problems.isEmpty() || run.corrects || (!isPreview && !run.is_settled());
+    showResult((firstProblems(problems) << feed::localized(run.summary())).join(u'\n'), needsAttention);
 }
 
 }  // namespace indoubt::console::shell
