@@ -131,9 +131,9 @@ v1::ChangePeopleRequest to_message(const view::UserChange& order) {
 
 Result<view::AccountRow> from_message(const v1::AccountRow& message) {
     view::AccountRow row;
-    v1::AccountRow fields = message;
-    if (!fields.instrument().empty()) fields.clear_currency();  // It is XXX, for older clients.
-    if (auto read = by_fields(fields, row, "account"); !read) return read.error();
+    std::optional<v1::AccountRow> holding;
+    if (!message.instrument().empty()) holding.emplace(message).clear_currency();  // It is XXX, for older clients.
+    if (auto read = by_fields(holding ? *holding : message, row, "account"); !read) return read.error();
     if (row.currency.empty()) return odd("account");
     if (row.account.empty()) row.account = message.account();  // of a service that knew no banks
     return row;

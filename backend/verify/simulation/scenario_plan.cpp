@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/instrument.h"
 #include "base/text.h"
 #include "engine/commit/etcd/store.h"
 #include "indoubt/v1/scenario.pb.h"
@@ -13,7 +14,6 @@
 #include "verify/simulation/scheduler.h"
 #include "verify/simulation/shape.h"
 #include "wire/first_parse_error.h"
-#include "base/instrument.h"
 
 namespace indoubt::simulation {
 
