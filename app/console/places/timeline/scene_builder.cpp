@@ -149,10 +149,10 @@ void addSpans(const view::TimelineModel& model, Scene& scene) {
     for (const view::TimelineLock& lock : model.locks) {
         // The leg that keeps a bank's position is the same money once more.
         const bool position = events::is_own_name(lock.account) && lock.account.find("/clearing") != std::string::npos;
-        // So are securities that a bank moves between two of its accounts.
-        const bool moved = lock.amount.currency.is_instrument() && !events::takes(lock.leg) &&
+        // So is the credit of a transfer within one bank.
+        const bool moved = lock.leg == events::LegKind::credit &&
                            std::ranges::any_of(model.locks, [&](const view::TimelineLock& other) {
-                               return other.lane == lock.lane && other.amount == lock.amount && events::takes(other.leg);
+                               return other.lane == lock.lane && other.amount == lock.amount && other.leg == events::LegKind::debit;
                            });
         const QString amount = position || moved || lock.amount.currency.empty() || lock.amount.minor == 0
                                    ? QString()
