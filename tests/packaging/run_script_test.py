@@ -37,6 +37,7 @@ set_property(TEST bench APPEND PROPERTY LABELS backend/storage)
     "backend/storage/log/log.h": "",
     "test.sh": 'echo "$1$INDOUBT_ROTATION" >>ran\necho "skipped: no server"\nexit "$(cat "$1.code" || echo 0)"\n',
     "resources/examples/accounts/node/package.json": "{}",
+    "resources/examples/shop/package.json": "{}",
     "tests/service/http/package.json": "{}",
     # The test installs nothing.
     "tools/dpkg-query": '#!/bin/sh\necho "$3" >>wanted\necho installed\n',
