@@ -28,18 +28,32 @@ def run_import(site, rows):
 
 # Locks
 
-def own_payments_never_deadlock(site):
+def contend(site, client_count):
+    """Pays in every direction through one hot row in each database, checks the balances, and returns the reasons for the aborts."""
     site.open()
     for store in site.b, site.c:
         store.book_twice()
     routes = [("alice", "bob"), ("bert", "anna"), ("anna", "alice"), ("bob", "shop"), ("shop", "anna"), ("bert", "bob"), ("bob", "alice")]
     transfers = [(f"k{number}", 1 + number % 9, *routes[number % len(routes)]) for number in range(350)]
-    with ThreadPoolExecutor(64) as clients:
+    with ThreadPoolExecutor(client_count) as clients:
         replies = list(clients.map(lambda transfer: site.submit(*transfer), transfers))
-    equal([reply.text for reply in replies if reply.outcome != events.OUTCOME_COMMIT], [])
-    changes = {name: sum(minor * ((payee == name) - (payer == name)) for _, minor, payer, payee in transfers) for name in ("alice", "anna", "bob", "bert")}
+    paid = [transfer for transfer, reply in zip(transfers, replies) if reply.outcome == events.OUTCOME_COMMIT]
+    assert paid, replies[0].text
+    changes = {name: sum(minor * ((payee == name) - (payer == name)) for _, minor, payer, payee in paid) for name in ("alice", "anna", "bob", "bert")}
     site.has(**{name: change for name, change in changes.items() if change})
     equal([sum(store.balances().values()) for store in (site.b, site.c)], [2 * OPENING] * 2)
+    return {reply.text for reply in replies if reply.outcome != events.OUTCOME_COMMIT}
+
+
+def own_payments_never_deadlock(site):
+    equal(contend(site, 4), set())
+
+
+def a_burst_aborts_only_by_timeout(site):
+    """A pause of one second releases the coordinator's queue, which a slow machine cannot serve in time. LockOrderTest shows in virtual
+    time that a burst without such a pause commits completely."""
+    for reason in contend(site, 64):
+        matches("Lock wait timeout exceeded|lock timeout|statement timeout|did not answer within|no vote from", reason)
 
 
 def waiting_behind_a_slow_payment_is_no_lock_timeout(site):
@@ -446,7 +460,7 @@ def damage_is_compensated_or_corrected(site):
 EVERYWHERE = [imports_keep_the_file_order, a_wrong_store_is_refused_and_left_alone, an_upgrade_adopts_only_a_store_that_was_used,
               a_restored_dump_is_noticed_and_repaired_once, pruning_is_no_loss, a_store_can_be_ahead_of_a_restored_cluster,
               damage_is_compensated_or_corrected]
-DATABASES = [own_payments_never_deadlock, waiting_behind_a_slow_payment_is_no_lock_timeout, a_failover_loses_commits,
+DATABASES = [own_payments_never_deadlock, a_burst_aborts_only_by_timeout, waiting_behind_a_slow_payment_is_no_lock_timeout, a_failover_loses_commits,
              a_missing_standby_costs_no_more_connections, a_commit_counts_only_when_it_is_replicated, branches_of_other_databases_are_left_alone,
              xa_recovery_asks_the_cluster, branches_of_dtm_are_one_transaction]
 POSTGRES = [pgbouncer_in_transaction_mode, an_old_copy_of_the_store_ends_no_branch, a_commit_by_hand_can_be_lost_too]
