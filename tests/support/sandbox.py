@@ -19,6 +19,9 @@ class Sandbox:
         self.directory, self.owns_directory = directory or Path(tempfile.mkdtemp(prefix="indoubt-")), not directory
         self.environment = {"PATH": PATH, "HOME": str(self.directory), "XDG_RUNTIME_DIR": str(self.directory), "LC_ALL": "C.UTF-8",
                             "TZ": "UTC", "INDOUBT_ACTOR": self.actor}
+        # To release memory, ASan's allocator reads the clock, which crashes if libfaketime has not started yet.
+        self.environment |= {"ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":allocator_release_to_os_interval_ms=-1",
+                             "UBSAN_OPTIONS": os.environ.get("UBSAN_OPTIONS", "")}
         self.processes = []
 
     def set_up(self):
