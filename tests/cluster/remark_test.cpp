@@ -59,6 +59,34 @@ class RemarkTest : public QObject {
         QCOMPARE(empty.error().code, base::ErrorCode::invalid_argument);
     }
 
+    void a_node_is_down_for_every_action_as_soon_as_its_crash_is_visible_data() {
+        QTest::addColumn<QString>("action");
+        for (const char* action : {"note", "audited action", "start"}) QTest::newRow(action) << action;
+    }
+
+    void a_node_is_down_for_every_action_as_soon_as_its_crash_is_visible() {
+        QFETCH(QString, action);
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        auto& client = live.client();
+        QVERIFY(client.add_fault("crash before force COMMIT at T", "Ben").ok());
+        const auto stuck = client.submit(tests::story_payment("STUCK"), std::nullopt, Wait::none);
+        QVERIFY(stuck.ok());
+        // This loop does not pause, because the crashed node is removed a few milliseconds later.
+        for (const QDeadlineTimer deadline(tests::wait_limit_ms);;) {
+            const auto shown = live.show(stuck->xid);
+            if (shown && shown->state == view::PaymentState::blocked) break;
+            QVERIFY(!deadline.hasExpired());
+        }
+        if (action == "note")
+            QVERIFY(client.order(remark_on(stuck->xid, Action::note, "customer called")).ok());
+        else if (action == "start")
+            QVERIFY(client.node(NodeId::of("T"), client::NodeAction::start, "Ben").ok());
+        else
+            QVERIFY(client.add_fault("drop COMMIT", "Ben").ok());
+        QTRY_COMPARE(orders_in(client, NodeId::of("A")).size(), std::size_t{1});
+    }
+
     // The service has nothing in memory of it but the note of today: the rest is read from the log.
     void notes_of_before_and_after_a_restart_are_delivered_with_their_payment() {
         tests::LiveCluster live;

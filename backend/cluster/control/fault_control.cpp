@@ -23,7 +23,7 @@ static std::shared_ptr<Life> tell_one(const Members& members, std::vector<base::
     for (const auto& candidate : candidates) {
         Node* node = members.find(candidate);
         auto life = node ? node->life() : nullptr;
-        if (life && !life->paused() && life->post(input)) return life;
+        if (life && !life->paused() && !life->crashed() && life->post(input)) return life;
     }
     return nullptr;
 }

@@ -115,6 +115,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
     if (!known_node) return known_node.error();
     Node& node = *m_members.find(id);
     std::lock_guard lock(m_mutex);
+    if (const auto last = node.life(); last && last->crashed()) take_down(node, {}, false);  // ended() has not done so yet.
     auto life = node.life();
     const std::string name = id.name();
     if (!life && (action == NodeAction::stop || action == NodeAction::crash))

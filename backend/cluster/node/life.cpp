@@ -89,6 +89,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
                          [this](const Text& why) {
                              std::lock_guard lock(m_state_mutex);
                              m_why = why;
+                             m_crashed = true;
                          }};
     ports.accounts = m_accounts.get();
     if (m_settings.screening)

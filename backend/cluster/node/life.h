@@ -111,6 +111,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     bool pause(const Text& why);
     bool resume(const Text& why);
     bool paused() const { return m_paused.load(); }
+    bool crashed() const { return m_crashed.load(); }  // True from an injected crash on, while the node has not been taken down yet.
     base::Incarnation incarnation() const override { return m_incarnation; }
     std::int64_t started_hlc() const { return m_started_hlc; }  // after the first records of this incarnation
     events::Losses losses() const override { return m_losses; }   // as this life began
@@ -163,7 +164,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     std::unique_ptr<GuardedAccounts> m_accounts;
     std::unique_ptr<runtime::Driver> m_driver;
 
-    std::atomic<bool> m_ending{false};
+    std::atomic<bool> m_ending{false}, m_crashed{false};
     mutable std::mutex m_state_mutex;
     std::condition_variable m_state_changed;
     std::atomic<bool> m_pause_wanted{false}, m_paused{false};

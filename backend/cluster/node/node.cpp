@@ -163,7 +163,7 @@ base::Error not_running(const operators::NodeFacts& node) {
 
 base::Result<std::shared_ptr<Endpoint>> Node::reach() const {
     for (;;) {  // It may come up between the two looks.
-        if (auto own = life(); own && !own->paused()) return std::shared_ptr<Endpoint>(std::move(own));
+        if (auto own = life(); own && !own->paused() && !own->crashed()) return std::shared_ptr<Endpoint>(std::move(own));
         if (const auto now = facts(); now.state != "up") return not_running(now);
     }
 }
@@ -179,7 +179,7 @@ operators::NodeFacts Node::facts() const {
     facts.node = id();
     facts.title = m_member.title;
     facts.bic = m_member.bic;
-    facts.state = !m_life ? "down" : m_life->paused() ? "suspended" : "up";
+    facts.state = !m_life || m_life->crashed() ? "down" : m_life->paused() ? "suspended" : "up";
     facts.coordinator = m_settings.core.manages() && !m_settings.core.participates();
     facts.address = m_settings.remote ? m_settings.listen : "in-process";
     facts.database = m_settings.database;
