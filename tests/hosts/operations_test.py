@@ -192,6 +192,10 @@ def a_host_continues_with_an_empty_disk(cluster):
     host = cluster.hosts["h3"]
     history = [pay(cluster.primary().client, f"disk-{number}", banks) for number, banks in enumerate(["AC", "CB", "CAB"] * 5)]
     before = Books(verify(cluster, history)[0])
+    # The accounts of the first start are copied in the background, and no payment names this one.
+    dinars = "NL52KSTL0000471400"
+    eventually(lambda: any(line.account == dinars for node, log in verify(cluster, history)[0].items() if node not in host.nodes
+                           for event in log for line in event.record.accounts))
     host.kill()
     shutil.rmtree(host.data)
     cluster.discard_mirrors(host.nodes)
@@ -200,10 +204,10 @@ def a_host_continues_with_an_empty_disk(cluster):
 
     # The other logs hold C's payments, but not its opening balances.
     used = {account for xids in before.posted.values() for legs in xids.values() for account in legs if account[0] == "C"}
-    eventually(lambda: used <= cluster.primary().client.balances().keys())
+    eventually(lambda: used | {("C", dinars)} <= cluster.primary().client.balances().keys())
     for (bank, account), minor in before.opening.items():
         if bank == "C":
-            digits = 3 if account == "NL52KSTL0000471400" else 2  # That demo account returns with its currency, KWD.
+            digits = 3 if account == dinars else 2  # That demo account returns with its currency, KWD.
             cluster.retry("account", "open", account, "--node", bank, "--balance", f"{minor // 10**digits}.{minor % 10**digits:0{digits}}")
     eventually(lambda: all(equal(gateway.client.balances(), dict(before.balances)) for gateway in cluster.gateways))
     verify(cluster, history + [pay(cluster.primary().client, f"new-disk-{number}") for number in range(6)])
