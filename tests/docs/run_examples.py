@@ -5,10 +5,12 @@
 resources/docs/internals/documentation.md describes the notation.
 """
 import argparse
+import errno
 import os
 import re
 import shlex
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -218,13 +220,27 @@ def run_page(page: Path, build: Path, update: bool) -> bool:
     return passed
 
 
+def run_page_alone(page: Path, build: Path, update: bool) -> bool:
+    """Examples name fixed ports, so this waits while another checkout runs the same page."""
+    with socket.socket(socket.AF_UNIX) as lock:
+        while True:
+            try:
+                lock.bind(f"\0indoubt-test-page-{page.name}")
+                break
+            except OSError as error:
+                if error.errno != errno.EADDRINUSE:
+                    raise
+                time.sleep(0.2)
+        return run_page(page, build, update)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("pages", type=Path, nargs="+")
     parser.add_argument("--build", type=Path, default=ROOT / "build/release", help="the build directory")
     parser.add_argument("--update", action="store_true", help="replace the outputs on the page with those of this run")
     arguments = parser.parse_args()
-    results = [run_page(page, arguments.build.resolve(), arguments.update) for page in arguments.pages]
+    results = [run_page_alone(page, arguments.build.resolve(), arguments.update) for page in arguments.pages]
     return 0 if all(results) else 1
 
 
