@@ -41,10 +41,8 @@ bool take_life(Context& context, const OpenOptions& options, events::AccountLine
 }
 
 // The cluster's row for an account whose opening record was lost, or nothing if there is no such account.
-std::optional<view::AccountRow> known_row(client::OperatorClient& client, const OpenOptions& options, const std::string& number) {
-    const auto found = client.accounts_of({number});
-    if (!found) return std::nullopt;
-    for (const auto& row : found->accounts)
+std::optional<view::AccountRow> known_row(const std::vector<view::AccountRow>& accounts, const OpenOptions& options) {
+    for (const auto& row : accounts)
         if (row.unopened && (options.node.empty() || row.node.name() == options.node)) return row;
     return std::nullopt;
 }
@@ -52,7 +50,9 @@ std::optional<view::AccountRow> known_row(client::OperatorClient& client, const 
 void open_account(Context& context, client::OperatorClient& client, OpenOptions options) {
     auto meant = client::meant_name(client, options.account, {}, options.bank);
     if (!context.take(meant)) return;
-    const auto lost = known_row(client, options, meant->number);
+    auto found = client.accounts_of({meant->number});
+    if (!context.take(found)) return;
+    const auto lost = known_row(found->accounts, options);
     if (lost && options.balance.empty())
         return context.fail(
             base::failed_precondition("the opening balance of " + lost->account + " is lost; give it with --balance, also if it was 0"));
@@ -75,15 +75,15 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     line.bank = options.bank.empty() ? name.bank : base::bank_code(options.bank);
     if (!take_life(context, options, line)) return;
     const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
-    const auto others = client.accounts_of({line.account});
-    if (!fault.empty() && !lost && others && others->accounts.empty())
+    auto others = client.accounts_of({line.account});
+    if (!context.take(others)) return;
+    if (!fault.empty() && !lost && others->accounts.empty())
         return context.fail(base::invalid_argument("account " + line.account + " cannot be opened: " + fault));
-    if (others)
-        for (const auto& row : others->accounts)  // a duplicate would receive money meant for the existing account
-            if (row.node != *node && row.account == line.name())
-                return context.fail(base::failed_precondition(
-                    "account " + line.name() + " already exists at " + row.node.name() +
-                    (base::is_iban(line.account) ? "" : "; if the new account belongs to another bank, use --bank")));
+    for (const auto& row : others->accounts)  // a duplicate would receive money meant for the existing account
+        if (row.node != *node && row.account == line.name())
+            return context.fail(
+                base::failed_precondition("account " + line.name() + " already exists at " + row.node.name() +
+                                          (base::is_iban(line.account) ? "" : "; if the new account belongs to another bank, use --bank")));
     const auto restore = [&]() -> base::Result<std::size_t> {
         const auto restored = client::restore_opening(client, *node, line, context.actor);
         return restored ? base::Result<std::size_t>(*restored ? 1 : 0) : restored.error();
@@ -91,7 +91,7 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     auto opened = lost ? restore() : client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;
     if (*opened == 0) context.fail_expectation();
-    if (*opened == 0 && others)
+    if (*opened == 0)
         for (const auto& row : others->accounts)
             if (row.account == line.name() && row.holder != line.holder)
                 context.message("the existing account has another holder: " + row.holder);

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A command that cannot look an account up must not assume that the account does not exist.
+#include <grpcpp/server.h>
+
+#include <atomic>
+
+#include "cli/process.h"
+#include "indoubt/v1/operator_service.grpc.pb.h"
+#include "net/transport/channel.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+namespace {
+
+// Has no accounts, and fails the lookup with the given number.
+struct UnreliableLookups : v1::OperatorService::Service {
+    std::atomic<int> failing = 0, lookups = 0, openings = 0;
+
+    grpc::Status GetInfo(grpc::ServerContext*, const v1::GetInfoRequest*, v1::ClusterInfo*) override { return grpc::Status::OK; }
+    grpc::Status ListAccounts(grpc::ServerContext*, const v1::ListAccountsRequest*, v1::ListAccountsReply*) override {
+        return ++lookups == failing ? grpc::Status(grpc::StatusCode::INTERNAL, "the accounts cannot be read") : grpc::Status::OK;
+    }
+    grpc::Status OpenAccounts(grpc::ServerContext*, const v1::OpenAccountsRequest*, v1::OpenAccountsReply* reply) override {
+        reply->set_opened(++openings);
+        return grpc::Status::OK;
+    }
+};
+
+}  // namespace
+
+class FailedLookupTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void no_account_is_opened_after_any_failed_lookup() {
+        UnreliableLookups service;
+        int port = 0;
+        grpc::ServerBuilder builder;
+        QVERIFY(transport::listen_on(builder, "127.0.0.1:0", &port));
+        const auto server = builder.RegisterService(&service).BuildAndStart();
+        const tests::Daemon home;  // It provides only a token file and private directories.
+        const auto open = [&] {
+            service.lookups = service.openings = 0;
+            return home.ctl({"--connect", QString("127.0.0.1:%1").arg(port), "--token-file", home.token_file(), "account", "open", "W-1",
+                             "--node", "B"});
+        };
+        const auto opened = open();
+        const int lookups = service.lookups;
+        QVERIFY2(opened.code == 0 && service.openings == 1 && lookups > 0, opened.text());
+        for (service.failing = 1; service.failing <= lookups; ++service.failing) {
+            const auto refused = open();
+            QCOMPARE(service.openings.load(), 0);
+            QVERIFY2(refused.code != 0 && refused.err.contains("the accounts cannot be read"), refused.text());
+        }
+    }
+};
+
+INDOUBT_TEST(FailedLookupTest);
+#include "failed_lookup_test.moc"
