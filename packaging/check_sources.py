@@ -128,8 +128,8 @@ def in_parallel(check: Callable[[Job], str], jobs: list[Job]) -> int:
     return 1 if failed else 0
 
 
-def run(words: list[str], directory: str = ROOT, text: str | None = None) -> tuple[int, str]:
-    answer = subprocess.run(words, cwd=directory, input=text, capture_output=True, text=True)
+def run(words: list[str], directory: str = ROOT) -> tuple[int, str]:
+    answer = subprocess.run(words, cwd=directory, capture_output=True, text=True)
     return answer.returncode, answer.stdout + answer.stderr
 
 
@@ -143,12 +143,16 @@ def check_format() -> int:
 
 def check_alone(build: str, count: str = "25") -> int:
     commands = Commands(build)
+    cache = ["env", "CCACHE_SLOPPINESS=include_file_mtime,include_file_ctime", "ccache"] if shutil.which("ccache") else []
 
     def check(path: str) -> str:
         flags, directory = commands.flags(path)
         if not flags:  # not part of this build
             return ""
-        code, output = run([*flags, "-fsyntax-only", "-x", "c++", "-"], directory, f'#include "{os.path.join(ROOT, path)}"\n')
+        unit = Path(build, "alone", path + ".cpp").resolve()
+        unit.parent.mkdir(parents=True, exist_ok=True)
+        unit.write_text(f'#include "{os.path.join(ROOT, path)}"\n', encoding="utf-8")
+        code, output = run([*cache, *flags, "-fsyntax-only", "-c", str(unit)], directory)
         errors = [line for line in output.splitlines() if "error:" in line]
         return "\n".join([f"{path} does not compile on its own:", *errors[:5]]) if code else ""
 

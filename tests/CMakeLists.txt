@@ -31,7 +31,7 @@ indoubt_tests(engine
               LINK simulation risk storage read_model INLINES_FROM ${hot} storage checks simulation)
 indoubt_tests(simulation
               FOLDERS verify/simulation verify/external_accounts verify/queued outbox golden payments/series lessons/course lessons/figure lessons/classroom
-              LINK simulation course figure classroom INLINES_FROM ${hot} checks simulation)
+              LINK simulation course figure classroom indoubt_allocator INLINES_FROM ${hot} checks simulation)
 # These replace a function of the product or of the C library, so they cannot share an executable with the others.
 indoubt_tests(checks FOLDERS verify/checks LINK checks simulation INLINES_FROM ${hot} checks simulation)
 indoubt_tests(project FOLDERS architecture packaging net/security LINK checks view security)
@@ -42,7 +42,7 @@ endif()
 
 # Programs that the scripts start.
 add_executable(simulated_daemon model/simulated/main.cpp model/simulated/simulated_cluster.cpp)
-target_link_libraries(simulated_daemon PRIVATE cluster simulation)
+target_link_libraries(simulated_daemon PRIVATE cluster simulation indoubt_allocator)
 add_executable(history_generator bench/history/generator.cpp)
 target_link_libraries(history_generator PRIVATE cluster)
 add_executable(bench_load bench/hosts/load.cpp bench/decision_log.cpp bench/postgres_servers.cpp bench/postgres_transfers.cpp
