@@ -1012,12 +1012,16 @@
         <translation>filter：必须为单行文本</translation>
     </message>
     <message>
-        <source>within: must be between 10 seconds and 24 hours, not %1 seconds</source>
-        <translation>within：必须在 10 秒到 24 小时之间，当前为 %1 秒</translation>
+        <source>within: must be between 10 seconds and 24 hours</source>
+        <translation>within：必须在 10 秒到 24 小时之间</translation>
     </message>
     <message>
         <source>webhook format: "%1" is not one of json, slack and alertmanager</source>
         <translation>Webhook 格式：“%1”不是 json、slack 或 alertmanager</translation>
+    </message>
+    <message>
+        <source>webhook: the URL is longer than 2000 bytes</source>
+        <translation>webhook：URL 超过 2000 字节</translation>
     </message>
     <message>
         <source>webhook: the URL must start with http:// or https:// and contain no spaces</source>
@@ -9872,12 +9876,16 @@
         <translation>列 %1 重复</translation>
     </message>
     <message>
+        <source>the file has no table of at most %1 columns</source>
+        <translation>文件中没有列数不超过 %1 的表格</translation>
+    </message>
+    <message>
         <source>the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)</source>
         <translation>表头至少须包含收款账号和金额（creditor_account、amount 等）</translation>
     </message>
     <message>
-        <source>no header line found; %1</source>
-        <translation>未找到表头行；%1</translation>
+        <source>no header line found in the first %1 lines; %2</source>
+        <translation>前 %1 行中未找到表头行；%2</translation>
     </message>
     <message>
         <source>unknown column %1; %2</source>
@@ -9906,10 +9914,6 @@
     <message>
         <source>line %1 is read as the header: "%2"</source>
         <translation>第 %1 行按表头读取：“%2”</translation>
-    </message>
-    <message>
-        <source>the file has no table of at most %1 columns</source>
-        <translation>文件中没有列数不超过 %1 的表格</translation>
     </message>
     <message>
         <source>cannot be the header, because it is empty or missing</source>

@@ -163,7 +163,7 @@ base::Result<Rule> valid(Rule rule) {
     rule.when = limit->text();
     if (rule.within_s == 0) rule.within_s = Rule{}.within_s;
     if (rule.within_s < within_s_least || rule.within_s > within_s_most)
-        return base::invalid_argument(msg("within: must be between 10 seconds and 24 hours, not %1 seconds", rule.within_s));
+        return base::invalid_argument(msg("within: must be between 10 seconds and 24 hours"));
     std::sort(rule.notify_via.begin(), rule.notify_via.end());
     rule.notify_via.erase(std::unique(rule.notify_via.begin(), rule.notify_via.end()), rule.notify_via.end());
     std::erase(rule.notify_via, ChannelKind::window);
@@ -200,7 +200,8 @@ base::Result<ChannelSettings> valid(ChannelSettings settings) {
     settings.webhook = trimmed(settings.webhook);
     const bool http = settings.webhook.starts_with("http://") || settings.webhook.starts_with("https://");
     const bool clean = std::all_of(settings.webhook.begin(), settings.webhook.end(), [](char c) { return c > 0x20 && c < 0x7f; });
-    if (!settings.webhook.empty() && (!http || !clean || settings.webhook.size() > 2000))
+    if (settings.webhook.size() > 2000) return base::invalid_argument(msg("webhook: the URL is longer than 2000 bytes"));
+    if (!settings.webhook.empty() && (!http || !clean))
         return base::invalid_argument(msg("webhook: the URL must start with http:// or https:// and contain no spaces"));
     for (std::string& address : settings.mail) {
         address = trimmed(address);

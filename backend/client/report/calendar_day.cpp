@@ -30,8 +30,8 @@ base::Result<CalendarDay> CalendarDay::parse(const std::string& text, std::int64
     if (!time || time->offset_s || time->covers.to - time->covers.from != clock_day_ns - 1)
         return base::invalid_argument(msg("\"%1\" is not a day; use today, yesterday or a date such as %2", text, today.date()));
     const CalendarDay day(time->of_year ? view::in_last_year(time->covers.from, now) : time->covers.from, zone);
-    if (day.m_midnight > now) return base::invalid_argument(msg("%1 has not begun; today is %2", day.date(), today.date()));
-    if (day.m_midnight < year_2000_ns) return base::invalid_argument(msg("%1 is before the year 2000", day.date()));
+    if (day.m_midnight > now) return base::invalid_argument(msg("%1 has not begun; today is %2", text, today.date()));
+    if (day.m_midnight < year_2000_ns) return base::invalid_argument(msg("%1 is before the year 2000", text));
     return day;
 }
 

@@ -254,11 +254,13 @@ std::optional<CsvRow> next_row(CsvRows rows) {
 struct Search {
     std::vector<CsvRow> above;
     std::optional<CsvRow> first, header;  // the first non-empty row; the best candidate so far
-    bool whole = false;
+    bool whole = false, wide = false;
     std::size_t known = 0;
     std::optional<base::Error> broken;
     std::optional<CsvRows> rows;  // the rows after the header
 };
+
+base::Error too_wide(std::size_t line) { return error_at(line, msg("the file has no table of at most %1 columns", table_columns_max)); }
 
 Search search_with(CsvRows rows) {
     Search found;
@@ -269,7 +271,11 @@ Search search_with(CsvRows rows) {
             found.broken = row.error();
             break;
         }
-        if (row->fields.size() > table_columns_max) break;
+        if (row->fields.size() > table_columns_max) {
+            found.broken = too_wide(row->line);
+            found.wide = true;
+            break;
+        }
         if (!found.first && !is_empty(*row)) found.first = *row;
         const HeaderRow names(*row);
         const std::size_t known = names.known();
@@ -319,7 +325,7 @@ base::Error nothing_found(const Search& best) {
         msg("the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)"));
     const auto header = best.header ? HeaderRow(*best.header).read(std::nullopt) : Result<CsvHeader>(CsvHeader{});
     if (header && best.known < 2 && !header->has(creditor_account)) {
-        const Text none = msg("no header line found; %1", least);
+        const Text none = msg("no header line found in the first %1 lines; %2", header_line_max, least);
         if (!best.first) return error_at(1, none);
         return error_at(best.first->line, msg("unknown column %1; %2", quoted_name(tidy(best.first->fields[0])),
                                               msg("%1 (the line has: %2)", none, row_excerpt(*best.first))));
@@ -394,7 +400,7 @@ Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings, bool*
     const std::vector<CsvRow> first = first_rows(rows);
     if (first.empty()) {
         const auto row = rows.next();
-        return row ? error_at(1, msg("the file has no table of at most %1 columns", table_columns_max)) : row.error();
+        return row ? too_wide(1) : row.error();
     }
     const auto line = find_header_line(first, readings);
     if (!line) return line.error();
@@ -470,8 +476,11 @@ TableSample sample_of(TableSource source, const CsvTable* table) {
 Text with_mapping_hint(const Text& problem) { return msg("%1; %2", problem, msg("otherwise, map the columns with --map")); }
 
 Result<CsvTable> find_table(TableSource source, const Readings& readings, bool* ambiguous) {
-    if (readings.maps_columns()) return find_mapped_table(rows_by_shape(source), readings, ambiguous);
     const Search best = search_header(source);
+    if (readings.maps_columns()) {
+        auto table = find_mapped_table(rows_by_shape(source), readings, ambiguous);
+        if (table || !best.wide) return table;
+    }
     if (!best.whole) return nothing_found(best);
     auto header = read_names(HeaderRow(*best.header), *best.rows, ambiguous);
     if (!header) return header.error();

@@ -251,7 +251,7 @@ std::string text_of(const Share& share) {
 
 base::Result<Book> read_types(std::string_view text, const Book& known) {
     if (text.size() > file_bytes_max)
-        return bad_types("a types file is limited to 64 KiB; this one has " + std::to_string(text.size() / 1024));
+        return bad_types("a types file is limited to 64 KiB; this one has " + std::to_string(text.size()) + " bytes");
     if (!base::valid_utf8(text)) return bad_types("the file is not valid UTF-8; save it as UTF-8");
     Book book;
     std::vector<std::size_t> lines;
