@@ -17750,6 +17750,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>none stuck, failed or over 2 s</source>
         <translation>没有滞留、失败或超过 2 秒的支付</translation>
     </message>
+    <message>
+        <source>select it to see</source>
+        <translation>选中后查看</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::PaymentsModel</name>

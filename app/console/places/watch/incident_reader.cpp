@@ -18,9 +18,8 @@ bool isFinal(const report::Figures& figures, summary::Span span) {
 
 // Each incident takes a query, so one reading adds only a few.
 void readOthers(client::OperatorClient& client, IncidentReader::Reading& reading, std::int64_t nowHlc) {
-    constexpr std::size_t incidents_most = 100;
     int queries = 5;
-    for (const summary::Incident& incident : reading.incidents | std::views::take(incidents_most)) {
+    for (const summary::Incident& incident : reading.incidents | std::views::take(IncidentReader::impacts_max)) {
         const summary::Span span = summary::span_of(incident, nowHlc);
         const auto known = reading.others.find(incident.from_hlc);
         if (incident.from_hlc == reading.incidents[reading.chosen].from_hlc) {

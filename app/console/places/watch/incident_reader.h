@@ -20,6 +20,8 @@ class IncidentReader : public QObject {
         std::map<std::int64_t, report::Figures> others = {};  // by start; the newest ones first, a few with each reading
     };
 
+    static constexpr int impacts_max = 100;  // Only the newest incidents get an entry in `others`.
+
     enum class Figures : std::uint8_t { OfChosen, OfAll };
 
     IncidentReader(const feed::Context& context, Figures figures, QObject* parent)

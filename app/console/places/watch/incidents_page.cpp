@@ -117,7 +117,7 @@ void IncidentsPage::showReading() {
     QList<widgets::CellRow> rows;
     for (const summary::Incident& one : reading->incidents) {
         const bool lasts = one.until_hlc == 0;
-        QString impact = QStringLiteral("…");
+        QString impact = rows.size() < IncidentReader::impacts_max ? QStringLiteral("…") : tr("select it to see");
         if (const auto known = reading->others.find(one.from_hlc); known != reading->others.end()) {
             const bool exact = known->second.range.complete_until.exact();
             impact = feed::localized(summary::impact_text(known->second.range.impact, exact));
