@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The schedule of etcd-2pc survives the loss of a host, of a disk and of etcd, and a restore."""
 import datetime
+import re
 import shutil
 import sys
 from pathlib import Path
@@ -59,7 +60,8 @@ class Tenant:
         cluster.retry("review", "release", "held", "--reason", "checked", token=self.token)
         eventually(lambda: equal((balance(self.account), balance(self.landlord)), (11700, OPENING_MINOR + 6000)))
         eventually(lambda: equal(sorted(states(cluster).values()), ["started"] * 7 + ["waiting"] * 6 + ["withdrawn"] * (2 + also_cancelled)))
-        cancellations = [row for row in cluster.retry("audit").json["orders"] if "withdraw" in row["action"]]
+        cancellations = [row for row in cluster.retry("audit").json["orders"] if "withdraw" in row["action"]
+                         and not (row["result"] == "refused" and re.search(ATTEMPT_RUNNING, row["reason"]))]
         assert len(cancellations) == 2 + also_cancelled, cancellations
 
 
