@@ -40,6 +40,11 @@ indoubt_label(core
   "hosts\\.(jepsen|model)\\.short"
   "packaging\\.bundle_test")
 
+# The hashes of their names would put these simulations into the two slices that need the most processor time.
+indoubt_label(slice-3 "simulation\\.seeds_family_test")
+indoubt_label(slice-5 "simulation\\.seeds_second_half_test")
+indoubt_label(slice-6 "simulation\\.live_parts_test")
+
 # `test.sh --folder` runs the tests in the matching folder of tests/, and these.
 indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series)\\..*" "cluster\\.(kill|power).*")
 indoubt_label(backend/storage "(formats|compatibility|recovery)\\..*" "cluster\\.(backup|kill|power|lost).*")

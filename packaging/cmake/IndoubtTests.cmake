@@ -224,6 +224,7 @@ endfunction()
 
 # indoubt_slices(COUNT): labels every test that the gate does not always run with slice-1 to slice-COUNT. The hash of its name selects the
 # slice, so that a new test moves no other. Tests that must run one at a time are dealt out evenly instead, because their times add up.
+# A test that already has a slice keeps it.
 function(indoubt_slices count)
   get_directory_property(tests TESTS)
   list(SORT tests)
@@ -231,7 +232,7 @@ function(indoubt_slices count)
   foreach(test ${tests})
     get_test_property(${test} LABELS labels)
     get_test_property(${test} RESOURCE_LOCK lock)
-    if(";${labels};" MATCHES ";(short|sources|core|bench);")
+    if(";${labels};" MATCHES ";(short|sources|core|bench|slice-[0-9]+);")
       continue()
     elseif(lock)
       math(EXPR slice "${dealt} % ${count} + 1")
