@@ -260,7 +260,7 @@ struct Search {
     std::optional<CsvRows> rows;  // the rows after the header
 };
 
-base::Error too_wide(std::size_t line) { return error_at(line, msg("the file has no table of at most %1 columns", table_columns_max)); }
+base::Error too_wide(std::size_t line) { return error_at(line, msg("a row can have at most %1 columns", table_columns_max)); }
 
 Search search_with(CsvRows rows) {
     Search found;
@@ -476,11 +476,11 @@ TableSample sample_of(TableSource source, const CsvTable* table) {
 Text with_mapping_hint(const Text& problem) { return msg("%1; %2", problem, msg("otherwise, map the columns with --map")); }
 
 Result<CsvTable> find_table(TableSource source, const Readings& readings, bool* ambiguous) {
-    const Search best = search_header(source);
     if (readings.maps_columns()) {
         auto table = find_mapped_table(rows_by_shape(source), readings, ambiguous);
-        if (table || !best.wide) return table;
+        if (table || !search_header(source).wide) return table;
     }
+    const Search best = search_header(source);
     if (!best.whole) return nothing_found(best);
     auto header = read_names(HeaderRow(*best.header), *best.rows, ambiguous);
     if (!header) return header.error();
