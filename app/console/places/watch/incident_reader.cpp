@@ -18,13 +18,14 @@ bool isFinal(const report::Figures& figures, summary::Span span) {
 
 // Each incident takes a query, so one reading adds only a few.
 void readOthers(client::OperatorClient& client, IncidentReader::Reading& reading, std::int64_t nowHlc) {
+    const std::int64_t chosenHlc = reading.incidents[reading.chosen].from_hlc;
+    reading.others[chosenHlc] = reading.figures;
     int queries = 5;
     for (const summary::Incident& incident : reading.incidents | std::views::take(IncidentReader::impacts_max)) {
+        if (incident.from_hlc == chosenHlc) continue;
         const summary::Span span = summary::span_of(incident, nowHlc);
         const auto known = reading.others.find(incident.from_hlc);
-        if (incident.from_hlc == reading.incidents[reading.chosen].from_hlc) {
-            reading.others[incident.from_hlc] = reading.figures;
-        } else if ((known == reading.others.end() || !isFinal(known->second, span)) && queries-- > 0) {
+        if ((known == reading.others.end() || !isFinal(known->second, span)) && queries-- > 0) {
             if (auto range = client.summarise({span}, {})) reading.others[incident.from_hlc] = {span, std::move(*range)};
         }
     }

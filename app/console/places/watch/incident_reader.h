@@ -20,7 +20,7 @@ class IncidentReader : public QObject {
         std::map<std::int64_t, report::Figures> others = {};  // by start; the newest ones first, a few with each reading
     };
 
-    static constexpr int impacts_max = 100;  // Only the newest incidents get an entry in `others`.
+    static constexpr int impacts_max = 100;  // An older incident gets an entry in `others` only when it is chosen.
 
     enum class Figures : std::uint8_t { OfChosen, OfAll };
 
