@@ -80,11 +80,11 @@ function(indoubt_test_class folder file executable)
   if("short" IN_LIST labels)
     string(APPEND executable _short)
   else()
-    set(cost ${timeout})
+    set(cost ${timeout})  # The longest tests begin first, so that none is left alone at the end.
   endif()
   if(hints MATCHES "timeout=([0-9]+)")
     set(timeout ${CMAKE_MATCH_1})
-    set(cost ${timeout})  # the longest begin first, so that none is left alone at the end
+    set(cost ${timeout})
   endif()
   # Simulations only compute. At normal priority they delay the tests beside them, which wait for real processes and timers.
   set(launcher "")

@@ -149,8 +149,8 @@
         <translation>%1 笔可安全处置</translation>
     </message>
     <message>
-        <source>%1 unreachable</source>
-        <translation>%1 笔不可达</translation>
+        <source>%1 awaiting a response</source>
+        <translation>%1 笔等待响应</translation>
     </message>
     <message>
         <source>%1 to review individually</source>
@@ -298,8 +298,8 @@
         <translation>未定</translation>
     </message>
     <message>
-        <source>unreachable</source>
-        <translation>不可达</translation>
+        <source>awaiting a response</source>
+        <translation>等待响应</translation>
     </message>
     <message>
         <source>review individually</source>
@@ -3748,8 +3748,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已结束</translation>
     </message>
     <message>
-        <source>Unreachable</source>
-        <translation>不可达</translation>
+        <source>Awaiting a response</source>
+        <translation>等待响应</translation>
     </message>
     <message>
         <source>Needs review</source>

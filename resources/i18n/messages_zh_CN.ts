@@ -9876,8 +9876,8 @@
         <translation>列 %1 重复</translation>
     </message>
     <message>
-        <source>the file has no table of at most %1 columns</source>
-        <translation>文件中没有列数不超过 %1 的表格</translation>
+        <source>a row can have at most %1 columns</source>
+        <translation>一行最多可有 %1 列</translation>
     </message>
     <message>
         <source>the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)</source>
@@ -15420,8 +15420,8 @@
         <translation>未入账</translation>
     </message>
     <message>
-        <source>unreachable; it follows when it is back</source>
-        <translation>不可达；恢复后跟进</translation>
+        <source>not responding; it follows when it is back</source>
+        <translation>无响应；恢复后跟进</translation>
     </message>
     <message>
         <source>in doubt; it receives the decision</source>
@@ -16048,16 +16048,12 @@
         <translation>法定多数可达，将自行决定；请等待其决定</translation>
     </message>
     <message>
-        <source>unreachable</source>
-        <translation>不可达</translation>
-    </message>
-    <message>
         <source>Nothing is forced: %1.</source>
         <translation>不强制任何结果：%1。</translation>
     </message>
     <message>
-        <source>The outcome is forced, because a node that the safe way needs is unreachable. The decision cannot contradict it.</source>
-        <translation>安全方式所需的节点不可达，因此将强制结果。决定不可能与之相反。</translation>
+        <source>The outcome is forced, because a node that the safe way needs is not responding. The decision cannot contradict it.</source>
+        <translation>安全方式所需的节点无响应，因此将强制结果。决定不可能与之相反。</translation>
     </message>
     <message>
         <source>The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, you must correct or keep the bookings when you close the case.</source>
@@ -16068,8 +16064,8 @@
         <translation>%1这不会取消预约支付：如果决定是 ABORT，新的尝试可能立即完成支付。</translation>
     </message>
     <message>
-        <source>%1 If an unreachable bank follows the opposite decision, %2.</source>
-        <translation>%1如果不可达的银行执行了相反的决定，%2。</translation>
+        <source>%1 If a bank that is not responding follows the opposite decision, %2.</source>
+        <translation>%1如果无响应的银行执行了相反的决定，%2。</translation>
     </message>
     <message>
         <source>%1 chose to %2. That has stopped: %3.</source>
@@ -17330,6 +17326,10 @@
     <message>
         <source>suspended</source>
         <translation>已挂起</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>不可达</translation>
     </message>
     <message>
         <source>PostgreSQL subscription</source>

@@ -111,7 +111,7 @@ class ClosingPlanner {
         const Text booked = branch.in_doubt() ? msg("in doubt") : view::is_booked(m_payment, branch) ? msg("booked") : msg("not booked");
         if (!possible) return {branch.node, has_result(branch) ? Kind::done : Kind::contradicts, booked};
         if (!branch.in_doubt() && !view::forced_open(m_payment, branch)) return {branch.node, Kind::done, booked};
-        if (!reached(m_view, branch.node)) return {branch.node, Kind::unreachable, msg("unreachable; it follows when it is back")};
+        if (!reached(m_view, branch.node)) return {branch.node, Kind::unreachable, msg("not responding; it follows when it is back")};
         if (branch.in_doubt()) return {branch.node, Kind::pending, msg("in doubt; it receives the decision")};
         if (!needs_compensation(branch)) return {branch.node, Kind::pending, booked};
         std::vector<Text> postings;

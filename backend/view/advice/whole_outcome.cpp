@@ -43,7 +43,7 @@ view::BranchResult standing_of(const view::View& view, const view::Transaction& 
     if (has == wanted) return {branch.node, forced ? BranchKind::forced : BranchKind::done, ended};
     if (wanted == Outcome::abort && branch_fact(view, transaction, branch) == commit::Fact::nothing && !branch.locked && !branch.waiting)
         return {branch.node, BranchKind::done, msg("has not voted, and holds nothing")};
-    if (!reached(view, branch.node)) return {branch.node, BranchKind::unreachable, msg("unreachable; it follows when it is back")};
+    if (!reached(view, branch.node)) return {branch.node, BranchKind::unreachable, msg("not responding; it follows when it is back")};
     return {branch.node, BranchKind::pending, branch.in_doubt() ? msg("in doubt") : msg("has not voted")};
 }
 
@@ -86,7 +86,7 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
     report.refusal = objection_to(transaction, advice, wanted);
     if (!report.refusal.empty()) {
         for (view::BranchResult& branch : report.branches)
-            if (branch.kind == BranchKind::unreachable) branch.text = msg("unreachable");
+            if (branch.kind == BranchKind::unreachable) branch.text = msg("not responding");
         return plan;
     }
     const auto has = [&](BranchKind kind) { return std::ranges::count(report.branches, kind, &view::BranchResult::kind) > 0; };
@@ -101,7 +101,7 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
     report.forces = true;
     report.way =
         advice.toward == wanted
-            ? msg("The outcome is forced, because a node that the safe way needs is unreachable. The decision cannot contradict it.")
+            ? msg("The outcome is forced, because a node that the safe way needs is not responding. The decision cannot contradict it.")
             : msg("The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, you must correct "
                   "or keep the bookings when you close the case.");
     if (wanted == Outcome::abort && is_still_scheduled(view, transaction))
@@ -112,7 +112,7 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
     const Text exposed =
         wrong_after(transaction, wanted == Outcome::commit ? Outcome::abort : Outcome::commit, {wanted, plan.to_force}).exposed;
     if (!exposed.empty() && advice.toward != wanted)
-        report.way = msg("%1 If an unreachable bank follows the opposite decision, %2.", report.way, exposed);
+        report.way = msg("%1 If a bank that is not responding follows the opposite decision, %2.", report.way, exposed);
     return plan;
 }
 

@@ -128,10 +128,11 @@ class ScreensAgreeTest : public QObject {
         QVERIFY(card);
         Desk desk(all);
         all.context().navigator->openCause(key);
-        QTRY_COMPARE(groups(desk.place), (QMap<QString, int>{{QStringLiteral("Undetermined"), 2}, {QStringLiteral("Unreachable"), 1}}));
+        QTRY_COMPARE(groups(desk.place),
+                     (QMap<QString, int>{{QStringLiteral("Undetermined"), 2}, {QStringLiteral("Awaiting a response"), 1}}));
         const QString words = wordsOn(card);
         QVERIFY2(words.contains(QStringLiteral("2 undetermined")), qPrintable(words));
-        QVERIFY2(words.contains(QStringLiteral("1 unreachable")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("1 awaiting a response")), qPrintable(words));
         QVERIFY2(!words.contains(QStringLiteral("safe")), qPrintable(words));
         const QString advice = desk.place.findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"))->text();
         QVERIFY2(advice.endsWith(QStringLiteral("bring C, T back up.")), qPrintable(advice));

@@ -53,7 +53,7 @@ QString prospectsText(const batch::Prospects& all) {
     if (all.undetermined) parts << Causes::tr("%1 undetermined").arg(countText(all.undetermined));
     if (all.safe_after_one_step) parts << Causes::tr("%1 safe after one step").arg(countText(all.safe_after_one_step));
     if (all.safe) parts << Causes::tr("%1 safe to resolve").arg(countText(all.safe));
-    if (all.out_of_reach) parts << Causes::tr("%1 unreachable").arg(countText(all.out_of_reach));
+    if (all.out_of_reach) parts << Causes::tr("%1 awaiting a response").arg(countText(all.out_of_reach));
     if (all.claimed) parts << Causes::tr("%1 claimed").arg(countText(all.claimed));
     if (all.one_by_one) parts << Causes::tr("%1 to review individually").arg(countText(all.one_by_one));
     if (all.over) parts << Causes::tr("%1 finished").arg(countText(all.over));
@@ -196,7 +196,7 @@ QString adviceWord(Advice advice) {
         case Advice::SafeToRollBack: return Causes::tr("safe to roll back");
         case Advice::SafeAfterOneStep: return Causes::tr("safe after one step");
         case Advice::Undetermined: return Causes::tr("undetermined");
-        case Advice::OutOfReach: return Causes::tr("unreachable");
+        case Advice::OutOfReach: return Causes::tr("awaiting a response");
         case Advice::Claimed: return Causes::tr("claimed");
         case Advice::OneByOne: return Causes::tr("review individually");
     }

@@ -30,7 +30,7 @@ QString titleOf(const batch::Group& group) {
         case batch::Left::undetermined:
             return tr("Undetermined");
         case batch::Left::out_of_reach:
-            return tr("Unreachable");
+            return tr("Awaiting a response");
         case batch::Left::claimed:
             return tr("Claimed");
         case batch::Left::other:

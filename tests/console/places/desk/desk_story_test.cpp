@@ -161,7 +161,7 @@ class DeskStoryTest : public QObject {
         QVERIFY(m_console->press("rollBackLink"));
         const auto banks = [&](const char* words) { return m_console->rows("wholeBanks").filter(words).size(); };
         QTRY_COMPARE(banks("in doubt"), 2);
-        QCOMPARE(banks("unreachable"), 1);
+        QCOMPARE(banks("not responding"), 1);
         QTRY_VERIFY(m_console->find<QLineEdit>("wholeReason")->isEnabled());
         QVERIFY(m_console->type("wholeReason", "the customer needs the money"));
         QVERIFY(!m_console->find<QAbstractButton>("wholeConfirm")->isEnabled());
