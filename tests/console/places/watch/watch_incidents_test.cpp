@@ -4,9 +4,12 @@
 #include <QMenu>
 #include <QStackedLayout>
 
+#include "client/fake_cluster.h"
+#include "console/places/timeline/timeline_scenes.h"
 #include "console/support/desktop.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/fault_menu.h"
+#include "places/watch/incident_reader.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/plots/time_series_plot.h"
@@ -14,6 +17,26 @@
 #include "ui/widgets/environment_band.h"
 
 using namespace indoubt;
+
+namespace {
+
+// Has one incident more than the list shows an impact for.
+struct ManyIncidents : tests::FakeCluster {
+    static constexpr std::int64_t oldest_hlc = 1'700'000'000'000'000'000, minute_ns = 60'000'000'000;
+
+    base::Result<summary::RangeSummary> summarise(const summary::Request& request, const std::stop_token&) override {
+        summary::RangeSummary range;
+        for (int i = 0; request.incidents && i <= console::watch::IncidentReader::impacts_max; ++i)
+            range.incidents.push_back({oldest_hlc + (i * minute_ns), oldest_hlc + (i * minute_ns) + 1});
+        return range;
+    }
+    std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t) override {
+        sink.whole(true);
+        return nullptr;
+    }
+};
+
+}  // namespace
 
 class WatchIncidentsTest : public QObject {
     Q_OBJECT
@@ -68,6 +91,21 @@ class WatchIncidentsTest : public QObject {
         QVERIFY(band->accessibleDescription().startsWith("B "));
         QVERIFY(chooseFault(console, "Remove the fault"));
         QTRY_VERIFY(console.feed().newest().faults().empty() || !console.feed().newest().faults().front().active);
+    }
+
+    void an_old_incident_gets_its_impact_when_it_is_chosen() {
+        using console::watch::IncidentReader;
+        const auto cluster = std::make_shared<ManyIncidents>();
+        tests::Surroundings all;
+        all.executor->setClient(cluster);
+        all.feed->attach(cluster);
+        QTRY_VERIFY(all.feed->connected());
+        IncidentReader reader(all.context(), IncidentReader::Figures::OfAll, nullptr);
+        reader.read();
+        QTRY_VERIFY(reader.reading());
+        QVERIFY(!reader.reading().value().others.contains(ManyIncidents::oldest_hlc));
+        reader.choose(ManyIncidents::oldest_hlc);
+        QTRY_VERIFY(reader.reading().value().others.contains(ManyIncidents::oldest_hlc));
     }
 
     void the_impact_and_the_chart_survive_a_restart() {
