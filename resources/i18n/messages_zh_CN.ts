@@ -11264,6 +11264,10 @@
         <translation>账户 %1 已存在于 %2，IBAN 不能重复</translation>
     </message>
     <message>
+        <source>node %1 did not start, and may have an account with the same number or alias; start it first</source>
+        <translation>节点 %1 未能启动，其中可能有账号或别名相同的账户；请先启动该节点</translation>
+    </message>
+    <message>
         <source>posted_minor: the opening balance of a clearing account is 0</source>
         <translation>posted_minor：清算账户的期初余额为 0</translation>
     </message>

@@ -53,6 +53,27 @@ class FailedLookupTest : public QObject {
             QVERIFY2(refused.code != 0 && refused.err.contains("the accounts cannot be read"), refused.text());
         }
     }
+
+    void no_number_or_alias_is_reused_while_its_bank_does_not_start() {
+        tests::Daemon daemon;
+        QVERIFY(daemon.up());
+        const QString iban = "DE89370400440532013000", alias = "ann@example.org";
+        QCOMPARE(daemon.ctl({"account", "open", iban, "--node", "B"}).code, 0);
+        QCOMPARE(daemon.ctl({"account", "open", "W-1", "--node", "B", "--alias", alias}).code, 0);
+        QCOMPARE(daemon.ctl({"account", "open", "W-2", "--node", "C"}).code, 0);
+        daemon.stop();
+        QVERIFY(QFile::remove(daemon.data() + "/B.db"));
+        daemon.start();
+        QVERIFY(daemon.up());
+        for (const QStringList& command : {QStringList{"account", "open", iban, "--node", "C"},
+                                           {"account", "open", "W-1", "--node", "C"},
+                                           {"account", "set", "W-2", "--alias", alias, "--reason", "a test"}}) {
+            const auto refused = daemon.ctl(command);
+            QVERIFY2(refused.code != 0 && refused.err.contains("node B did not start"), refused.text());
+        }
+        const auto repeated = daemon.ctl({"account", "open", "W-2", "--node", "C"});
+        QVERIFY2(repeated.out.contains("already"), repeated.text());
+    }
 };
 
 INDOUBT_TEST(FailedLookupTest);

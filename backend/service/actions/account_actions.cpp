@@ -65,6 +65,15 @@ Result<> is_nowhere_else(const view::View& view, NodeId node, const std::string&
     return base::Ok{};
 }
 
+// The view has no accounts of a participant that did not start, so it cannot show that a number or an alias is unused there.
+Result<> other_accounts_are_known(const view::View& view, NodeId node) {
+    for (const auto& other : view.nodes())
+        if (other.node != node && !other.coordinator && other.state == view::NodeState::down && other.incarnation == 0)
+            return base::unavailable(
+                msg("node %1 did not start, and may have an account with the same number or alias; start it first", other.node.name()));
+    return base::Ok{};
+}
+
 // Normalises the lines, and rejects mistyped numbers and names that are already in use. Existing accounts pass.
 Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& lines) {
     if (auto current = await_barrier(host); !current) return current;
@@ -77,6 +86,7 @@ Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& 
             if (auto one = is_nowhere_else(view, node, line.account); !one)
                 return in_line(i, {one.error().code, "account: " + one.error().message});
         }
+        if (auto known = other_accounts_are_known(view, node); !known && !view.account(node, line.name())) return known;
         if (auto known = view::check_new_holding(view, node, line); !known) return known;
         if (auto fits = fits_its_kind(node, line); !fits) return in_line(i, fits.error());
         if (line.posted_minor != 0 && line.account == events::clearing_account(node, line.currency))
@@ -112,6 +122,7 @@ Result<> may_be_at(const view::View& view, const view::AccountRow& row, const st
 
 Result<> check_new_identity(const view::View& view, const view::AccountRow& row, const events::AccountSettings& settings) {
     if (settings.aliases) {
+        if (auto known = other_accounts_are_known(view, row.node); !known && !settings.aliases->empty()) return known;
         if (auto free = are_free(view, row.node, row.account, *settings.aliases); !free) return free;
         if (auto free = check_new_aliases(view, row.node, row.account, *settings.aliases); !free) return free;
     }
