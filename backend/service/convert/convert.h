@@ -41,6 +41,7 @@ template <class Request>
 Requester requester_of(const Request& request) {
     Requester by{request.actor(), {}, {}, request.idempotency_key()};
     if constexpr (requires { request.reason(); }) by.reason = request.reason();
+    if (by.reason.find_first_not_of(" \t\r\n") == std::string::npos) by.reason.clear();  // A blank reason is a missing one.
     if constexpr (requires { request.ticket(); }) by.ticket = request.ticket();
     return by;
 }

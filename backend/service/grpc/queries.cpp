@@ -99,6 +99,14 @@ Status get_transaction(Host& host, const v1::GetTransactionRequest& request, v1:
     return Status::OK;
 }
 
+// A saved trace does not show which of its records reached the disk. Without the log, a reader would take them for evidence.
+static void erase_lost_records(std::vector<events::Event>& trace, const std::vector<events::Event>& known, const view::View& view) {
+    std::erase_if(trace, [&](const events::Event& event) {
+        const auto is_same = [&](const events::Event& other) { return events::position(other) == events::position(event); };
+        return event.kind == events::EventKind::append && view.may_have_lost(event.node, event.xid) && std::ranges::none_of(known, is_same);
+    });
+}
+
 Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTimelineReply& reply) {
     auto xid = own_xid(host, request.xid());
     if (!xid) return to_status(xid.error());
@@ -106,7 +114,9 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
     host.hub().catch_up();
     auto events = host.hub().events_of(*xid);
     if (!tells_beginning(events)) events = merged(host.past_payment(*xid, true).events, std::move(events));
-    events = merged(std::move(events), host.journal().trace_of(*xid));  // A log does not say which records were forced.
+    auto trace = host.journal().trace_of(*xid);
+    erase_lost_records(trace, events, host.hub().snapshot());
+    events = merged(std::move(events), std::move(trace));  // A log does not say which records were forced.
     if (events.empty())
         if (const auto heard = require_reachable(host, xid->coordinator); !heard) return to_status(heard.error());
     if (events.empty()) return to_status(base::not_found(msg("no events of payment %1 are available", xid->short_text())));

@@ -123,7 +123,8 @@ def closing_needs_a_reason_and_one_approval(bank):
     """
     crash_coordinator(bank, "abort")
     bank.pay("large", 120, codes=(1,))
-    matches("reason", bank.error("tx", "resolve", "large", "--commit", "--branch", "A", "--reason", ""))
+    for blank in ("", " \t"):
+        matches("reason", bank.error("tx", "resolve", "large", "--commit", "--branch", "A", "--reason", blank))
     xid = force(bank, "large", "commit")
     matches("decision is still unknown", close(bank, "large", "paid", codes=(1,))["error"]["message"])
     bank("node", "start", "T")
@@ -216,6 +217,16 @@ def lose_log(bank, node):
         if not file.name.endswith("lock"):
             file.unlink()
     bank.start("--accept-loss", node, "--reason", "the disk has failed")
+
+
+def a_saved_trace_does_not_replace_a_lost_decision(bank):
+    crash_coordinator(bank, "commit")
+    bank.pay("stuck", 120, codes=(1,))
+    lose_log(bank, "T")  # The daemon saves the trace of the stuck payment when it stops.
+    for _ in range(2):
+        equal(bank("tx", "advise", "stuck")["verdict"], "undetermined")
+        bank.stop()
+        bank.start()
 
 
 def an_outcome_kept_without_the_coordinator_survives_a_lost_log(bank):
@@ -423,7 +434,7 @@ def a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing(bank):
 if __name__ == "__main__":
     run(__doc__, [a_kept_commit_is_paid_everywhere, a_kept_rollback_is_unpaid_everywhere, closing_needs_a_reason_and_one_approval,
                   a_closing_waits_for_a_bank_that_is_writing_the_decision,
-                  a_closing_takes_before_it_gives_and_resumes, a_kept_outcome_survives_a_lost_log,
+                  a_closing_takes_before_it_gives_and_resumes, a_kept_outcome_survives_a_lost_log, a_saved_trace_does_not_replace_a_lost_decision,
                   an_outcome_kept_without_the_coordinator_survives_a_lost_log, a_case_is_closed_although_the_decision_is_lost,
                   an_edited_file_does_not_repeat_a_row_that_only_the_payee_has_booked,
                   a_scheduled_payment_that_was_closed_as_unpaid_is_not_called_executed,
