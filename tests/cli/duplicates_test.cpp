@@ -52,7 +52,7 @@ class DuplicatesTest : public QObject {
     Q_OBJECT
   private slots:
     // Guarantee: Importing a file again pays only the rows that have not been paid, even if the file was corrected, sorted or exported
-    // again.
+    // again, but a paid row with a changed amount or account counts as a new payment.
     void a_corrected_file_pays_what_was_corrected() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -76,6 +76,10 @@ class DuplicatesTest : public QObject {
         const Answer words = daemon.ctl({"import", daemon.file("sorted.csv")});
         QVERIFY2(words.out.contains("already paid") && words.out.contains("Invoice 17, wages.csv"), words.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 60000, 30'000);
+
+        lines[1].amount = "201.00";
+        lines[2].payee = other;
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("changed.csv", csv(lines))})), QString("2 0 1 0 0"));
     }
 
     void two_equal_invoices_in_one_file_are_both_paid_and_a_repeated_import_pays_neither() {
