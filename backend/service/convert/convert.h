@@ -37,11 +37,12 @@ Result<Xid> own_xid(const Host& host, const v1::Xid& xid); // also INVALID_ARGUM
 // A value that this version does not know becomes 0, which names no action.
 inline events::OrderKind from_message(v1::OrderAction action) { return v1::OrderAction_IsValid(action) ? static_cast<events::OrderKind>(action) : events::OrderKind{}; }
 inline NodeAction from_message(v1::NodeAction action) { return v1::NodeAction_IsValid(action) ? static_cast<NodeAction>(action) : NodeAction{}; }
+// A reason that is only white space counts as missing.
+inline std::string unless_blank(const std::string& reason) { return reason.find_first_not_of(" \t\r\n") == std::string::npos ? "" : reason; }
 template <class Request>
 Requester requester_of(const Request& request) {
     Requester by{request.actor(), {}, {}, request.idempotency_key()};
-    if constexpr (requires { request.reason(); }) by.reason = request.reason();
-    if (by.reason.find_first_not_of(" \t\r\n") == std::string::npos) by.reason.clear();  // A blank reason is a missing one.
+    if constexpr (requires { request.reason(); }) by.reason = unless_blank(request.reason());
     if constexpr (requires { request.ticket(); }) by.ticket = request.ticket();
     return by;
 }

@@ -43,14 +43,14 @@ Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const
     ActionRequest asked{from_message(request.action()), from_message(request.xid()), requester_of(request), request.branch(),
                         request.asked_hlc(), request.look_again_ns(), request.pays_file()};
     if (request.has_comment()) {
-        asked.by.reason = request.comment();
+        asked.by.reason = unless_blank(request.comment());
         for (int i = 0; i < request.informed_size(); ++i) {
             const bool has_ids = i < request.informed_ids_size() && request.informed_ids(i).size() <= base::limits::text_bytes_max;
             asked.informed.push_back(Text::decoded(request.informed(i), has_ids ? request.informed_ids(i) : std::string()));
         }
     } else {
         const events::NoteFacts read = events::facts_of_request(asked.action, request.reason());
-        asked.by.reason = read.comment.english();
+        asked.by.reason = unless_blank(read.comment.english());
         asked.informed = read.informed;
     }
     const auto done = pipeline.run(caller, asked);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "wire/by_fields.h"
 
@@ -22,8 +23,7 @@ Result<> get_recovery(Host& host, std::uint64_t limit, v1::Recovery& reply) {
 }
 
 Result<> accept_recovery(Host& host, RecoveryReview& review, const v1::AcceptRecoveryRequest& request, v1::Recovery& reply) {
-    const auto accepted =
-        review.accept({request.items().begin(), request.items().end()}, {request.actor(), request.reason(), {}, request.idempotency_key()});
+    const auto accepted = review.accept({request.items().begin(), request.items().end()}, requester_of(request));
     return accepted ? get_recovery(host, 0, reply) : accepted;
 }
 

@@ -37,7 +37,8 @@ Result<> record_reconciliation(Host& host, const v1::RecordReconciliationRequest
 }
 
 Result<> close_differences(Host& host, const v1::ResolveDifferencesRequest& request, v1::ResolveDifferencesReply& /*reply*/) {
-    return resolve_differences(host, {request.ids().begin(), request.ids().end()}, {request.actor(), request.reason(), request.ticket()});
+    return resolve_differences(host, {request.ids().begin(), request.ids().end()},
+                               {request.actor(), unless_blank(request.reason()), request.ticket()});
 }
 
 }  // namespace indoubt::operators

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <span>
+#include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "service/host/act_parts.h"
 #include "service/host/operator_notes.h"
@@ -60,8 +61,9 @@ Result<> repair_store(Host& host, const v1::RepairStoreRequest& request, v1::Sto
         return base::invalid_argument(
             msg("book, skip, accept: give either 1 to %1 ids, or a state in which the store differs", events::store_page_entries));
     repair.accept = static_cast<events::StoreState>(request.accept());
-    if (request.reason().empty()) return base::invalid_argument(msg("reason: required to repair a store"));
-    auto note = signed_note_of({request.actor(), request.reason(), {}, request.idempotency_key()}, repair_action(*node, repair));
+    const Requester by = requester_of(request);
+    if (by.reason.empty()) return base::invalid_argument(msg("reason: required to repair a store"));
+    auto note = signed_note_of(by, repair_action(*node, repair));
     if (!note) return note.error();
     if (const auto logged = write_down(host, {}, nullptr, std::move(*note)); !logged) return logged.error();
     return review_store(host, *node, std::move(repair), reply);
