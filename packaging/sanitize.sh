@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Usage: packaging/sanitize.sh [asan|asan-AREA|tsan [CTEST OPTION...]]
+# Usage: packaging/sanitize.sh [asan|asan-AREA|tsan [--build-only | CTEST OPTION...]]
 # Installs what is missing, then builds and runs tests under the sanitizers. Without an argument, it runs asan and tsan.
 #   asan       The engine, storage, service, cluster and console tests under AddressSanitizer and UndefinedBehaviorSanitizer.
 #   asan-AREA  The short ones among them in one area: engine, service or console.
 #   tsan       The tests that use threads but neither gRPC nor a window, under ThreadSanitizer.
-# With INDOUBT_STRICT=true, a skipped test is a failure.
+# With INDOUBT_STRICT=true, a skipped test is a failure. With INDOUBT_SLICE=N, the tests of the gate's other slices are left out.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 source "$root/packaging/lib/test_setup.sh"
@@ -17,17 +17,19 @@ case ${1:-} in
 esac
 
 mkdir -p "$root/build"
-packages+=(clang-19 libclang-rt-19-dev lld-19 llvm-19)
+packages+=("${sanitizer_packages[@]}")
 install_for_short_tests
 result=0
 for label in "${labels[@]}"; do
   build=$root/build/${label%-*}
   left_out='nightly|bench|outside'
   [[ $label != asan-* ]] || left_out+='|long'
+  [ -z "${INDOUBT_SLICE:-}" ] || left_out+="|slice|slice-[^$INDOUBT_SLICE]"
   # If the compiler changes, CMake forgets the preset's other settings, and would build without the sanitizer.
   grep -qs '^CMAKE_CXX_COMPILER:.*clang++-19$' "$build/CMakeCache.txt" || rm -rf "$build"
   configure
   build_targets "the tests for $label" "${label}_tests"
+  [ "${1:-}" != --build-only ] || continue
   # The reports go to files, because a test does not always see the output or the exit code of a program that it starts.
   reports=$build/reports
   rm -rf "$reports"

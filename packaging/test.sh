@@ -32,12 +32,13 @@ case $mode in
   gate)
     [[ $rotation =~ ^(0|[1-9][0-9]{0,8})$ ]] || fail "the rotation must be a number, as in --gate=12"
     export INDOUBT_ROTATION=$rotation
-    slice=slice-$((rotation % 8 + 1))
+    slice=$((rotation % 8 + 1))
     area=asan-engine  # With a cold compiler cache, building another area would exceed the budget.
-    repeat="Gate: $slice and $area. To repeat it: packaging/test.sh --gate=$rotation$($strict && echo ' --strict' || true)"
+    packages+=("${sanitizer_packages[@]}")
+    repeat="Gate: slice-$slice and $area. To repeat it: packaging/test.sh --gate=$rotation$($strict && echo ' --strict' || true)"
     step "$repeat"
     left_out='bench|slice'
-    ctest_options+=(--label-regex "^(short|sources|core|$slice)\$")
+    ctest_options+=(--label-regex "^(short|sources|core|slice-$slice)\$")
     ;;
   folder)
     folder=${folder%/}
@@ -52,11 +53,17 @@ mkdir -p "$root/build"
 if [ $mode = short ]; then install_for_short_tests; else install_for_all_tests; fi
 configure -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=$strict
 build_targets "the programs and the tests" $target
-# Many tests wait for disks, timers and processes, so twice as many tests as cores keep the cores busy.
-status=0
-run_tests $((2 * $(nproc))) "$left_out" $strict "${ctest_options[@]}" || status=$?
 if [ $mode = gate ]; then
-  [ "$status" -ne 0 ] || INDOUBT_STRICT=$strict bash "$root/packaging/sanitize.sh" "$area" || status=$?
+  # This build gets only the processor time that the tests leave unused. If it fails, the second call below reports why.
+  chrt --idle 0 bash "$root/packaging/sanitize.sh" "$area" --build-only &>/dev/null &
+fi
+# Many tests wait for disks, timers and processes, so it takes more than two tests for each core to keep the cores busy.
+status=0
+run_tests $((2 * $(nproc) + 1)) "$left_out" $strict "${ctest_options[@]}" || status=$?
+if [ $mode = gate ]; then
+  note "Waiting for the sanitized build."
+  wait
+  [ "$status" -ne 0 ] || INDOUBT_STRICT=$strict INDOUBT_SLICE=$slice bash "$root/packaging/sanitize.sh" "$area" || status=$?
   step "$repeat"
 fi
 exit "$status"

@@ -40,10 +40,11 @@ indoubt_label(core
   "hosts\\.(jepsen|model)\\.short"
   "packaging\\.bundle_test")
 
-# The hashes of their names would put these simulations into the two slices that need the most processor time.
+# The hashes of their names would put these simulations into the slices that need the most processor time.
 indoubt_label(slice-3 "simulation\\.seeds_family_test")
 indoubt_label(slice-5 "simulation\\.seeds_second_half_test")
 indoubt_label(slice-6 "simulation\\.live_parts_test")
+indoubt_label(slice-7 "simulation\\.seeds_first_half_test")
 
 # `test.sh --folder` runs the tests in the matching folder of tests/, and these.
 indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series)\\..*" "cluster\\.(kill|power).*")
@@ -73,6 +74,14 @@ indoubt_label(asan-engine ${engine})
 indoubt_label(asan-service ${service})
 indoubt_label(asan-console "console\\..*")
 indoubt_label(asan ${engine} ${service} "console\\..*")
+# These classes repeat the same calls many times, and together take longer under the sanitizers than the rest of their area. The gate
+# always runs them without the sanitizers, and with them in one slice each.
+if(INDOUBT_SANITIZE)
+  indoubt_label(slice-1 "storage\\.(payment_room|power_cut)_test" "view\\.filter_typed_test")
+  indoubt_label(slice-2 "view\\.lasting_causes_test")
+  indoubt_label(slice-3 "view\\.fold_votes_test")
+  indoubt_label(slice-7 "view\\.written_time_test")
+endif()
 # ThreadSanitizer cannot follow the threads of gRPC, which Debian does not instrument.
 indoubt_label(tsan "(base|runtime|channels|storage|read_model)\\..*" "view\\.snapshot_thread_test" "simulation\\.explore_two_cores_test"
   "service\\.(action_pipeline|alert_evaluator|authorisation_expiry|duplicate_detector|payment_admission|payment_history|settlement_orders|worker)_test")

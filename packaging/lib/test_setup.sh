@@ -2,6 +2,8 @@
 # Sourced by test.sh and sanitize.sh after setup.sh: installs what the tests need, and runs them.
 # shellcheck shell=bash
 
+sanitizer_packages=(clang-19 libclang-rt-19-dev lld-19 llvm-19)
+
 # None of these packages has a system service.
 install_for_short_tests() {
   packages+=(curl dbus-daemon faketime openssl poppler-utils python3-jsonschema python3-openpyxl python3-xlsxwriter python3-zstandard strace)
