@@ -5,7 +5,7 @@
 #   asan       The engine, storage, service, cluster and console tests under AddressSanitizer and UndefinedBehaviorSanitizer.
 #   asan-AREA  The short ones among them in one area: engine, service or console.
 #   tsan       The tests that use threads but neither gRPC nor a window, under ThreadSanitizer.
-# With INDOUBT_STRICT=true, a skipped test is a failure. With INDOUBT_SLICE=N, the tests of the gate's other slices are left out.
+# With INDOUBT_STRICT=true, a skipped test is a failure.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 source "$root/packaging/lib/test_setup.sh"
@@ -24,7 +24,6 @@ for label in "${labels[@]}"; do
   build=$root/build/${label%-*}
   left_out='nightly|bench|outside'
   [[ $label != asan-* ]] || left_out+='|long'
-  [ -z "${INDOUBT_SLICE:-}" ] || left_out+="|slice|slice-[^$INDOUBT_SLICE]"
   # If the compiler changes, CMake forgets the preset's other settings, and would build without the sanitizer.
   grep -qs '^CMAKE_CXX_COMPILER:.*clang++-19$' "$build/CMakeCache.txt" || rm -rf "$build"
   configure

@@ -32,13 +32,13 @@ case $mode in
   gate)
     [[ $rotation =~ ^(0|[1-9][0-9]{0,8})$ ]] || fail "the rotation must be a number, as in --gate=12"
     export INDOUBT_ROTATION=$rotation
-    slice=$((rotation % 8 + 1))
+    slice=slice-$((rotation % 8 + 1))
     area=asan-engine  # With a cold compiler cache, building another area would exceed the budget.
     packages+=("${sanitizer_packages[@]}")
-    repeat="Gate: slice-$slice and $area. To repeat it: packaging/test.sh --gate=$rotation$($strict && echo ' --strict' || true)"
+    repeat="Gate: $slice and $area. To repeat it: packaging/test.sh --gate=$rotation$($strict && echo ' --strict' || true)"
     step "$repeat"
     left_out='bench|slice'
-    ctest_options+=(--label-regex "^(short|sources|core|slice-$slice)\$")
+    ctest_options+=(--label-regex "^(short|sources|core|$slice)\$")
     ;;
   folder)
     folder=${folder%/}
@@ -63,7 +63,7 @@ run_tests $((2 * $(nproc) + 1)) "$left_out" $strict "${ctest_options[@]}" || sta
 if [ $mode = gate ]; then
   note "Waiting for the sanitized build."
   wait
-  [ "$status" -ne 0 ] || INDOUBT_STRICT=$strict INDOUBT_SLICE=$slice bash "$root/packaging/sanitize.sh" "$area" || status=$?
+  [ "$status" -ne 0 ] || INDOUBT_STRICT=$strict bash "$root/packaging/sanitize.sh" "$area" || status=$?
   step "$repeat"
 fi
 exit "$status"

@@ -74,14 +74,6 @@ indoubt_label(asan-engine ${engine})
 indoubt_label(asan-service ${service})
 indoubt_label(asan-console "console\\..*")
 indoubt_label(asan ${engine} ${service} "console\\..*")
-# These classes repeat the same calls many times, and together take longer under the sanitizers than the rest of their area. The gate
-# always runs them without the sanitizers, and with them in one slice each.
-if(INDOUBT_SANITIZE)
-  indoubt_label(slice-1 "storage\\.(payment_room|power_cut)_test" "view\\.filter_typed_test")
-  indoubt_label(slice-2 "view\\.lasting_causes_test")
-  indoubt_label(slice-3 "view\\.fold_votes_test")
-  indoubt_label(slice-7 "view\\.written_time_test")
-endif()
 # ThreadSanitizer cannot follow the threads of gRPC, which Debian does not instrument.
 indoubt_label(tsan "(base|runtime|channels|storage|read_model)\\..*" "view\\.snapshot_thread_test" "simulation\\.explore_two_cores_test"
   "service\\.(action_pipeline|alert_evaluator|authorisation_expiry|duplicate_detector|payment_admission|payment_history|settlement_orders|worker)_test")

@@ -86,9 +86,6 @@ function(indoubt_test_class folder file executable)
     set(timeout ${CMAKE_MATCH_1})
     set(cost ${timeout})
   endif()
-  if("short" IN_LIST labels AND labels MATCHES "slice-")  # It is slow under the sanitizers.
-    set(cost 1000)
-  endif()
   # Simulations only compute. At normal priority they delay the tests beside them, which wait for real processes and timers.
   set(launcher "")
   if(area STREQUAL "simulation" OR "simulation" IN_LIST labels)

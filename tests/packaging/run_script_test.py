@@ -35,7 +35,7 @@ set_property(TEST bench APPEND PROPERTY LABELS backend/storage)
     "packaging/lib/first_payment.sh": "echo first payment\n",
     # The sanitized tests must wait for their build in the background, and run even if that fails.
     "packaging/sanitize.sh": """if [ "$2" = --build-only ]; then sleep 1; touch sanitized; exit 1; fi
-[ -e sanitized ] && rm sanitized && echo "$@/$INDOUBT_SLICE" >>ran
+[ -e sanitized ] && rm sanitized && echo "$@" >>ran
 exit "$(cat asan.code || echo 0)"
 """,
     "backend/storage/log/log.h": "",
@@ -148,35 +148,30 @@ class TestScriptTest(MiniatureTest):
 
     def test_the_gate_takes_the_next_slice_with_every_tenth_commit(self):
         self.assertIn("no Git checkout with the whole history", self.bash("packaging/test.sh", "--gate").stderr)
-        first = ["asan-engine/1", "long0", "outside0", "plain0", "sources0"]
+        first = ["asan-engine", "long0", "outside0", "plain0", "sources0"]
         self.commit(9)
         self.assertEqual(self.ran_in("--gate", "--strict"), first)
         self.assertIn("To repeat it: packaging/test.sh --gate=0 --strict", self.output)
         self.commit(1)
-        self.assertEqual(self.ran_in("--gate"), ["asan-engine/2", "nightly1", "outside1", "plain1", "sources1"])
+        self.assertEqual(self.ran_in("--gate"), ["asan-engine", "nightly1", "outside1", "plain1", "sources1"])
         self.assertEqual(self.ran_in("--gate=0"), first)
 
     def test_a_sanitizer_report_fails_the_gate(self):
         (self.root / "asan.code").write_text("1")
         self.assertEqual(self.bash("packaging/test.sh", "--gate=0").returncode, 1)
-        self.assertIn("asan-engine/1", self.lines("ran"))
+        self.assertIn("asan-engine", self.lines("ran"))
 
-    def test_the_sanitized_tests_leave_out_only_the_other_slices(self):
+    def test_the_sanitized_tests_can_be_built_without_running_them(self):
         shutil.copy(SOURCE / "packaging/sanitize.sh", self.root / "packaging")
         (self.root / "tools/clang++-19").symlink_to(shutil.which("c++"))
         (self.root / "tools/ld.lld").symlink_to(shutil.which("ld"))
         with open(self.root / "CMakeLists.txt", "a") as project:
-            project.write("""add_custom_target(asan-engine_tests)
-set_tests_properties(plain PROPERTIES LABELS asan-engine)
-set_tests_properties(long PROPERTIES LABELS "asan-engine;slice-1")
-set_tests_properties(nightly PROPERTIES LABELS "asan-engine;slice-2")
-""")
-        for command, expected in (("packaging/sanitize.sh asan-engine", ["long", "nightly", "plain"]),
-                                  ("INDOUBT_SLICE=2 packaging/sanitize.sh asan-engine", ["nightly", "plain"]),
-                                  ("packaging/sanitize.sh asan-engine --build-only", [])):
-            (self.root / "ran").write_text("")
-            result = self.bash("-c", command)
+            project.write("add_custom_target(asan-engine_tests touch built)\nset_tests_properties(plain PROPERTIES LABELS asan-engine)\n")
+        (self.root / "ran").write_text("")
+        for options, expected in ((["--build-only"], []), ([], ["plain"])):
+            result = self.bash("packaging/sanitize.sh", "asan-engine", *options)
             self.assertEqual((result.returncode, self.lines("ran")), (0, expected), result.stdout + result.stderr)
+            self.assertTrue((self.root / "build/asan/built").exists())
 
     def test_a_folder_has_the_tests_inside_it_and_around_it(self):
         self.assertEqual(self.ran_in("--folder=backend/storage/"), ["nightly", "outside", "plain"])
