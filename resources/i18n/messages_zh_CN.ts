@@ -5720,8 +5720,8 @@
         <translation>支付不能由其提交人审核</translation>
     </message>
     <message>
-        <source>idempotency_key: "%1" was already used for a different payment, %2; no money was moved. Use a new key, or resend the original payment unchanged</source>
-        <translation>idempotency_key：“%1”已用于另一笔支付 %2，本次未发生资金变动。请使用新的幂等键，或原样重发原支付</translation>
+        <source>idempotency_key: "%1" was already used for a different payment, %2; no new payment was made. Check all payments with this key before you retry with a new key</source>
+        <translation>idempotency_key：“%1”已用于另一笔支付 %2；未发起新的支付。换用新的幂等键重试前，请先核对使用此键的所有支付</translation>
     </message>
     <message>
         <source>idempotency_key: "%1" belongs to an earlier request from a queue; this payment was not accepted. Use a new key</source>
@@ -13368,10 +13368,6 @@
         <translation>类型 %1：%2</translation>
     </message>
     <message>
-        <source>idempotency_key: "%1" was already used for a different payment, %2; no new payment was made. Check that payment before you retry with a new key</source>
-        <translation>idempotency_key：“%1”已用于另一笔支付 %2；未发起新的支付。换用新的键重试前，请先核对那一笔</translation>
-    </message>
-    <message>
         <source>payment.debtor.account: must be omitted, because the type %1 has no debtor</source>
         <translation>payment.debtor.account：不能填写，类型 %1 没有付款方</translation>
     </message>
@@ -18674,6 +18670,14 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>idempotency_key: "%1" was already used for a different payment, %2; no money was moved. Use a new key, or resend the original payment unchanged</source>
+        <translation type="vanished">idempotency_key：“%1”已用于另一笔支付 %2，本次未发生资金变动。请使用新的幂等键，或原样重发原支付</translation>
+    </message>
+    <message>
+        <source>idempotency_key: "%1" was already used for a different payment, %2; no new payment was made. Check that payment before you retry with a new key</source>
+        <translation type="vanished">idempotency_key：“%1”已用于另一笔支付 %2；未发起新的支付。换用新的键重试前，请先核对那一笔</translation>
     </message>
     <message>
         <source>the account already exists for the holder "%1", and was not changed</source>

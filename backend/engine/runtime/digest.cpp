@@ -140,9 +140,10 @@ bool repeats_stored(const events::Payment& stored, const events::Payment& asked)
     return is_payment(payment_digest(stored), asked);
 }
 
+// If an earlier reuse of the key went unnoticed, the rejected request may itself be paid already, and a new key would pay it twice.
 base::Error key_used_by(const std::string& idempotency_key, const base::Xid& other) {
-    return base::invalid_argument(msg("idempotency_key: \"%1\" was already used for a different payment, %2; no money was moved. Use a "
-                                      "new key, or resend the original payment unchanged", idempotency_key, other.short_text()), base::ReasonCode::key_reused);
+    return base::invalid_argument(msg("idempotency_key: \"%1\" was already used for a different payment, %2; no new payment was made. "
+                                      "Check all payments with this key before you retry with a new key", idempotency_key, other.short_text()), base::ReasonCode::key_reused);
 }
 
 base::Error key_stored_for(const events::Record& scheduled) {

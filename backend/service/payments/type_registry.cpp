@@ -9,8 +9,8 @@
 
 #include "base/account_number.h"
 #include "base/nearest.h"
-#include "base/reason_code.h"
 #include "base/text.h"
+#include "engine/runtime/digest.h"
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/references.h"
@@ -90,14 +90,6 @@ types::Remainder left_before(const view::TransactionPtr& continued, std::vector<
                              const view::Transaction& follow_up) {
     std::erase_if(follow_ups, [&](const auto& one) { return one->begun_hlc >= follow_up.begun_hlc; });
     return with_rest(continued, follow_ups).left;
-}
-
-base::Error key_was_used(const std::string& key, const Xid& other) {
-    return base::invalid_argument(
-        msg("idempotency_key: \"%1\" was already used for a different payment, %2; no new payment was made. Check that payment before you "
-            "retry with a new key",
-            key, other.short_text()),
-        base::ReasonCode::key_reused);
 }
 
 // The type that releases authorisations of the given type, or null.
@@ -309,7 +301,7 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
             again->recurrence = payment.recurrence;
             return m_next(std::move(again), std::move(protocol), progress);
         }
-        return key_was_used(payment.idempotency_key, (*known)->xid);
+        return runtime::key_used_by(payment.idempotency_key, (*known)->xid);
     }
     if (payment.expires_at_ns != 0 && payment.expires_at_ns <= m_host.now_ns())
         return base::invalid_argument(msg("payment.expires_at_ns: the expiry is in the past"));
@@ -436,7 +428,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
             return number ? base::failed_precondition(msg(
                                 "another follow-up of this payment was submitted concurrently; check the remaining amount, then try again"))
-                          : key_was_used(payment.idempotency_key, one->xid);
+                          : runtime::key_used_by(payment.idempotency_key, one->xid);
         const auto as_duplicate = [progress, xid = one->xid](Progress answer) {
             answer.duplicate = answer.duplicate || answer.xid == xid;
             progress(answer);
@@ -451,7 +443,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     if (!number && !m_host.key_is_unused(payment.idempotency_key)) {
         const auto other = payment_with_key(m_host, payment.idempotency_key);
         if (!other) return other.error();
-        if (*other && view::booked_outcome(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
+        if (*other && view::booked_outcome(**other) != events::Outcome::abort)
+            return runtime::key_used_by(payment.idempotency_key, (*other)->xid);
     }
     if (auto may = may_continue(m_host, *type, **before); !may) return may;
     const events::Payment& continued = *(*before)->payment;

@@ -80,7 +80,7 @@ def a_kept_commit_is_paid_everywhere(bank):
         assert "ongoing" not in bank.ctl("report", "day")
         check_filters_of_the_day(bank)
         equal(bank.pay("kept", 120)["xid"], xid)
-        matches("different payment", bank.pay("kept", 121, codes=(2,))["error"]["message"])
+        matches("different payment.*Check all payments with this key before", bank.pay("kept", 121, codes=(2,))["error"]["message"])
         bank("alerts")  # Exit code 0 means that nothing needs attention.
         bank.restart()
     equal([event["id"] for event in feed(bank) if event["id"].startswith(xid) and event["id"].endswith(("/committed", "/closed"))],
