@@ -7,14 +7,17 @@ import itertools
 import random
 import re
 import shutil
+import signal
 import sys
 import traceback
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from recovery import damage
 from recovery.history import FIRST_START, LATE_CONTROLS, LATE_FORBIDDEN, LATE_SETTINGS, WHY, Bank
+from support.api import grpc
 from support.cases import NEW_SEED, argument_parser, report
 from support.checks import PATIENCE_S, equal, eventually, matches, wait_for
 from support.failures import TRANSIENT
@@ -23,7 +26,11 @@ STEPS = ["no-copy", "newest-copy", "backup-copy", "rehearsed-copy", "restore"]
 KNOWN_FAULTS = ["A.db:deleted:running:no-copy", "A.db:emptied:stopped:backup-copy", "A.db:deleted:stopped:rehearsed-copy",
                 "T.db.lock:deleted:stopped:no-copy", "T.db:deleted:stopped:restore", "T.db:deleted:stopped:backup-copy",
                 "risk.txt:deleted:stopped:newest-copy", "risk.txt:zeroed:running:no-copy",
-                "people.json:older:stopped:no-copy", "rules.json:zeroed:stopped:no-copy"]
+                "people.json:older:stopped:no-copy", "rules.json:zeroed:stopped:no-copy", "journal.sqlite-shm:emptied:running:no-copy"]
+
+
+class MappingLost(Exception):
+    """SQLite maps its -shm files into memory. After one is shortened, the next access ends the daemon with SIGBUS, during any request."""
 
 
 def make_copies(bank):
@@ -45,7 +52,26 @@ class Case(Bank):
         self.copies, self.patience_s, self.dice = copies, options.patience, random.Random(f"{options.seed} {name.rpartition(':')[0]}")
         self.file, self.damage, self.mode, self.step = name.split(":")
         self.node = self.file.partition(".")[0] if self.file and damage.kind_of(self.file) == "log" else None
-        self.took_step = self.restored = False
+        self.took_step = self.restored = self.crashed = False
+
+    def connect(self, token):
+        client = super().connect(token)
+        call = client.call
+
+        def call_unless_crashed(*arguments, **fields):
+            self.check_mapping()
+            try:
+                return call(*arguments, **fields)
+            except grpc.RpcError:
+                self.check_mapping()
+                raise
+        client.call = call_unless_crashed
+        return client
+
+    def check_mapping(self):
+        if self.file.endswith("-shm") and self.process.child.poll() == -signal.SIGBUS:
+            self.crashed = True
+            raise MappingLost
 
     def reach_late_history(self):
         damage.copy_data(self.copies / "older", self.data)
@@ -164,16 +190,20 @@ class Case(Bank):
         if not damage.apply(self.damage, self.data / self.file, self.dice, self.copies):
             return False
         if self.mode == "running":
-            if not self.node and self.answers():
-                self.check_controls()
-            if self.node:
-                self.recover()
-                self.check_controls()
+            with suppress(MappingLost):
+                if self.node:
+                    self.recover()
+                if self.node or self.answers():
+                    self.check_controls()
             self.kill()
+        interrupted = dict(self.unanswered) if self.crashed else {}
         self.set_day(1)
         self.recover()
         self.check_controls()
         self.review()
+        for key, (payment, bookings) in interrupted.items():  # Whether or not it had committed, it must now be booked once.
+            self.pay(key, *payment)
+            self.balances.update(bookings)
         for key, payment in self.paid.items():
             self.send(key, *payment)
         for key, payment in ("after", ("rich", "shop", 128)), ("back", ("shop", "rich", 256)):

@@ -53,6 +53,7 @@ class Bank(Daemon):
     def set_up(self):
         self.balances, self.paid, self.forbidden, self.scheduled = Counter(), {}, {}, {}
         self.accounts, self.has_late_controls, self.probes = {}, False, 0
+        self.unanswered = {}  # The valid probes that got no outcome, by key, each with its bookings.
         self.set_day(0)
         for name, text in FILES.items():
             (self.directory / name).write_text(text)
@@ -128,9 +129,15 @@ class Bank(Daemon):
             return {}
         return {item["id"]: item for item in self.attempt("recovery", "show").json["items"]}
 
-    def probe(self, *payment):
+    def probe(self, *payment, bookings=None):
         self.probes += 1
-        return self.send(f"probe-{self.probes}", *payment)
+        key = f"probe-{self.probes}"
+        if bookings:
+            self.unanswered[key] = payment, bookings
+        outcome = self.send(key, *payment)
+        if outcome in ("committed", "aborted"):
+            self.unanswered.pop(key, None)
+        return outcome
 
     def check_controls(self, may_wait=True):
         """A valid payment may be refused while something waits. If it is paid, check_balances() shows where it went."""
@@ -141,7 +148,7 @@ class Bank(Daemon):
         if not self.has_late_controls:
             return
         for payment, bookings in (("shop", PHONE, 3), {"shop": -3, "owner": 3}), (("rich", "shop", 5, "gift"), {"rich": -5, "shop": 4}):
-            outcome = self.probe(*payment)
+            outcome = self.probe(*payment, bookings=bookings)
             assert may_wait or outcome == "committed", f"the valid payment {payment} has failed: {outcome}"
             self.balances.update(bookings if outcome == "committed" else {})
         assert not read(self.connect(self.read_token("ben.token")), "GetInfo", "nodes", only="UNAUTHENTICATED"), "a removed user is admitted"
