@@ -1,12 +1,73 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "storage/log/salvage.h"
 
+#include <algorithm>
 #include <filesystem>
+#include <fstream>
+#include <set>
 
 #include "base/text.h"
 #include "storage/log/record_copy.h"
+#include "storage/tables/record_reader.h"
+#include "storage/tables/recovery.h"
+#include "storage/tables/schema.h"
+#include "storage/tables/schema_version.h"
 
 namespace indoubt::storage {
+
+namespace {
+
+// Empty if SQLite cannot read the schema. Quoting distinguishes a text from a blob with the same bytes.
+std::set<std::string> table_definitions(Connection& database) {
+    std::set<std::string> definitions;
+    auto rows = Statement::prepare(database, "SELECT quote(type) || quote(name) || quote(tbl_name) || quote(sql) FROM sqlite_schema");
+    while (rows && rows->step() == Statement::Step::row) definitions.emplace(rows->bytes(0));
+    return definitions;
+}
+
+// SQLite treats a database as read-only if the write version in its header is above 2.
+bool header_forbids_writes(const std::string& path) {
+    constexpr std::streamoff write_version_at = 18;
+    return std::ifstream(path, std::ios::binary).seekg(write_version_at).get() > 2;
+}
+
+// The header and the table definitions have no checksum, so they are compared with those of a new log.
+bool differs_from_new_log(Connection& log) {
+    const auto id = log.number("PRAGMA application_id"), version = log.number("PRAGMA user_version");
+    auto model = Connection::open(":memory:", Connection::Mode::create, nullptr);
+    if (!id || !version || !model || !prepare_schema(*model)) return false;
+    const bool has_tables = std::ranges::includes(table_definitions(log), table_definitions(*model));
+    if (*id != application_id) return has_tables;  // Without them, it belongs to another program.
+    return *version < 0 || (*version == schema_version && !has_tables) || header_forbids_writes(log.path());
+}
+
+bool all_records_are_readable(Connection& log) {
+    const auto last = last_record(log);
+    std::uint64_t reached = 0;
+    const auto read = read_stored(log, 1, [&reached](const StoredRecord& record) {
+        reached = record.lsn;
+        return true;
+    });
+    return read && last && reached == *last;
+}
+
+// Salvaging stops at the first unreadable record, so a log with such a record is better opened from its snapshot.
+bool is_malformed_beside_its_records(Connection& log) {
+    const auto passes = [&log](const char* pragma) {
+        auto check = Statement::prepare(log, pragma);
+        return check && check->step() == Statement::Step::row && check->bytes(0) == "ok";
+    };
+    return !passes("PRAGMA quick_check(1)") && (passes("PRAGMA quick_check(chunks)") || all_records_are_readable(log));
+}
+
+}  // namespace
+
+bool has_damaged_structure(const std::string& path) {
+    auto log = Connection::open(path, Connection::Mode::untouched, nullptr);
+    if (!log) return false;
+    if (const auto version = log->number("PRAGMA user_version"); version && *version > schema_version) return false;
+    return differs_from_new_log(*log) || is_malformed_beside_its_records(*log);
+}
 
 base::Result<std::string> salvage(const std::string& path, std::optional<std::int64_t> until_hlc) {
     const std::string fresh = path + ".readable";

@@ -10,6 +10,9 @@
 
 namespace indoubt::storage {
 
+// Finds damage that opening the log does not report as a loss of data. The node would fail with another error, or stop at a later write.
+bool has_damaged_structure(const std::string& path);
+
 // Returns a description of what was kept. If no record can be read, no file is left at the log's path.
 // With `until_hlc`, the log is intact, and its later records are dropped.
 base::Result<std::string> salvage(const std::string& path, std::optional<std::int64_t> until_hlc = {});

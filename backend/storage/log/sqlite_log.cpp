@@ -13,19 +13,9 @@
 
 namespace indoubt::storage {
 
-// Such a log opens, and its node stops at the first write to the damaged page. Salvaging it keeps all records.
-static bool is_malformed_beside_its_records(const std::string& path) {
-    auto log = Connection::open(path, Connection::Mode::untouched, nullptr);
-    const auto passes = [&log](const char* pragma) {
-        auto check = Statement::prepare(*log, pragma);
-        return check && check->step() == Statement::Step::row && check->bytes(0) == "ok";
-    };
-    return log && !passes("PRAGMA quick_check(1)") && passes("PRAGMA quick_check(chunks)");
-}
-
 base::Result<OpenedLog> SqliteLog::open(const std::string& path, LogOptions options, LogCallbacks callbacks) {
     const auto foreign_after_hlc = options.foreign_after_hlc;
-    if (!foreign_after_hlc && !(options.accept_loss && is_malformed_beside_its_records(path)))
+    if (!foreign_after_hlc && !(options.accept_loss && has_damaged_structure(path)))
         if (auto whole = Writer::open(path, options, callbacks); whole.ok() || !options.accept_loss || whole.error().code != base::ErrorCode::data_loss)
             return whole;
     auto kept = salvage(path, foreign_after_hlc);

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: label=long
+// Once an operator has accepted the loss, a log with a flipped bit must open, return only true records and accept new ones.
+#include <QTemporaryDir>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+#include "base/reason_code.h"
+#include "storage/log_support.h"
+#include "support/rotation.h"
+#include "support/test_main.h"
+#include "wire/codec.h"
+
+namespace indoubt {
+
+class SalvageTest : public QObject {
+    Q_OBJECT
+    static constexpr std::uint64_t records = 43;
+    // From SQLite's file format.
+    static constexpr std::size_t page_size = 4096, file_header_size = 100, page_header_size = 12;
+    static constexpr std::size_t write_version_at = 18, user_version_at = 60, application_id_at = 68;
+    QTemporaryDir m_original;
+    std::string m_content;
+
+    struct Start {
+        std::string failure;
+        std::uint64_t kept = 0;
+        bool salvaged = false, too_new = false;
+    };
+
+    Start start_with_flipped_bits(std::size_t offset, unsigned bits) const {
+        const QTemporaryDir directory;
+        std::filesystem::copy(m_original.path().toStdString(), directory.path().toStdString());
+        const std::string path = directory.filePath("A.db").toStdString();
+        std::string content = m_content;
+        content.at(offset) = static_cast<char>(static_cast<unsigned char>(content.at(offset)) ^ bits);
+        std::ofstream(path, std::ios::binary) << content;
+
+        storage::LogOptions options;
+        options.accept_loss = true;
+        tests::WaitedLog log(path, options);
+        if (!log.ok()) return {.failure = log.error().message.english(), .too_new = log.error().reason == base::ReasonCode::data_too_new};
+        const std::uint64_t kept = log.recovered().last_lsn;
+        log.append_samples(2 * records);
+        if (!log.wait_synced(2 * records)) return {.failure = "new records are not written"};
+        log.log().close();
+        log.destroy();
+
+        tests::WaitedLog reopened(path);
+        if (!reopened.ok()) return {.failure = reopened.error().message.english()};
+        const auto events = reopened.log().read(1, 2 * records);
+        if (!events || events->size() != 2 * records) return {.failure = "records are missing"};
+        for (const events::Event& event : *events)
+            if (wire::encode_event(event) != wire::encode_event(*tests::sample_record(event.lsn)))
+                return {.failure = "a record has changed"};
+        return {.failure = {}, .kept = kept, .salvaged = std::filesystem::exists(path + ".damaged")};
+    }
+
+  private slots:
+    void initTestCase() {
+        const std::string path = m_original.filePath("A.db").toStdString();
+        tests::WaitedLog log(path);
+        log.append_samples(records);
+        log.log().close();
+        log.destroy();
+        std::ifstream file(path, std::ios::binary);
+        m_content.assign(std::istreambuf_iterator<char>(file), {});
+        QVERIFY(m_content.size() > page_size);
+    }
+
+    void an_intact_log_is_not_salvaged() {
+        const Start start = start_with_flipped_bits(0, 0);
+        QCOMPARE(start.kept, records);
+        QVERIFY(!start.salvaged);
+    }
+
+    void damage_beside_the_records_loses_none() {
+        for (const std::size_t offset : {write_version_at, application_id_at, m_content.find("parts INTEGER")}) {
+            const Start start = start_with_flipped_bits(offset, 4);
+            QVERIFY2(start.failure.empty(), start.failure.c_str());
+            QCOMPARE(start.kept, records);
+            QVERIFY(start.salvaged);
+        }
+    }
+
+    void a_newer_schema_version_is_still_refused() { QVERIFY(start_with_flipped_bits(user_version_at, 1).too_new); }
+
+    void every_other_flipped_bit_is_survived() {
+        constexpr std::size_t stride = 7;
+        QStringList failures;
+        for (std::size_t offset = 0; offset < m_content.size(); ++offset) {
+            const std::size_t turn = offset + tests::rotation();
+            const bool in_header = offset < file_header_size + page_header_size || offset % page_size < page_header_size;
+            if (!in_header && (m_content.at(offset) == 0 || turn % stride != 0)) continue;
+            const Start start = start_with_flipped_bits(offset, 1U << (turn % 8));
+            if (start.too_new && offset >= user_version_at && offset < user_version_at + 4) continue;
+            if (!start.failure.empty()) failures << QString("byte %1, bit %2: %3").arg(offset).arg(turn % 8).arg(start.failure.c_str());
+        }
+        for (const QString& failure : failures) qWarning().noquote() << failure;
+        QVERIFY2(failures.isEmpty(), qPrintable(QString("repeat this with INDOUBT_ROTATION=%1").arg(tests::rotation())));
+    }
+};
+
+INDOUBT_TEST(SalvageTest);
+
+}  // namespace indoubt
+
+#include "salvage_test.moc"
