@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=long
 // Once an operator has accepted the loss, a log with a flipped bit must open, return only true records and accept new ones.
+#include <QDirIterator>
+#include <QProcess>
 #include <QTemporaryDir>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 
 #include "base/reason_code.h"
+#include "storage/log/salvage.h"
 #include "storage/log_support.h"
+#include "storage/stored_records.h"
+#include "support/paths.h"
 #include "support/rotation.h"
 #include "support/test_main.h"
 #include "wire/codec.h"
@@ -29,17 +34,30 @@ class SalvageTest : public QObject {
         bool salvaged = false, too_new = false;
     };
 
+    static std::string content_of(const std::string& path) {
+        std::ifstream file(path, std::ios::binary);
+        return {std::istreambuf_iterator<char>(file), {}};
+    }
+
+    static void flip(const std::string& path, std::size_t offset, unsigned bits) {
+        std::string content = content_of(path);
+        content.at(offset) = static_cast<char>(static_cast<unsigned char>(content.at(offset)) ^ bits);
+        std::ofstream(path, std::ios::binary) << content;
+    }
+
+    static storage::LogOptions accepting_loss() {
+        storage::LogOptions options;
+        options.accept_loss = true;
+        return options;
+    }
+
     Start start_with_flipped_bits(std::size_t offset, unsigned bits) const {
         const QTemporaryDir directory;
         std::filesystem::copy(m_original.path().toStdString(), directory.path().toStdString());
         const std::string path = directory.filePath("A.db").toStdString();
-        std::string content = m_content;
-        content.at(offset) = static_cast<char>(static_cast<unsigned char>(content.at(offset)) ^ bits);
-        std::ofstream(path, std::ios::binary) << content;
+        flip(path, offset, bits);
 
-        storage::LogOptions options;
-        options.accept_loss = true;
-        tests::WaitedLog log(path, options);
+        tests::WaitedLog log(path, accepting_loss());
         if (!log.ok()) return {.failure = log.error().message.english(), .too_new = log.error().reason == base::ReasonCode::data_too_new};
         const std::uint64_t kept = log.recovered().last_lsn;
         log.append_samples(2 * records);
@@ -64,8 +82,7 @@ class SalvageTest : public QObject {
         log.append_samples(records);
         log.log().close();
         log.destroy();
-        std::ifstream file(path, std::ios::binary);
-        m_content.assign(std::istreambuf_iterator<char>(file), {});
+        m_content = content_of(path);
         QVERIFY(m_content.size() > page_size);
     }
 
@@ -75,8 +92,9 @@ class SalvageTest : public QObject {
         QVERIFY(!start.salvaged);
     }
 
-    void damage_beside_the_records_loses_none() {
-        for (const std::size_t offset : {write_version_at, application_id_at, m_content.find("parts INTEGER")}) {
+    void a_damaged_marker_or_unrelated_definition_loses_no_record() {
+        for (const std::size_t offset :
+             {write_version_at, application_id_at, m_content.find("parts INTEGER"), m_content.find("ABLE paid_sums")}) {
             const Start start = start_with_flipped_bits(offset, 4);
             QVERIFY2(start.failure.empty(), start.failure.c_str());
             QCOMPARE(start.kept, records);
@@ -86,7 +104,48 @@ class SalvageTest : public QObject {
 
     void a_newer_schema_version_is_still_refused() { QVERIFY(start_with_flipped_bits(user_version_at, 1).too_new); }
 
-    void every_other_flipped_bit_is_survived() {
+    void harmless_damage_does_not_cut_a_log_at_an_unreadable_old_record() {
+        const QTemporaryDir directory;
+        const std::string path = directory.filePath("A.db").toStdString();
+        std::ofstream(path, std::ios::binary) << m_content;
+        {
+            tests::WaitedLog log(path);
+            log.log().snapshot(records, ports::Snapshot(std::vector<events::RecordPtr>()));
+            QTRY_COMPARE(log.log().stats().snapshot_lsn, records);
+            log.log().close();
+        }
+        QVERIFY(tests::damage_record(path, 5));
+        flip(path, content_of(path).find("R NOT NULL, bytes INTEGER"), 1);
+        QVERIFY(storage::has_damaged_schema(path));
+        QCOMPARE(tests::WaitedLog(path, accepting_loss()).recovered().last_lsn, records);
+    }
+
+    void older_logs_count_as_damaged_only_after_a_flipped_bit() {
+        int logs = 0;
+        for (QDirIterator archive(tests::in_source("tests/formats"), {"*.tar.gz"}, QDir::Files, QDirIterator::Subdirectories);
+             archive.hasNext();) {
+            const QTemporaryDir directory;
+            QCOMPARE(QProcess::execute("tar", {"-xzf", archive.next(), "-C", directory.path()}), 0);
+            for (QDirIterator file(directory.path(), {"A.db"}, QDir::Files, QDirIterator::Subdirectories); file.hasNext(); ++logs) {
+                const std::string path = file.next().toStdString();
+                QVERIFY2(!storage::has_damaged_schema(path), qPrintable(archive.filePath()));
+                tests::WaitedLog migrated(path, accepting_loss());
+                QVERIFY2(migrated.ok(), qPrintable(archive.filePath()));
+                migrated.log().close();
+                migrated.destroy();
+                QVERIFY2(!storage::has_damaged_schema(path), qPrintable(archive.filePath()));
+
+                flip(path, content_of(path).find("parts INTEGER"), 4);
+                const tests::WaitedLog refused(path);
+                QVERIFY(!refused.ok() && refused.error().code == base::ErrorCode::data_loss);
+                QCOMPARE(tests::WaitedLog(path, accepting_loss()).recovered().last_lsn, migrated.recovered().last_lsn);
+            }
+        }
+        QVERIFY(logs > 0);
+    }
+
+    // Records may be lost here. In 56 rotations, this tries every bit of the headers and of the bytes that are not zero.
+    void a_log_is_usable_after_each_sampled_flip() {
         constexpr std::size_t stride = 7;
         QStringList failures;
         for (std::size_t offset = 0; offset < m_content.size(); ++offset) {

@@ -29,6 +29,7 @@ base::Result<ReadablePart> copy_part(const std::string& from_path, Connection::M
     ReadablePart part;
     auto from = Connection::open(from_path, how, nullptr);
     if (!from.ok()) return part;
+    (void)from->execute("PRAGMA writable_schema=ON");  // SQLite then skips a damaged table definition. The connection stays read-only.
     const auto readable = [&](const StoredRecord& record) {
         const auto event = wire::decode_event(record.event, wire::Origin::own);
         if (!event.ok() || event->lsn != record.lsn || event->record() == nullptr) return false;

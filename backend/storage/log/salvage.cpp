@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <set>
+#include <map>
 
 #include "base/text.h"
 #include "storage/log/record_copy.h"
@@ -17,11 +17,11 @@ namespace indoubt::storage {
 
 namespace {
 
-// Empty if SQLite cannot read the schema. Quoting distinguishes a text from a blob with the same bytes.
-std::set<std::string> table_definitions(Connection& database) {
-    std::set<std::string> definitions;
-    auto rows = Statement::prepare(database, "SELECT quote(type) || quote(name) || quote(tbl_name) || quote(sql) FROM sqlite_schema");
-    while (rows && rows->step() == Statement::Step::row) definitions.emplace(rows->bytes(0));
+// By name. Quoting distinguishes a text from a blob with the same bytes.
+std::map<std::string, std::string> table_definitions(Connection& database) {
+    std::map<std::string, std::string> definitions;
+    auto rows = Statement::prepare(database, "SELECT name, quote(type) || quote(name) || quote(tbl_name) || quote(sql) FROM sqlite_schema");
+    while (rows && rows->step() == Statement::Step::row) definitions.emplace(rows->bytes(0), rows->bytes(1));
     return definitions;
 }
 
@@ -29,16 +29,6 @@ std::set<std::string> table_definitions(Connection& database) {
 bool header_forbids_writes(const std::string& path) {
     constexpr std::streamoff write_version_at = 18;
     return std::ifstream(path, std::ios::binary).seekg(write_version_at).get() > 2;
-}
-
-// The header and the table definitions have no checksum, so they are compared with those of a new log.
-bool differs_from_new_log(Connection& log) {
-    const auto id = log.number("PRAGMA application_id"), version = log.number("PRAGMA user_version");
-    auto model = Connection::open(":memory:", Connection::Mode::create, nullptr);
-    if (!id || !version || !model || !prepare_schema(*model)) return false;
-    const bool has_tables = std::ranges::includes(table_definitions(log), table_definitions(*model));
-    if (*id != application_id) return has_tables;  // Without them, it belongs to another program.
-    return *version < 0 || (*version == schema_version && !has_tables) || header_forbids_writes(log.path());
 }
 
 bool all_records_are_readable(Connection& log) {
@@ -51,22 +41,34 @@ bool all_records_are_readable(Connection& log) {
     return read && last && reached == *last;
 }
 
-// Salvaging stops at the first unreadable record, so a log with such a record is better opened from its snapshot.
-bool is_malformed_beside_its_records(Connection& log) {
-    const auto passes = [&log](const char* pragma) {
-        auto check = Statement::prepare(log, pragma);
-        return check && check->step() == Statement::Step::row && check->bytes(0) == "ok";
-    };
-    return !passes("PRAGMA quick_check(1)") && (passes("PRAGMA quick_check(chunks)") || all_records_are_readable(log));
-}
-
 }  // namespace
 
-bool has_damaged_structure(const std::string& path) {
+bool has_damaged_schema(const std::string& path) {
+    auto log = Connection::open(path, Connection::Mode::untouched, nullptr);
+    auto model = Connection::open(":memory:", Connection::Mode::create, nullptr);
+    if (!log || !model || !prepare_schema(*model)) return false;
+    const auto id = log->number("PRAGMA application_id"), version = log->number("PRAGMA user_version");
+    if (!id || !version || *version > schema_version) return false;
+    const auto actual = table_definitions(*log);
+    auto expected = table_definitions(*model);
+    if (*id != application_id) return std::ranges::includes(actual, expected);  // Otherwise it belongs to another program.
+    // Migrations add tables, but alter none.
+    if (*version < schema_version) std::erase_if(expected, [&](const auto& table) { return !actual.contains(table.first); });
+    return *version < 0 || actual.empty() || !std::ranges::includes(actual, expected) || header_forbids_writes(path);
+}
+
+bool is_damaged_beside_its_records(const std::string& path) {
     auto log = Connection::open(path, Connection::Mode::untouched, nullptr);
     if (!log) return false;
     if (const auto version = log->number("PRAGMA user_version"); version && *version > schema_version) return false;
-    return differs_from_new_log(*log) || is_malformed_beside_its_records(*log);
+    const auto passes = [&log](const char* pragma) {
+        auto check = Statement::prepare(*log, pragma);
+        return check && check->step() == Statement::Step::row && check->bytes(0) == "ok";
+    };
+    const bool malformed = !passes("PRAGMA quick_check(1)");
+    if (malformed && passes("PRAGMA quick_check(chunks)")) return true;
+    // Salvaging stops at the first unreadable record, whereas opening may start from a later snapshot.
+    return (malformed || has_damaged_schema(path)) && all_records_are_readable(*log);
 }
 
 base::Result<std::string> salvage(const std::string& path, std::optional<std::int64_t> until_hlc) {

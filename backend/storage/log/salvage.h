@@ -10,8 +10,10 @@
 
 namespace indoubt::storage {
 
-// Finds damage that opening the log does not report as a loss of data. The node would fail with another error, or stop at a later write.
-bool has_damaged_structure(const std::string& path);
+// The header and the table definitions have no checksum, so this compares them with those of a new log.
+bool has_damaged_schema(const std::string& path);
+// Such a log may open, and then stop its node at the first write to the damaged part, so it is salvaged first.
+bool is_damaged_beside_its_records(const std::string& path);
 
 // Returns a description of what was kept. If no record can be read, no file is left at the log's path.
 // With `until_hlc`, the log is intact, and its later records are dropped.

@@ -7,6 +7,7 @@
 #include "events/fetch_ahead.h"
 #include "storage/log/log_writer.h"
 #include "storage/tables/duplicate_index.h"
+#include "storage/tables/examine.h"
 #include "storage/tables/recovery.h"
 #include "storage/log/salvage.h"
 #include "storage/tables/schema.h"
@@ -15,9 +16,12 @@ namespace indoubt::storage {
 
 base::Result<OpenedLog> SqliteLog::open(const std::string& path, LogOptions options, LogCallbacks callbacks) {
     const auto foreign_after_hlc = options.foreign_after_hlc;
-    if (!foreign_after_hlc && !(options.accept_loss && has_damaged_structure(path)))
-        if (auto whole = Writer::open(path, options, callbacks); whole.ok() || !options.accept_loss || whole.error().code != base::ErrorCode::data_loss)
-            return whole;
+    if (!foreign_after_hlc && !(options.accept_loss && is_damaged_beside_its_records(path))) {
+        auto whole = Writer::open(path, options, callbacks);
+        if (!whole.ok() && whole.error().code == base::ErrorCode::internal && has_damaged_schema(path))
+            whole = base::data_loss(msg("the database is damaged (%1); %2", whole.error().message, put_back(path)));
+        if (whole.ok() || !options.accept_loss || whole.error().code != base::ErrorCode::data_loss) return whole;
+    }
     auto kept = salvage(path, foreign_after_hlc);
     if (!kept.ok()) return kept.error();
     options.accept_loss = true;
