@@ -63,6 +63,8 @@ class Case(Bank):
             try:
                 return call(*arguments, **fields)
             except grpc.RpcError:
+                if self.file.endswith("-shm"):  # The socket closes a moment before the process has ended.
+                    wait_for("an answer or the daemon's end", lambda: self.answers() or not self.running())
                 self.check_mapping()
                 raise
         client.call = call_unless_crashed
