@@ -13636,6 +13636,10 @@
         <translation>无法重命名 %1：%2</translation>
     </message>
     <message>
+        <source>the database is damaged (%1); %2</source>
+        <translation>数据库已损坏（%1）；%2</translation>
+    </message>
+    <message>
         <source>its files come from a copy of the cluster that has run on its own</source>
         <translation>其文件来自一个曾独立运行的集群副本</translation>
     </message>
@@ -13874,10 +13878,6 @@
     <message>
         <source>the disk is full; free some space, then restart the node</source>
         <translation>磁盘已满；请腾出空间，然后重启该节点</translation>
-    </message>
-    <message>
-        <source>the database is damaged (%1); %2</source>
-        <translation>数据库已损坏（%1）；%2</translation>
     </message>
     <message>
         <source>this is not an SQLite database, or its first page is damaged; %1</source>
