@@ -6,6 +6,7 @@
 #include <QTemporaryDir>
 #include <limits>
 
+#include "storage/log/salvage.h"
 #include "storage/log_support.h"
 #include "storage/tables/log_reader.h"
 #include "support/test_main.h"
@@ -30,7 +31,10 @@ class LogCopyTest : public QObject {
         QFile::remove(m_copy);
         const auto copy = storage::copy_log(m_log.toStdString(), whenever, m_copy.toStdString(), {});
         if (!copy) return "it failed: " + QString::fromStdString(copy.error().message);
-        if (copy->damage.empty() != (copy->last_lsn == written)) return "it does not say whether records are missing";
+        if (copy->damage.empty() && copy->last_lsn != written) return "it does not say that records are missing";
+        // If the schema is damaged, the copy cannot prove that it is complete.
+        if (!copy->damage.empty() && copy->last_lsn == written && !storage::has_damaged_schema(m_log.toStdString()))
+            return "it reports damage although it is complete";
         if (!copy->damage.empty() && copy->written_lsn <= copy->last_lsn) return "it does not say how far the log went";
         auto reader = storage::LogReader::open(m_copy.toStdString(), storage::LogReader::Beside::nobody);
         if (!reader) return "it cannot be opened: " + QString::fromStdString(reader.error().message);
