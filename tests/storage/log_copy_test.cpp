@@ -80,6 +80,22 @@ class LogCopyTest : public QObject {
         put(m_whole);
     }
 
+    void a_damaged_schema_is_reported_although_all_wanted_records_are_read() {
+        constexpr qsizetype application_id_at = 68;
+        constexpr std::uint64_t wanted = 300;
+        for (const qsizetype at : {m_whole.indexOf("ABLE paid_sums"), application_id_at}) {
+            QByteArray damaged = m_whole;
+            damaged[at] = static_cast<char>(damaged[at] ^ 4);
+            put(damaged);
+            QFile::remove(m_copy);
+            const auto copy = storage::copy_log(m_log.toStdString(), tests::sample_record(wanted)->hlc, m_copy.toStdString(), {});
+            QVERIFY(copy.ok());
+            QCOMPARE(copy->last_lsn, wanted);
+            QVERIFY(!copy->damage.empty());
+        }
+        put(m_whole);
+    }
+
     void a_log_that_is_not_there_has_nothing_to_copy() {
         QVERIFY(QFile::remove(m_log));
         QCOMPARE(wrong_with_copy(), QString());

@@ -29,12 +29,14 @@ base::Result<ReadablePart> copy_part(const std::string& from_path, Connection::M
     ReadablePart part;
     auto from = Connection::open(from_path, how, nullptr);
     if (!from.ok()) return part;
+    const bool schema_is_readable = check_schema(*from) && from->number("SELECT count(*) FROM sqlite_schema");
     (void)from->execute("PRAGMA writable_schema=ON");  // SQLite then skips a damaged table definition. The connection stays read-only.
     const auto readable = [&](const StoredRecord& record) {
         const auto event = wire::decode_event(record.event, wire::Origin::own);
         if (!event.ok() || event->lsn != record.lsn || event->record() == nullptr) return false;
-        part.to_the_moment = event->hlc > until_hlc;
-        return !part.to_the_moment;
+        const bool is_later = event->hlc > until_hlc;
+        part.to_the_moment = is_later && schema_is_readable;
+        return !is_later;
     };
     const auto copied = copy_records(*from, *to, readable, {});
     if (!copied.ok()) return copied.error();

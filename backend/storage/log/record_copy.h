@@ -26,7 +26,7 @@ base::Result<CopiedRecords> copy_records(Connection& from, Connection& to, const
 
 struct ReadablePart {
     std::uint64_t last_lsn = 0;
-    bool to_the_moment = false;  // nothing is missing before `until_hlc`
+    bool to_the_moment = false;  // The schema is readable, and nothing is missing before `until_hlc`.
     static constexpr std::int64_t all = std::numeric_limits<std::int64_t>::max();
 };
 // Copies the readable beginning of a damaged log to a new log. A foreign write-ahead log would hide the database's own contents, so it is
