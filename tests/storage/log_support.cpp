@@ -64,6 +64,7 @@ WaitedLog::WaitedLog(const std::string& path, storage::LogOptions options) {
     }
     m_recovered = std::move(opened->recovered);
     m_remarks = std::move(opened->remarks);
+    m_reports_missing_records = opened->missing.has_value();
     m_next_lsn = m_recovered.last_lsn + 1;
     m_log = std::move(opened->log);
 }

@@ -23,6 +23,7 @@ class WaitedLog {
     const base::Error& error() const { return *m_error; }
     const ports::Recovered& recovered() const { return m_recovered; }
     const std::vector<std::string>& remarks() const { return m_remarks; }
+    bool reports_missing_records() const { return m_reports_missing_records; }
 
     void append_samples(std::uint64_t last_lsn);         // from the next one on
     bool wait_synced(std::uint64_t lsn, int most_ms = 20000);
@@ -39,6 +40,7 @@ class WaitedLog {
     std::optional<base::Error> m_failure, m_error;
     ports::Recovered m_recovered;
     std::vector<std::string> m_remarks;
+    bool m_reports_missing_records = false;
     std::uint64_t m_next_lsn = 1;
     std::unique_ptr<storage::SqliteLog> m_log;  // last: its callbacks use the rest
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=long
-// Once an operator has accepted the loss, a log with a flipped bit must open, return only true records and accept new ones.
+// Once an operator has accepted the loss, a log with a flipped bit must open, return only true records, report a loss and accept new
+// records. The exception is a bit that makes the schema version look newer.
 #include <QDirIterator>
 #include <QProcess>
 #include <QTemporaryDir>
@@ -24,7 +25,7 @@ class SalvageTest : public QObject {
     static constexpr std::uint64_t records = 43;
     // From SQLite's file format.
     static constexpr std::size_t page_size = 4096, file_header_size = 100, page_header_size = 12;
-    static constexpr std::size_t write_version_at = 18, user_version_at = 60, application_id_at = 68;
+    static constexpr std::size_t write_version_at = 18, free_pages_at = 36, user_version_at = 60, application_id_at = 68;
     QTemporaryDir m_original;
     std::string m_content;
 
@@ -60,6 +61,7 @@ class SalvageTest : public QObject {
         tests::WaitedLog log(path, accepting_loss());
         if (!log.ok()) return {.failure = log.error().message.english(), .too_new = log.error().reason == base::ReasonCode::data_too_new};
         const std::uint64_t kept = log.recovered().last_lsn;
+        if (kept != records && !log.reports_missing_records()) return {.failure = "lost records are not reported"};
         log.append_samples(2 * records);
         if (!log.wait_synced(2 * records)) return {.failure = "new records are not written"};
         log.log().close();
@@ -115,9 +117,13 @@ class SalvageTest : public QObject {
             log.log().close();
         }
         QVERIFY(tests::damage_record(path, 5));
-        flip(path, content_of(path).find("R NOT NULL, bytes INTEGER"), 1);
-        QVERIFY(storage::has_damaged_schema(path));
-        QCOMPARE(tests::WaitedLog(path, accepting_loss()).recovered().last_lsn, records);
+        for (const std::size_t offset : {content_of(path).find("R NOT NULL, bytes INTEGER"), free_pages_at + 3}) {
+            const QTemporaryDir copy;
+            std::filesystem::copy(directory.path().toStdString(), copy.path().toStdString());
+            const std::string damaged = copy.filePath("A.db").toStdString();
+            flip(damaged, offset, 1);
+            QCOMPARE(tests::WaitedLog(damaged, accepting_loss()).recovered().last_lsn, records);
+        }
     }
 
     void older_logs_count_as_damaged_only_after_a_flipped_bit() {
@@ -129,6 +135,12 @@ class SalvageTest : public QObject {
             for (QDirIterator file(directory.path(), {"A.db"}, QDir::Files, QDirIterator::Subdirectories); file.hasNext(); ++logs) {
                 const std::string path = file.next().toStdString();
                 QVERIFY2(!storage::has_damaged_schema(path), qPrintable(archive.filePath()));
+                if (!std::filesystem::exists(path + "-wal")) {  // A write-ahead log may hold a newer copy of the page.
+                    const std::size_t definition = content_of(path).find("parts INTEGER");
+                    flip(path, definition, 4);
+                    QVERIFY2(storage::has_damaged_schema(path), qPrintable(archive.filePath()));
+                    flip(path, definition, 4);
+                }
                 tests::WaitedLog migrated(path, accepting_loss());
                 QVERIFY2(migrated.ok(), qPrintable(archive.filePath()));
                 migrated.log().close();

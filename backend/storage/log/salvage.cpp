@@ -31,6 +31,11 @@ bool header_forbids_writes(const std::string& path) {
     return std::ifstream(path, std::ios::binary).seekg(write_version_at).get() > 2;
 }
 
+bool passes_quick_check(Connection& log) {
+    auto check = Statement::prepare(log, "PRAGMA quick_check(1)");
+    return check && check->step() == Statement::Step::row && check->bytes(0) == "ok";
+}
+
 bool all_records_are_readable(Connection& log) {
     const auto last = last_record(log);
     std::uint64_t reached = 0;
@@ -52,7 +57,7 @@ bool has_damaged_schema(const std::string& path) {
     const auto actual = table_definitions(*log);
     auto expected = table_definitions(*model);
     if (*id != application_id) return std::ranges::includes(actual, expected);  // Otherwise it belongs to another program.
-    // Migrations add tables, but alter none.
+    // An older log lacks the later tables.
     if (*version < schema_version) std::erase_if(expected, [&](const auto& table) { return !actual.contains(table.first); });
     return *version < 0 || actual.empty() || !std::ranges::includes(actual, expected) || header_forbids_writes(path);
 }
@@ -61,14 +66,8 @@ bool is_damaged_beside_its_records(const std::string& path) {
     auto log = Connection::open(path, Connection::Mode::untouched, nullptr);
     if (!log) return false;
     if (const auto version = log->number("PRAGMA user_version"); version && *version > schema_version) return false;
-    const auto passes = [&log](const char* pragma) {
-        auto check = Statement::prepare(*log, pragma);
-        return check && check->step() == Statement::Step::row && check->bytes(0) == "ok";
-    };
-    const bool malformed = !passes("PRAGMA quick_check(1)");
-    if (malformed && passes("PRAGMA quick_check(chunks)")) return true;
     // Salvaging stops at the first unreadable record, whereas opening may start from a later snapshot.
-    return (malformed || has_damaged_schema(path)) && all_records_are_readable(*log);
+    return (!passes_quick_check(*log) || has_damaged_schema(path)) && all_records_are_readable(*log);
 }
 
 base::Result<std::string> salvage(const std::string& path, std::optional<std::int64_t> until_hlc) {
