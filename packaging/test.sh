@@ -59,7 +59,7 @@ if [ $mode = gate ]; then
 fi
 # Many tests wait for disks, timers and processes, so it takes more than two tests for each core to keep the cores busy.
 status=0
-run_tests $((2 * $(nproc) + 1)) "$left_out" $strict "${ctest_options[@]}" || status=$?
+run_tests $((2 * $(nproc) + 2)) "$left_out" $strict "${ctest_options[@]}" || status=$?
 if [ $mode = gate ]; then
   note "Waiting for the sanitized build."
   wait
