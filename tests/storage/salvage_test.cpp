@@ -117,11 +117,13 @@ class SalvageTest : public QObject {
             log.log().close();
         }
         QVERIFY(tests::damage_record(path, 5));
-        for (const std::size_t offset : {content_of(path).find("R NOT NULL, bytes INTEGER"), free_pages_at + 3}) {
+        const std::size_t definition = content_of(path).find("R NOT NULL, bytes INTEGER");
+        for (const std::size_t offset : {definition, free_pages_at + 3}) {
             const QTemporaryDir copy;
             std::filesystem::copy(directory.path().toStdString(), copy.path().toStdString());
             const std::string damaged = copy.filePath("A.db").toStdString();
             flip(damaged, offset, 1);
+            QCOMPARE(storage::has_damaged_schema(damaged), offset == definition);
             QCOMPARE(tests::WaitedLog(damaged, accepting_loss()).recovered().last_lsn, records);
         }
     }
