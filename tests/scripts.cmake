@@ -219,6 +219,8 @@ foreach(protocol etcd-2pc raft-2pc)
   indoubt_script(hosts.model.${protocol} ${model} --hosts ${protocol} --coverage --seed 100 --sequences 2 --steps 150 ${one_sequence} --steps 36
                  ${nightly})
 endforeach()
+# This seed imports a row for an unknown account while the bank that its hash selects is dead.
+indoubt_script(hosts.model.unknown_account ${model} --hosts raft-2pc --seed 353 --steps 36 ${nightly})
 indoubt_script(hosts.schedule hosts/schedule_test.py ${bin} losses ${nightly})
 indoubt_script(growth.move hosts/move_test.py ${bin} move HOSTS)
 indoubt_script(growth.move.slow hosts/move_test.py ${bin} slow ${nightly})

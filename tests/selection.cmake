@@ -45,6 +45,8 @@ indoubt_label(slice-3 "simulation\\.seeds_family_test")
 indoubt_label(slice-5 "simulation\\.seeds_second_half_test")
 indoubt_label(slice-6 "simulation\\.live_parts_test")
 indoubt_label(slice-7 "simulation\\.seeds_first_half_test")
+# Slice 7 has the most time to spare.
+indoubt_label(slice-7 "hosts\\.model\\.unknown_account")
 
 # `test.sh --folder` runs the tests in the matching folder of tests/, and these.
 indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series)\\..*" "cluster\\.(kill|power).*")

@@ -155,8 +155,14 @@ class OutageSequence(Sequence):
         return super().execute(command)
 
     def import_file(self, file, kind):
-        if self.dead_bank not in self.banks_named(self.accounts_in(file.rows)):
-            super().import_file(file, kind)
+        """An import assigns an unknown account to a bank by a hash, which may choose the dead one. A mapping names a live bank instead."""
+        accounts, options = self.accounts_in(file.rows), ()
+        if self.dead_bank in self.banks_named(accounts):
+            return
+        if self.dead_bank and None in accounts:
+            self.write_file("live.map", [f"default={self.banks[-1]}"])
+            options = "--mapping", "live.map"
+        super().import_file(file, kind, *options)
 
     def start_next_day(self):
         for payment in self.model.payments:

@@ -550,9 +550,9 @@ class Sequence(Comparison):
         row.payment.reference = row.id
         return ("ahead" if verdict.outcome == "scheduled" else "now"), verdict.outcome
 
-    def import_file(self, file, kind):
+    def import_file(self, file, kind, *options):
         rows = file.rows
-        arguments = ["import", file.name]
+        arguments = ["import", file.name, *options]
         if None not in self.accounts_in(rows) and self.chance(0.5):
             arguments += ["--open-accounts", "10"]
             if any(name not in self.model.accounts for row in rows for name in (row.request.payer, row.request.payee)):
