@@ -34,7 +34,9 @@ def a_failed_payment_is_skipped(bank):
     bank.pay("gym", 5, "--every", "week", payer="POOR")
     bank.restart("2056-02-01")
     bank.expect_scheduled("waiting", [("gym", "2056-02-07")])
-    matches("different payment", bank.pay("gym", 5, "--every", "week", payer="POOR", codes=(2,)))
+    # The kill may have left the payee's branch prepared. The key is undecided until that branch learns of the abort.
+    eventually(lambda: matches("different payment", bank.pay("gym", 5, "--every", "week", payer="POOR", codes=(2,))),
+               retrying="outcome is not yet known")
     bank.pay("salary", 50, payee="POOR")
     bank.restart("2056-02-07")
     bank.expect_scheduled("waiting", [("gym", "2056-02-14")])
