@@ -35,7 +35,7 @@ struct XaUser {
     }
     bool enabled(const char* name) const { return visible(name) && visible(name)->isEnabled(); }
     bool press(const char* name) const {
-        if (!QTest::qWaitFor([&] { return enabled(name); }, wait_limit_ms)) return false;
+        if (!QTest::qWaitFor([&] { return enabled(name) && !visible(name)->rect().isEmpty(); }, wait_limit_ms)) return false;
         QTest::mouseClick(visible(name), Qt::LeftButton);
         return true;
     }

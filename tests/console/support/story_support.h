@@ -83,7 +83,9 @@ class ConsoleUnderTest {
     // Waits for a button of that name to be there and possible, and presses it with the mouse.
     bool press(const QString& name, int ms = wait_limit_ms) {
         QAbstractButton* button = nullptr;
-        if (!QTest::qWaitFor([&] { return (button = find<QAbstractButton>(name)) && button->isEnabled(); }, std::max(ms, wait_limit_ms))) {
+        // A button that has just been shown may have no area until its layout is updated, and a click would miss it.
+        const auto ready = [&] { return (button = find<QAbstractButton>(name)) && button->isEnabled() && !button->rect().isEmpty(); };
+        if (!QTest::qWaitFor(ready, std::max(ms, wait_limit_ms))) {
             qWarning("no button '%s' to press", qPrintable(name));
             return false;
         }
