@@ -47,6 +47,8 @@ class ShellTourTest : public QObject {
         const auto tip = [&](const char* widget, const char* words) {
             return tipOn(console.find<QWidget>(widget), QString::fromUtf8(words));
         };
+        // On a time axis, one slow disk write can leave no room for a message's label.
+        console.find<console::timeline::TimelineCanvas>("timelineCanvas")->setAxisKind(console::timeline::AxisKind::Order);
         QTRY_COMPARE(tip("timelineCanvas", "PREPARE").left(24), "PREPARE: The coordinator");
         QVERIFY(tip("timelineCanvas", "fee").compare("not shown") != 0);  // Only the last line of the last bank has this word.
         for (const char* hidden : {"presumed", "XID", "traced"})
