@@ -151,7 +151,10 @@ void AuditModel::goOn() {
         [this, anew, older, generation = m_generation, sort = m_sort](const base::Result<AuditListPtr>& answer) {
             m_asking = false;
             m_asked = true;
-            if (generation == m_generation) {
+            if (answer && sort != m_sort) {  // The answer would undo the new order, so the query is repeated.
+                m_anew = m_anew || anew;
+                m_newest = true;
+            } else if (generation == m_generation) {
                 m_problem = answer ? QString() : feed::errorText(answer.error());
                 if (!answer)
                     take(anew ? std::make_shared<const AuditList>() : m_list);
@@ -159,7 +162,6 @@ void AuditModel::goOn() {
                     hold(*answer);
                 else
                     take(*answer);
-                if (sort != m_sort) m_newest = true;
             }
             if (m_active) goOn();
         });

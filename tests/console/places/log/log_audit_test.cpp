@@ -145,6 +145,24 @@ class LogAuditTest : public QObject {
         QTRY_VERIFY(!table->isVisible());  // the timeline is in front
     }
 
+    void a_query_that_began_before_a_sort_does_not_undo_it() {
+        using namespace console::log;
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const auto paid = console.client().submit(tests::story_payment("INV-7", 12000), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok());
+        for (const char* actor : {"ana", "ben"}) QVERIFY(order(console, paid->xid, client::Action::note, actor, "called"));
+        QStringList firstUsers;
+        AuditModel model(console.context(), nullptr);
+        connect(&model, &AuditModel::listed, this, [&] {
+            if (model.rowCount() == 2) firstUsers << model.index(0, 1).data().toString();
+        });
+        model.setActive(true);
+        model.setSort({AuditColumn::Person, false});
+        QTRY_VERIFY(!firstUsers.isEmpty());
+        QCOMPARE(firstUsers.first(), QString("ana"));
+    }
+
     void a_bulk_action_is_one_expandable_row() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
