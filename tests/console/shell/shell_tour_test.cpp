@@ -47,12 +47,12 @@ class ShellTourTest : public QObject {
         const auto tip = [&](const char* widget, const char* words) {
             return tipOn(console.find<QWidget>(widget), QString::fromUtf8(words));
         };
+        QTRY_VERIFY(tip("timelineCanvas", "fee").compare("not shown") != 0);  // Only the last line of the last bank has this word.
+        for (const char* hidden : {"presumed", "XID", "traced"})
+            for (const char* widget : {"timelineCanvas", "storyPage"}) QCOMPARE(tip(widget, hidden), "not shown");
         // On a time axis, one slow disk write can leave no room for a message's label.
         console.find<console::timeline::TimelineCanvas>("timelineCanvas")->setAxisKind(console::timeline::AxisKind::Order);
         QTRY_COMPARE(tip("timelineCanvas", "PREPARE").left(24), "PREPARE: The coordinator");
-        QVERIFY(tip("timelineCanvas", "fee").compare("not shown") != 0);  // Only the last line of the last bank has this word.
-        for (const char* hidden : {"presumed", "XID", "traced"})
-            for (const char* widget : {"timelineCanvas", "storyPage"}) QCOMPARE(tip(widget, hidden), "not shown");
         QTRY_VERIFY(tip("storyCard", "coordinator").startsWith("Coordinator: The node that collects"));
         QVERIFY(tip("storyCard", "doubt").startsWith("In doubt: "));
         QCOMPARE(GlossaryTips::explanationAt("the catalogue", 9) + GlossaryTips::explanationAt("it ended", 4), QString());
