@@ -103,6 +103,7 @@ void putAuditInOrder(AuditList& list, AuditSort sort) {
         std::stable_sort(rows.begin(), rows.end(), [&](const Row& a, const Row& b) { return sort.down ? less(b, a) : less(a, b); });
     else if (!sort.down)
         std::reverse(rows.begin(), rows.end());
+    list.sort = sort;
     list.shown.clear();
     for (const Row& row : rows) {
         list.shown.push_back(row.place);

@@ -30,6 +30,7 @@ struct AuditList {
     std::vector<view::GivenOrder> heads;   // one group row per bulk action; its count and sum replace the payment
     std::vector<std::uint32_t> shown;      // indices into `orders`, continuing past its end into `heads`
     std::set<std::string> opened;          // the expanded group rows, by auditHeadKey()
+    AuditSort sort;                        // the order of `shown`
     bool more = false;                     // there are older ones
     view::CompleteUntil completeUntil;
 };

@@ -83,14 +83,7 @@ void AuditModel::setSort(AuditSort sort) {
     if (sort == m_sort) return;
     m_sort = sort;
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
-    m_context.executor->background(
-        this, {}, [list = m_list, sort] { return auditOpened(*list, list->opened, sort); },
-        [this, list = m_list, sort](const AuditListPtr& now) {
-            if (m_list == list && m_sort == sort)
-                takeChanged(now);
-            else if (m_sort == sort)
-                ask(Part::Newest);  // more have arrived meanwhile
-        });
+    arrange();
 }
 
 void AuditModel::setHeld(bool held) {
@@ -184,7 +177,7 @@ void AuditModel::take(AuditListPtr list) {
     endResetModel();
     emit waiting(0);
     emit listed();
-    if (m_list->opened != m_opened) showOpened();  // a group was expanded or collapsed while this list was built
+    if (!isArranged()) arrange();  // The order or the expanded groups changed while this list was built.
 }
 
 // Takes a rearranged list of the same actions. It lacks the pending ones, so they are queried again.
@@ -208,17 +201,18 @@ void AuditModel::toggle(int row) {
     if (!isHead(row)) return;
     const std::string key = auditHeadKey(*orderAt(row));
     if (m_opened.erase(key) == 0) m_opened.insert(key);
-    showOpened();
+    arrange();
 }
 
-void AuditModel::showOpened() {
+// Applies the chosen order and expanded groups. If they or the list change meanwhile, the result is discarded.
+void AuditModel::arrange() {
     m_context.executor->background(
         this, {}, [list = m_list, opened = m_opened, sort = m_sort] { return auditOpened(*list, opened, sort); },
         [this, list = m_list](const AuditListPtr& now) {
-            if (m_list == list)
+            if (m_list == list && now->opened == m_opened && now->sort == m_sort)
                 takeChanged(now);
-            else if (m_list->opened != m_opened)
-                showOpened();
+            else if (!isArranged())
+                arrange();
         });
 }
 

@@ -47,7 +47,8 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     void hold(const AuditListPtr& list);
     void take(AuditListPtr list);
     void takeChanged(const AuditListPtr& list);
-    void showOpened();
+    bool isArranged() const { return m_list->opened == m_opened && m_list->sort == m_sort; }
+    void arrange();
     void watchFor(const feed::FeedDelta& delta);
     feed::Context m_context;
     QString m_filter, m_problem;

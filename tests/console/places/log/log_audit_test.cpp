@@ -54,6 +54,15 @@ class LogAuditTest : public QObject {
         request.idempotency_key = std::string(actor) + reason;
         return console.client().order(request).ok();
     }
+    static bool noteInBulk(tests::ConsoleUnderTest& console, const base::Xid& xid, const char* actor) {
+        client::OrderRequest note;
+        note.xid = xid;
+        note.action = client::Action::note;
+        note.actor = actor;
+        note.reason = "the shop was told";
+        note.idempotency_key = "one-press/" + xid.text();
+        return console.client().order(note).ok();
+    }
     static QStringList column(QTableView* table, int column) {
         QStringList texts;
         for (int row = 0; row < table->model()->rowCount(); ++row) texts << table->model()->index(row, column).data().toString();
@@ -161,6 +170,37 @@ class LogAuditTest : public QObject {
         model.setSort({AuditColumn::Person, false});
         QTRY_VERIFY(!firstUsers.isEmpty());
         QCOMPARE(firstUsers.first(), QString("ana"));
+
+        QVERIFY(tests::drain(*console.context().executor));
+        model.setFilter("by:ben");
+        model.setSort({AuditColumn::Person, true});
+        QTRY_COMPARE(model.rowCount(), 1);
+        QCOMPARE(model.index(0, 1).data().toString(), QString("ben"));
+    }
+
+    void a_group_that_was_expanded_before_a_sort_does_not_undo_it() {
+        using namespace console::log;
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        std::vector<base::Xid> xids;
+        for (const char* reference : {"MANY-1", "MANY-2"}) {
+            const auto paid = console.client().submit(tests::story_payment(reference, 12000), std::nullopt, client::Wait::applied);
+            QVERIFY(paid.ok());
+            xids.push_back(paid->xid);
+        }
+        QVERIFY(order(console, xids.front(), client::Action::note, "ana", "called"));
+        for (const base::Xid& xid : xids) QVERIFY(noteInBulk(console, xid, "ben"));
+        AuditModel model(console.context(), nullptr);
+        model.setActive(true);
+        QTRY_VERIFY(model.rowCount() == 2 && model.isHead(0));
+        QVERIFY(tests::drain(*console.context().executor));
+
+        model.setHeld(true);  // The pointer is over the table, so no later query can correct the order.
+        model.toggle(0);
+        console.context().executor->findChild<QThreadPool*>()->waitForDone();  // The expanded list is delivered first.
+        model.setSort({AuditColumn::Person, false});
+        QTRY_COMPARE(model.index(0, 1).data().toString(), QString("ana"));
+        QCOMPARE(model.rowCount(), 4);
     }
 
     void a_bulk_action_is_one_expandable_row() {
@@ -169,13 +209,7 @@ class LogAuditTest : public QObject {
         for (const char* reference : {"MANY-1", "MANY-2", "MANY-3"}) {
             const auto paid = console.client().submit(tests::story_payment(reference, 12000), std::nullopt, client::Wait::applied);
             QVERIFY(paid.ok());
-            client::OrderRequest note;
-            note.xid = paid->xid;
-            note.action = client::Action::note;
-            note.actor = "ana";
-            note.reason = "the shop was told";
-            note.idempotency_key = "one-press/" + paid->xid.text();
-            QVERIFY(console.client().order(note).ok());
+            QVERIFY(noteInBulk(console, paid->xid, "ana"));
         }
         console.context().navigator->run(QStringLiteral("log.audit"));
         QTRY_VERIFY(console.find<QTableView>(auditTable));
