@@ -8,8 +8,10 @@
 
 #include "client/api/settlement_calls.h"
 #include "client/api/type_calls.h"
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "places/desk/case_facts.h"
+#include "places/money/positions_page.h"
 #include "places/timeline/timeline_canvas.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -191,6 +193,19 @@ class WorkingDayTest : public QObject {
         QTRY_VERIFY(m_console->find<QTableView>("positionsTable")->width() < 700);
         QTRY_COMPARE(m_console->find<QTableView>("positionsTable")->horizontalScrollBar()->maximum(), 0);
         QCOMPARE(m_console->find<QWidget>("nettingPicture")->accessibleName(), QString("120.00 EUR remains to be paid."));
+    }
+
+    void a_currency_that_is_chosen_during_a_refresh_stays_chosen() {
+        const events::AccountLine dollars{.account = "USD-1", .holder = "Ida", .currency = base::Currency::of("USD")};
+        QVERIFY(m_console->client().open_accounts(base::NodeId::of("A"), {dollars}, "ana").ok());
+        QVERIFY(runsShort());
+        QTRY_VERIFY(m_console->find<QComboBox>("positions.currency"));
+        auto* page = m_console->window().findChild<console::money::PositionsPage*>();
+        page->refresh();
+        QVERIFY(m_console->choose("positions.currency", "USD"));
+        QVERIFY(drain(*m_console->context().executor));
+        QCOMPARE(m_console->find<QComboBox>("positions.currency")->currentText(), QString("USD"));
+        QVERIFY(page->shown().standing && page->shown().standing->currency == dollars.currency);
     }
 
     void the_explanation_of_a_cap_does_not_shrink_its_field() {

@@ -228,9 +228,12 @@ void PositionsPage::refresh() {
     m_counting = true;
     m_context.executor->background(
         this, {}, [view = m_context.feed->view(), wanted = m_wanted, now = m_context.feed->nowHlc()] { return count(view, wanted, now); },
-        [this](const PositionsShown& shown) {
+        [this, wanted = m_wanted](const PositionsShown& shown) {
             m_counting = false;
-            show(shown);
+            if (wanted == m_wanted)
+                show(shown);
+            else
+                refresh();  // The user has chosen another currency.
         });
 }
 
