@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/reason_code.h"
+#include "base/shown_text.h"
 #include "base/text.h"
 
 namespace indoubt::rules {
@@ -103,7 +104,8 @@ base::Result<Book> read_book(std::string_view text) {
     try {
         return book_of(Json::parse(text));
     } catch (const Json::exception& error) {  // the JSON library reports errors only as exceptions
-        return damaged(base::verbatim(error.what()));
+        // The message quotes the file, and the excerpt may end within a character.
+        return damaged(base::verbatim(base::shown(error.what())));
     }
 }
 

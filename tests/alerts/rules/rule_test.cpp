@@ -2,6 +2,7 @@
 // Parsing and formatting of alert rules, the errors for invalid ones, and the rules file.
 #include "alerts/rules/book.h"
 #include "alerts/rules/notified_channels.h"
+#include "base/utf8.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -126,6 +127,15 @@ class RuleTest : public QObject {
         const auto newer = rules::read_book(replaced("\"format\": 1", "\"format\": 2"));
         QVERIFY(newer.error().code == base::ErrorCode::failed_precondition &&
                 newer.error().message.find("newer version") != std::string::npos);
+    }
+
+    void an_error_is_valid_utf8_whatever_the_file_contains() {
+        const std::string whole = rules::written({{rules::valid(any("refused>20%")).value()}, {}});
+        for (std::size_t at = 0; at < whole.size(); ++at)
+            for (const char* replacement : {"\xa0", "\xe4", "“"}) {
+                const auto book = rules::read_book(std::string(whole).replace(at, 1, replacement));
+                QVERIFY2(book.ok() || base::valid_utf8(book.error().message.english()), qPrintable(QString::number(at)));
+            }
     }
 };
 
