@@ -220,7 +220,8 @@ foreach(protocol etcd-2pc raft-2pc)
                  ${nightly})
 endforeach()
 # This seed imports a row for an unknown account while the bank that its hash selects is dead.
-indoubt_script(hosts.model.unknown_account ${model} --hosts raft-2pc --seed 353 --steps 36 ${nightly})
+indoubt_script(hosts.model.unknown_account ${model} --hosts raft-2pc --seed 353 --steps 36
+               --require "with a dead host: import for an unknown account" ${nightly})
 indoubt_script(hosts.schedule hosts/schedule_test.py ${bin} losses ${nightly})
 indoubt_script(growth.move hosts/move_test.py ${bin} move HOSTS)
 indoubt_script(growth.move.slow hosts/move_test.py ${bin} slow ${nightly})

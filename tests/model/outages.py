@@ -162,6 +162,7 @@ class OutageSequence(Sequence):
         if self.dead_bank and None in accounts:
             self.write_file("live.map", [f"default={self.banks[-1]}"])
             options = "--mapping", "live.map"
+            self.note("with a dead host: import for an unknown account")
         super().import_file(file, kind, *options)
 
     def start_next_day(self):

@@ -116,6 +116,7 @@ def main():
     parser.add_argument(
         "--coverage", action=BooleanOptionalAction, help="go on until every required outcome was seen, or fail after twice the steps"
     )
+    parser.add_argument("--require", nargs="+", default=[], metavar="OUTCOME", help="fail unless these outcomes were seen")
     arguments = parser.parse_args()
 
     required = labels(coverage.OUTCOMES if arguments.controls else OUTAGES if arguments.hosts else trades.OUTCOMES if arguments.trades else OUTCOMES)
@@ -128,9 +129,9 @@ def main():
         seen += outcomes
     if arguments.coverage:
         print(*(f"{count:6} {label}" for label, count in sorted(seen.items())), sep="\n")
-        if missing := [label for label in required if not seen[label]]:
-            print("FAILED: these outcomes were never exercised:", *missing, sep="\n    ")
-            return 1
+    if missing := [label for label in arguments.require + (required if arguments.coverage else []) if not seen[label]]:
+        print("FAILED: these outcomes were never exercised:", *missing, sep="\n    ")
+        return 1
     return 0
 
 
