@@ -62,7 +62,10 @@ class ConsoleUnderTest {
     ~ConsoleUnderTest() { m_window.reset(); }
 
     bool untilLive() {
-        return QTest::qWaitFor([this] { return m_window->live() && feed().view().nodes().size() == 4 && feed().view().account_count() >= 5; }, tests::wait_limit_ms);
+        if (QTest::qWaitFor([this] { return m_window->live() && feed().view().nodes().size() == 4 && feed().view().account_count() >= 5; }, tests::wait_limit_ms)) return true;
+        qWarning() << "The console is not ready. Live:" << m_window->live() << "nodes:" << feed().view().nodes().size()
+                   << "accounts:" << feed().view().account_count() << "start page:" << text(QStringLiteral("startPage.words"));
+        return false;
     }
     console::shell::MainWindow& window() { return *m_window; }
     console::feed::Feed& feed() { return *m_window->context().feed; }
