@@ -69,7 +69,7 @@ class Client::Endpoints {
         arguments.SetMaxReceiveMessageSize(-1);  // All unacknowledged decisions of an incarnation arrive in one reply.
         for (const std::string& address : m_addresses)
             m_channels.push_back(m_tls ? transport::open_channel(address, transport::Use::calls, *m_tls, arguments)
-                                       : transport::open_channel(address, transport::Use::calls, arguments));
+                                       : transport::open_channel(address, arguments));
     }
 
     base::Result<> call(const std::string& method, const MessageLite& request, MessageLite& response, const std::stop_token& stop = {},

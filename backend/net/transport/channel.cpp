@@ -29,6 +29,7 @@ struct Reconnect {
     int first_ms, most_ms;
 };
 constexpr Reconnect link_reconnect{20, 250}, calls_reconnect{50, 1000};
+constexpr int connect_timeout_ms = 5000;  // A busy machine or a distant host can need seconds.
 constexpr int window_bytes = 4 << 20;
 
 // Is a live process listening at this unix socket? A stale file is not.
@@ -65,17 +66,17 @@ grpc::ChannelArguments channel_arguments(Use use) {
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
     arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, reconnect.first_ms);
     arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, reconnect.most_ms);
+    arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, connect_timeout_ms);  // Despite its name, this limits a connection attempt.
     arguments.SetInt(GRPC_ARG_HTTP2_BDP_PROBE, 0);
     arguments.SetInt(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, window_bytes);
     return arguments;
 }
 
 std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use) {
-    return open_channel(address, use, channel_arguments(use));
+    return open_channel(address, channel_arguments(use));
 }
 
-std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use, grpc::ChannelArguments arguments) {
-    arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, (use == Use::link ? link_reconnect : calls_reconnect).most_ms);
+std::shared_ptr<grpc::Channel> open_channel(const std::string& address, grpc::ChannelArguments arguments) {
     if (security::socket_of(address)) arguments.SetString(GRPC_ARG_DEFAULT_AUTHORITY, "localhost");
     return grpc::CreateCustomChannel(security::uri_of(address), grpc::InsecureChannelCredentials(), arguments);
 }

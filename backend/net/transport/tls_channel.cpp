@@ -21,8 +21,6 @@
 namespace indoubt::transport {
 namespace {
 
-constexpr int connect_timeout_ms = 5000;
-
 struct Keepalive {
     int interval_ms, timeout_ms;
 };
@@ -50,7 +48,6 @@ ServiceTls separate_files(const security::TlsFiles& files) { return {files.ca_fi
 
 grpc::ChannelArguments network_arguments(Use use, grpc::ChannelArguments arguments) {
     const Keepalive keepalive = use == Use::link ? link_keepalive : calls_keepalive;
-    arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, connect_timeout_ms);  // despite its name, this limits a connection attempt
     arguments.SetInt(GRPC_ARG_DNS_MIN_TIME_BETWEEN_RESOLUTIONS_MS, 1000);
     arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, keepalive.interval_ms);
     arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, keepalive.timeout_ms);

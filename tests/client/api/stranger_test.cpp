@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <fstream>
 
@@ -65,6 +66,21 @@ class StrangerTest : public QObject {
         QCOMPARE(info.error().code, base::ErrorCode::permission_denied);
         QVERIFY2(info.error().message.find("another user") != std::string::npos, info.error().message.c_str());
         QVERIFY(!stranger.called(300));
+    }
+
+    // On a busy machine, a daemon can need seconds to accept a connection. Load can only lengthen the wait, so a lower bound is safe.
+    void a_silent_listener_is_given_time_and_then_reported_as_unavailable() {
+        const QTemporaryDir directory;
+        const std::string file = directory.filePath("token").toStdString();
+        QVERIFY(security::write_token_file(file, security::make_token().value()).ok());
+        const Listener silent;
+        QVERIFY(silent.good());
+        QElapsedTimer waited;
+        waited.start();
+        const auto info = client::connect({{silent.address(), file}}).value()->info();
+        QVERIFY(waited.elapsed() >= 4000);
+        QVERIFY(!info.ok());
+        QCOMPARE(info.error().code, base::ErrorCode::unavailable);
     }
 
     void own_programs_nobody_and_sockets_are_no_strangers() {
