@@ -6,6 +6,7 @@
 
 #include "client/fake_cluster.h"
 #include "console/places/timeline/timeline_scenes.h"
+#include "console/support/barriers.h"
 #include "console/support/desktop.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/fault_menu.h"
@@ -106,6 +107,19 @@ class WatchIncidentsTest : public QObject {
         QVERIFY(!reader.reading().value().others.contains(ManyIncidents::oldest_hlc));
         reader.choose(ManyIncidents::oldest_hlc);
         QTRY_VERIFY(reader.reading().value().others.contains(ManyIncidents::oldest_hlc));
+    }
+
+    void a_commit_with_a_slow_sync_is_charted_once() {
+        constexpr std::int64_t until_history_is_read_ns = 4'000'000'000;
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("slow disk 1200ms at T", "test").ok());
+        console.go(1);
+        QVERIFY(console.client().submit(tests::story_payment("SLOW"), std::nullopt, client::Wait::applied).ok());
+        const std::int64_t paid = console.feed().liveHlc();
+        QTRY_VERIFY(console.feed().liveHlc() > paid + until_history_is_read_ns);
+        QVERIFY(tests::passSeconds(console.context(), 2));
+        QTRY_COMPARE(charted(console), (QList<int>{1, 0, 0}));
     }
 
     void the_impact_and_the_chart_survive_a_restart() {
