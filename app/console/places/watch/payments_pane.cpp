@@ -365,7 +365,9 @@ void PaymentsPane::showCounts() {
     // The view of a past time may hold only a part of the payments, but the number of all of them is known.
     const auto begun = m_filter.isEmpty() && m_context.feed->isPast() && !notice.isEmpty() ? m_begun->count() : std::nullopt;
     const quint64 count = std::max(begun.value_or(0), m_model->matching());
-    const bool exact = begun || (m_model->total() && notice.isEmpty() && !(m_model->order() == M::Order::ByCause && m_context.feed->partly()));
+    // While events are loading, a zero may have been counted before the console connected.
+    const bool provisional = m_context.feed->partly() && (count == 0 || m_model->order() == M::Order::ByCause);
+    const bool exact = begun || (m_model->total() && notice.isEmpty() && !provisional);
     const bool counting = !exact && m_model->counting();
     if (counting) m_count->setText(tr("counting…"));
     else if (exact) m_count->setText(feed::countText(count));
