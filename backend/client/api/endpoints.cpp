@@ -30,7 +30,8 @@ Result<v1::ClusterInfo> probe_daemon(const Endpoint& daemon) {
     grpc::ClientContext context;
     daemon.credentials->forget_token();  // The daemon may have restarted with a new one.
     if (const auto token = daemon.credentials->sign(context); !token) return token.error();
-    context.set_deadline(std::chrono::system_clock::now() + connect_timeout + 1s);  // A failed connection attempt reports its own cause.
+    // This outlasts the connection attempt in transport/channel.cpp, so that its error is reported instead of a timeout.
+    context.set_deadline(std::chrono::system_clock::now() + connect_timeout + 1s);
     v1::ClusterInfo info;
     const grpc::Status status = daemon.stub->GetInfo(&context, {}, &info);
     if (!status.ok()) return from_status(status, daemon.address);

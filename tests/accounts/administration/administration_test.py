@@ -50,8 +50,8 @@ def own_payments_never_deadlock(site):
 
 
 def a_burst_aborts_only_by_timeout(site):
-    """A pause of one second releases the coordinator's queue, which a slow machine cannot serve in time. LockOrderTest shows in virtual
-    time that a burst without such a pause commits completely."""
+    """A pause of one second releases the coordinator's queue, which a slow machine cannot serve in time. A burst without such a pause
+    must commit completely: LockOrderTest shows that in virtual time, and burst_bench_test.py on an idle machine."""
     for reason in contend(site, 64):
         matches("Lock wait timeout exceeded|lock timeout|statement timeout|did not answer within|no vote from", reason)
 

@@ -125,7 +125,8 @@ void FlowPane::refresh() {
     readPast();
     const Known since = knownSince();
     const std::int64_t then = m_context.feed->pastHlc();
-    // The read model dates a commit by its write and the view by its sync, so joining them can count one twice. A view of all events needs no join.
+    // The read model dates a commit by its write and the view by its sync, so joining them can count a commit twice.
+    // A view of all events needs no join.
     const bool whole = m_context.feed->wholeHlc() == 0 && !m_context.feed->isFar();
     auto work = [view = m_context.feed->view(), now = m_context.feed->nowHlc(), window = window(), since, before = whole ? nullptr : m_past] {
         return flowSeries(view, now, window, since.second, since.more, before.get());

@@ -7,6 +7,7 @@
 
 #include "console/places/desk/desk_cases.h"
 #include "console/places/timeline/timeline_scenes.h"
+#include "console/support/barriers.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/queue_model.h"
 #include "feed/filter/cause_filter.h"
@@ -248,7 +249,9 @@ class DeskChoiceTest : public QObject {
         QVERIFY2(desk.label("alsoOpen").contains(QStringLiteral("INV-2043")), qPrintable(desk.label("alsoOpen")));
         emit desk.place.findChild<QLabel*>(QStringLiteral("alsoOpen"))->linkActivated(feed::qs(made->xid().text()));
         QCOMPARE(all.selection->xid(), made->xid());
-        QTRY_COMPARE(desk.model->rowCount(), 1);
+        const QSignalBlocker without_ticks(all.feed.get());  // The row must leave at once, not with the next periodic refresh.
+        QVERIFY(drain(*all.executor));
+        QCOMPARE(desk.model->rowCount(), 1);
         QCOMPARE(disagreement(all, desk), QString());
     }
 

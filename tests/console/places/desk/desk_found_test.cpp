@@ -67,6 +67,8 @@ class DeskFoundTest : public QObject {
             show();
             connect(this, &QueuesPane::manyChosen, this, [this](const std::vector<base::Xid>& payments) { chosen = payments; });
         }
+        // As a window of its own, the pane would otherwise be hidden by ~QWidget, and run its slots after its members are destroyed.
+        ~Desk() override { hide(); }
         QString words(const char* name) const { return findChild<console::widgets::TextLabel*>(QLatin1String(name))->text(); }
         std::vector<base::Xid> chosen;
     };

@@ -110,16 +110,19 @@ class WatchIncidentsTest : public QObject {
     }
 
     void a_commit_with_a_slow_sync_is_charted_once() {
-        constexpr std::int64_t until_history_is_read_ns = 4'000'000'000;
+        constexpr std::int64_t until_written_ns = 100'000'000, until_history_is_read_ns = 4'000'000'000;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("slow disk 1200ms at T", "test").ok());
-        console.go(1);
-        QVERIFY(console.client().submit(tests::story_payment("SLOW"), std::nullopt, client::Wait::applied).ok());
-        const std::int64_t paid = console.feed().liveHlc();
-        QTRY_VERIFY(console.feed().liveHlc() > paid + until_history_is_read_ns);
+        QVERIFY(console.client().submit(tests::story_payment("SLOW"), std::nullopt, client::Wait::none).ok());
+        const std::int64_t submitted = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+        QTRY_VERIFY(console.feed().liveHlc() > submitted + until_written_ns);
+        console.go(1);  // The history now ends between the commit's write and its sync.
+        const std::int64_t opened = console.feed().liveHlc();
+        QTRY_VERIFY(console.feed().liveHlc() > opened + until_history_is_read_ns);
         QVERIFY(tests::passSeconds(console.context(), 2));
-        QTRY_COMPARE(charted(console), (QList<int>{1, 0, 0}));
+        QTRY_VERIFY(charted(console) != (QList<int>{0, 0, 0}));
+        QCOMPARE(charted(console), (QList<int>{1, 0, 0}));  // Waiting for this would pass once a second copy has left the chart.
     }
 
     void the_impact_and_the_chart_survive_a_restart() {
