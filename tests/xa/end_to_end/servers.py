@@ -4,6 +4,7 @@
 Every server has the table `account`. A transfer changes the account with its own number, so transfers never wait for each other.
 """
 import base64
+import importlib
 import os
 import secrets
 import shutil
@@ -17,10 +18,6 @@ from urllib.parse import quote
 from support.checks import PATIENCE_S, wait_for
 from support.ports import free_port
 from support.requirements import require_modules, skip
-
-require_modules("psycopg2", "pymysql")
-import psycopg2
-import pymysql
 
 OPENING_BALANCE = 1000
 FORMAT_ID = 4711
@@ -38,6 +35,8 @@ class Server:
     def __init__(self, kind, name, program):
         if not program.exists():
             skip(f"{kind} is not installed: there is no {program}; see packaging/test.sh --all")
+        require_modules(self.driver_name)  # Short tests import this file but start no server.
+        self.driver = importlib.import_module(self.driver_name)
         self.kind, self.name, self.program = kind, name, program
         self.port, self.password = free_port(), secrets.token_hex(16)
         self.directory = self.process = self.client = None
@@ -64,7 +63,7 @@ class Server:
                 raise AssertionError((self.directory / "log").read_text(errors="replace"))
             try:
                 return self.connect()
-            except (psycopg2.OperationalError, pymysql.OperationalError):
+            except self.driver.OperationalError:
                 return None
 
         self.process = self.spawn(*self.command())
@@ -101,6 +100,7 @@ class Server:
 
 
 class Postgres(Server):
+    driver_name = "psycopg2"
     stop_signal = signal.SIGQUIT  # after SIGKILL, its shared memory would stay
     run_as = ["--reuid=postgres", "--regid=postgres", "--clear-groups"] if os.geteuid() == 0 else []
 
@@ -123,7 +123,7 @@ class Postgres(Server):
                 "--max_prepared_transactions=12000", "--shared_buffers=32MB", "--fsync=off"]
 
     def connect(self, autocommit=True):
-        client = psycopg2.connect(self.uri())
+        client = self.driver.connect(self.uri())
         client.autocommit = autocommit
         return client
 
@@ -148,6 +148,7 @@ class Postgres(Server):
 
 class Mysql(Server):
     """MySQL or MariaDB."""
+    driver_name = "pymysql"
     stop_signal = signal.SIGKILL
     run_as = []
 
@@ -177,7 +178,7 @@ class Mysql(Server):
                 f"--socket={self.directory / 'socket'}", f"--init-file={self.directory / 'start.sql'}"]
 
     def connect(self):
-        return pymysql.connect(unix_socket=str(self.directory / "socket"), user="root", database="bank", autocommit=True, use_unicode=False)
+        return self.driver.connect(unix_socket=str(self.directory / "socket"), user="root", database="bank", autocommit=True, use_unicode=False)
 
     def uri(self, port=None):
         scheme = "mariadb" if self.kind == "mariadb" else "mysql"
