@@ -64,7 +64,7 @@ ctl fault add crash before force COMMIT at T
 meanwhile UNHARMED; within "the end of T" down T
 for branch in A B C; do order resolve UNHARMED --rollback --branch "$branch"; done
 ctl node restart T; within "its end" stands UNHARMED aborted
-for branch in A B C; do order forget UNHARMED --branch "$branch"; done
+for branch in A B C; do within "the decision at $branch" order forget UNHARMED --branch "$branch"; done
 
 ctl fault add crash before force COMMIT at T
 meanwhile FORCED-COMMIT; within "the end of T" down T

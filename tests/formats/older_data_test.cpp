@@ -162,7 +162,7 @@ class OlderDataTest : public QObject {
             QTest::newRow(version) << version << kinds + QStringList{"ACCOUNT-SET", "LOST", "PARKED", "PARKED-OVER"};
         // Versions 6 and later were written by unmodified releases, which take no snapshot of so few records.
         for (const char* kind : {"FINISHED", "KEYS", "COUNTERS", "RAFT-SNAPSHOT"}) kinds.removeOne(QString::fromLatin1(kind));
-        for (const char* version : {"6", "7", "8"})
+        for (const char* version : {"6", "7", "8", "9"})
             QTest::newRow(version) << version << kinds + QStringList{"ACCOUNT-SET", "LOST", "PARKED", "PARKED-OVER"};
     }
     void every_kind_of_record_is_there() {
