@@ -53,6 +53,7 @@ mkdir -p "$root/build"
 if [ $mode = short ]; then install_for_short_tests; else install_for_all_tests; fi
 configure -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=$strict
 build_targets "the programs and the tests" $target
+[ $mode = short ] || hide_long_test_packages "$build/hidden"
 if [ $mode = gate ]; then
   # This build gets only the processor time that the tests leave unused. If it fails, the second call below reports why.
   chrt --idle 0 bash "$root/packaging/sanitize.sh" "$area" --build-only &>/dev/null &

@@ -30,7 +30,8 @@ function(indoubt_label label)
   set_property(DIRECTORY APPEND PROPERTY INDOUBT_LABEL_${label} ${ARGN})
 endfunction()
 
-# indoubt_labels_of(NAME FILE <labels>) sets `labels`. The folder of the sources that a test mirrors is also a label.
+# indoubt_labels_of(NAME FILE <labels>) sets `labels`, and `launcher` to the command that starts such a test. The folder of the sources that
+# a test mirrors is also a label.
 function(indoubt_labels_of name file)
   set(labels ${ARGN})
   get_directory_property(known INDOUBT_LABELS)
@@ -42,8 +43,10 @@ function(indoubt_labels_of name file)
       endif()
     endforeach()
   endforeach()
+  set(launcher "" PARENT_SCOPE)
   if(NOT ";${labels};" MATCHES ";(long|outside|sources|nightly|bench);")
     list(APPEND labels short)
+    set(launcher /bin/sh ${PROJECT_SOURCE_DIR}/tests/support/run_short.sh PARENT_SCOPE)
   endif()
   cmake_path(GET file PARENT_PATH folder)
   while(folder AND NOT folder MATCHES "^\\.\\.")
@@ -87,9 +90,8 @@ function(indoubt_test_class folder file executable)
     set(cost ${timeout})
   endif()
   # Simulations only compute. At normal priority they delay the tests beside them, which wait for real processes and timers.
-  set(launcher "")
   if(area STREQUAL "simulation" OR "simulation" IN_LIST labels)
-    set(launcher nice -n 10)
+    list(APPEND launcher nice -n 10)
     math(EXPR timeout "${timeout} * 3")
   endif()
   if(CMAKE_BUILD_TYPE STREQUAL "Debug")
@@ -206,9 +208,9 @@ endfunction()
 function(indoubt_script name script)
   cmake_parse_arguments(A "HOSTS" "" "SHORTER;LABELS" ${ARGN})
   list(JOIN A_SHORTER " " shorter)
-  # The packages python3-* are installed for this interpreter.
-  add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${A_UNPARSED_ARGUMENTS})
   indoubt_labels_of(${name} ${script} ${A_LABELS})
+  # The packages python3-* are installed for this interpreter.
+  add_test(NAME ${name} COMMAND ${launcher} /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${A_UNPARSED_ARGUMENTS})
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT 1800 COST 700 SKIP_RETURN_CODE 77
                        ENVIRONMENT "INDOUBT_BIN=${PROJECT_BINARY_DIR}/bin;INDOUBT_SHORTER=${shorter}")
   if(A_HOSTS)

@@ -2,31 +2,46 @@
 # Sourced by test.sh and sanitize.sh after setup.sh: installs what the tests need, and runs them.
 # shellcheck shell=bash
 
+build_packages=("${packages[@]}")
 sanitizer_packages=(clang-19 libclang-rt-19-dev lld-19 llvm-19)
 
 # None of these packages has a system service.
+short_test_packages=(curl dbus-daemon faketime openssl poppler-utils python3-jsonschema python3-openpyxl python3-xlsxwriter python3-zstandard strace)
+long_test_packages=(
+  postgresql pgbouncer mariadb-server-core mariadb-client galera-4 python3-psycopg2 python3-pymysql
+  default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
+  rabbitmq-server redis-server python3-pika python3-redis python3-confluent-kafka
+  etcd-server etcd-client nginx nftables iproute2
+  prometheus prometheus-alertmanager python3-aiosmtpd python3-seccomp
+  chromium chromium-driver python3-selenium zbar-tools fonts-liberation
+  git clang-format clang-tidy-22 mypy
+  desktop-file-utils dpkg-dev fish lintian man-db patchelf zsh
+)
+
 install_for_short_tests() {
-  packages+=(curl dbus-daemon faketime openssl poppler-utils python3-jsonschema python3-openpyxl python3-xlsxwriter python3-zstandard strace)
+  packages+=("${short_test_packages[@]}")
   install_packages
 }
 
 install_for_all_tests() {
-  packages+=(
-    postgresql pgbouncer mariadb-server-core mariadb-client galera-4 python3-psycopg2 python3-pymysql
-    default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
-    rabbitmq-server redis-server python3-pika python3-redis python3-confluent-kafka
-    etcd-server etcd-client nginx nftables iproute2
-    prometheus prometheus-alertmanager python3-aiosmtpd python3-seccomp
-    chromium chromium-driver python3-selenium zbar-tools fonts-liberation
-    git clang-format clang-tidy-22 mypy
-    desktop-file-utils dpkg-dev fish lintian man-db patchelf zsh
-  )
+  packages+=("${long_test_packages[@]}")
   command -v npm >/dev/null || packages+=(npm)  # Debian's package conflicts with other builds of Node.js.
   install_for_short_tests
   install_test_servers
   install_node_packages resources/examples/accounts/node node-example
   install_node_packages tests/service/http connect-client
   install_node_packages resources/examples/shop shop-example
+}
+
+# hide_long_test_packages DIRECTORY: the short tests will run without the programs and Python modules that only install_for_all_tests brings.
+hide_long_test_packages() {
+  if [ "$(id -u)" -ne 0 ]; then
+    note "Only root can check that the short tests need none of the packages of the other tests."
+    return
+  fi
+  rm -rf "$1"
+  /usr/bin/python3 "$root/packaging/lib/hide_packages.py" "$1" "${build_packages[*]} ${short_test_packages[*]}" "${long_test_packages[*]} npm"
+  export INDOUBT_HIDDEN=$1
 }
 
 # Installs the servers that Debian 12 lacks. A failure only makes their tests skip.

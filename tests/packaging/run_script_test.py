@@ -33,6 +33,7 @@ set_property(TEST bench APPEND PROPERTY LABELS backend/storage)
     "gate.sh": 'until [ -z "$DISPLAY" ] || [ -e started ]; do sleep 0.1; done\n[ ! -e broken ]\n',
     "main.cpp": '#include <stdio.h>\nint main(int, char** words) { fputs(words[1], fopen("started", "w")); return 7; }\n',
     "packaging/lib/first_payment.sh": "echo first payment\n",
+    "packaging/lib/hide_packages.py": "",  # hidden_packages_test.py covers it.
     # The sanitized tests must wait for their build in the background, and run even if that fails.
     "packaging/sanitize.sh": """if [ "$2" = --build-only ]; then sleep 1; touch sanitized; exit 1; fi
 [ -e sanitized ] && rm sanitized && echo "$@" >>ran
