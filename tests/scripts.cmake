@@ -200,12 +200,13 @@ indoubt_script(recovery.sick_host.hosts recovery/sick_host_test.py ${bin} hosts 
 
 # What the releases stored and printed.
 indoubt_script(compatibility.release compatibility/compatibility_test.py ${bin})
-foreach(schema 7 8)
+foreach(schema 7 8 9)
   indoubt_script(compatibility.daemon.${schema} compatibility/deployments/daemon_test.py ${bin} --schema ${schema})
   indoubt_script(compatibility.databases.${schema} compatibility/deployments/databases_test.py ${bin} --schema ${schema})
   indoubt_script(compatibility.hosts.${schema} compatibility/deployments/hosts_test.py ${bin} --schema ${schema} HOSTS)
 endforeach()
 indoubt_script(compatibility.forced.8 compatibility/deployments/forced_test.py ${bin} --schema 8)
+indoubt_script(compatibility.results.9 compatibility/deployments/results_test.py ${bin} --schema 9 LABELS long)
 
 # Clusters on several hosts, with etcd and nginx.
 foreach(part commands client backup fence lease operations guards)
@@ -261,7 +262,7 @@ indoubt_script(sources.alone ../packaging/check_sources.py alone ${PROJECT_BINAR
 indoubt_script(sources.messages ../packaging/message_catalog.py --check)
 set_tests_properties(sources.tidy PROPERTIES TIMEOUT 3600)  # A change to .clang-tidy makes it check every file.
 indoubt_script(packaging.source_checks_test packaging/source_checks_test.py)
-foreach(part run_script service_guard)
+foreach(part hidden_packages run_script service_guard)
   indoubt_script(packaging.${part}_test packaging/${part}_test.py)
 endforeach()
 if(INDOUBT_CONSOLE)
