@@ -21,8 +21,22 @@ def answer_in(reply):
     return {"parked": "stored", "in-doubt": "unknown"}.get(reply["outcome"], reply["outcome"])
 
 
+def answer_in_text(text, otherwise):
+    return "pending" if "is pending" in text else "spent" if "key is spent" in text else otherwise
+
+
 class Direct:
     banks, is_stored, acknowledges_all, amount = "ABC", False, False, AMOUNT
+    # The other attributes are for results_test.py.
+    type, currency = "transfer", "EUR"
+    follow_up = "--type", "return", "--amount", 1  # What is tried on the payment itself.
+    original = None  # The key of the payment that this one follows up.
+    loan = None
+    when_spent = "spent"  # The answer once the key is spent.
+    renews_key = False  # The command takes a new key when the last one is spent.
+    continues = False  # The command does more after the payment, which an interrupted command leaves to its repetition.
+    waits_for_decision = False  # A repetition does not answer while the first attempt is undecided.
+    is_settlement = is_overdue = lends_earlier = False
 
     def __init__(self, service, name):
         self.service, self.key = service, name
@@ -34,8 +48,15 @@ class Direct:
     def accounts(self):
         return {account: bank for account, (bank, _) in self.legs.items()}
 
+    def account_options(self, account):
+        return ()
+
     def prepare(self):
-        """Runs when the accounts are open, before any fault. It must leave their balances as they are."""
+        """Runs when the accounts are open, before any fault. For forced_keys_test.py, it must leave their balances as they are."""
+
+    def filter(self):
+        """Selects the attempts of the payment."""
+        return self.key
 
     def options(self):
         return "--fee", "0.60", "--fee-account", f"{self.key}-FEE"
@@ -51,6 +72,22 @@ class Direct:
     def send(self):
         return answer_in(self.service.ctl(*self.command()).json)
 
+    def securities(self):
+        """What the commands for securities say about the payment."""
+
+    def prevent_retry(self):
+        """Runs before an abort that must be final."""
+
+    def moved_after_dismissal(self):
+        """The accounts whose balances a repetition may change after the payment was dismissed."""
+        return ()
+
+    def restore(self):
+        """Repairs what an unpaid payment would leave wrong for the next case."""
+
+    def finish(self):
+        """Runs after all other observations, and returns what the twin must return too."""
+
 
 class Typed(Direct):
     banks = "AB"
@@ -60,13 +97,19 @@ class Typed(Direct):
 
 
 class Returned(Typed):
+    type = "return"
+
+    @property
+    def original(self):
+        return f"original-{self.key[1:]}"
+
     def prepare(self):
         for key, payer, payee in ("funds", self.payer, self.payee), ("original", self.payee, self.payer):
             eventually(lambda: self.service.do("submit", "--from", payer, "--to", payee, "--amount", self.amount // 100, "--wait", "applied",
                                                "--key", f"{key}-{self.key[1:]}"), retrying=[TRANSIENT, STALE_VIEW])
 
     def command(self):
-        return "submit", "--type", "return", "--of", f"original-{self.key[1:]}", "--key", self.key, "--reference", self.key, "--wait", "applied"
+        return "submit", "--type", "return", "--of", self.original, "--key", self.key, "--reference", self.key, "--wait", "applied"
 
 
 class Imported(Typed):
@@ -82,8 +125,7 @@ class Imported(Typed):
         (row,) = reply["results"]
         if row["outcome"] == "committed":
             return answer_in(row)
-        text = json.dumps(row)
-        return "pending" if "is pending" in text else "spent" if "key is spent" in text else "unknown"
+        return answer_in_text(json.dumps(row), "unknown")
 
 
 class Queued(Typed):
@@ -118,10 +160,11 @@ class Held(Typed):
 
 
 class Loan(Direct):
-    banks, is_stored = "A", True
+    banks, is_stored, type = "A", True, "loan-pay-out"
 
     def __init__(self, service, name):
         super().__init__(service, name)
+        self.loan = name
         self.legs = {self.payee: ("A", self.amount), f"A/loan-{name}": ("A", -self.amount)}
 
     def accounts(self):
