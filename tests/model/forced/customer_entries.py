@@ -249,6 +249,9 @@ class MarginPayout(MarginCollection):
     def accounts(self):
         return {self.payer: "B", self.payee: "A", self.house: "B"}
 
+    def parties(self):
+        return [self.payee]
+
     def moved_after_dismissal(self):
         return ()
 

@@ -48,6 +48,10 @@ class Direct:
     def accounts(self):
         return {account: bank for account, (bank, _) in self.legs.items()}
 
+    def parties(self):
+        """The customers whose daily sums only this payment changes."""
+        return [account for account in (self.payer, self.payee) if account in self.accounts()]
+
     def account_options(self, account):
         return ()
 

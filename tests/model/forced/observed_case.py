@@ -4,11 +4,10 @@
 before    The payment has not started. Only the banks are observed.
 pending   The case is open, the command was repeated and the banks have settled.
 ended     The case is closed or dismissed, or the twin has committed or aborted.
-settled   A follow-up was tried and the banks have settled.
+settled   The banks have settled, and then a follow-up was tried.
 repeated  The command was repeated and the banks have settled again.
 finished  After the checks of persistence, the entry has ended its loan.
 """
-import json
 from dataclasses import dataclass, field
 
 import observers
@@ -154,14 +153,16 @@ class ObservedCase(Case):
     def correct(self):
         cluster, stage = self.service, "dismissed"
         customers = self.customers()
-        is_consistent = not cluster.inconsistencies()
+        is_consistent, checks_alert = not cluster.inconsistencies(), False
         if not is_consistent:
             self.expect_soon(stage, "review item", lambda: cluster.needs_correction(self.xid), True)
             before = cluster.internal_balances()
             self.expect(stage, "settlement", [outcome[:11] for outcome in cluster.settle()], ["exit code 1"] * 2)
             self.expect(stage, "money moved by settlement", difference(cluster.internal_balances(), before), {})
             self.expect(stage, "stop", [currency for currency, row in cluster.positions().items() if row.get("stop")], [self.entry.currency])
-            self.expect_soon(stage, "alert", self.stop_alert, ["critical"])
+            if checks_alert := not cluster.has_alerted:  # It fires only after a stop has lasted, so one case waits for it.
+                cluster.has_alerted = True
+                self.expect_soon(stage, "alert", self.stop_alert, ["critical"])
         if not cluster.needs_correction(self.xid):
             if is_consistent:  # The banks that have legs on settlement accounts agree with each other.
                 self.row.corrected_as = "paid" if self.entry.banks[0] in self.model.booked else "unpaid"
@@ -176,10 +177,11 @@ class ObservedCase(Case):
         self.expect(stage, "money moved by the correction", difference(self.customers(), customers), {})
         self.expect(stage, "review item", cluster.needs_correction(self.xid), False)
         self.expect(stage, "invariants", cluster.inconsistencies(), {})
-        self.expect_soon(stage, "alert", self.stop_alert, [])
+        if checks_alert:
+            self.expect_soon(stage, "alert", self.stop_alert, [])
 
     def stop_alert(self):
-        return [alert["severity"] for alert in self.service.alerts() if "settlement-stopped" in json.dumps(alert)]
+        return [alert["severity"] for alert in self.service.alerts() if alert.get("rule") == f"settlement-stopped.{self.entry.currency}"]
 
     # The stages
 
@@ -194,7 +196,10 @@ class ObservedCase(Case):
         if not entry.lends_earlier:
             self.open_accounts()
         cluster.make_debt(entry.currency)  # This must be settled in spite of a customer's open case.
+        earlier_cases = len(cluster.case_xids)
         entry.prepare()
+        if len(cluster.case_xids) > earlier_cases:
+            self.earlier_figures = figures_of_cases(cluster, with_metrics=True)
         if not entry.is_settlement and not self.row.is_damaged():
             equal(cluster.settle(), ["done", "done"])
         cluster.await_idle()
@@ -244,10 +249,9 @@ class ObservedCase(Case):
             self.check_status("ended")
             self.correct()
         self.check_remainder("ended")
-        follow_up = self.try_follow_up(self.xid, *entry.follow_up)
-        outcomes = cluster.settle()
-        self.seen["settled"] = {"follow-up": follow_up, "settlement": outcomes, **observers.of_banks(cluster, self.opening),
+        self.seen["settled"] = {"settlement": cluster.settle(), **observers.of_banks(cluster, self.opening),
                                 "balances": observers.anonymous(self.customers(), entry)}
+        self.seen["settled"]["follow-up"] = self.try_follow_up(self.xid, *entry.follow_up)
         answer = self.send()
         if entry.is_stored and self.result() != "unpaid":
             cluster.await_schedule(entry.key)

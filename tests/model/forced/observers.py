@@ -45,10 +45,10 @@ def statuses_and_follow_ups(cluster, entry, xid):
 
 def limits(cluster, entry):
     """Previews small payments from and to the case's customers, and returns the daily limits by which the risk rules reject them."""
-    if not entry.accounts():
+    if not entry.parties():
         return []
     rows = {}
-    for account in {entry.payer, entry.payee} & entry.accounts().keys():
+    for account in entry.parties():
         for number, limit in enumerate(DAILY_LIMITS):
             rows[f"{account}-sent-{limit}"] = f"{account},SHOP,0.{1 + number:02}"
             rows[f"{account}-received-{limit}"] = f"{RESERVE['B']},{account},0.{11 + number:02}"

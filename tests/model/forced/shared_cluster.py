@@ -27,6 +27,7 @@ class SharedCluster(Service):
         super().__init__(daemon, lambda *words: [daemon.ctl_program, "--json", *words], lambda: daemon.client)
         self.daemon, self.patience_s = daemon, patience_s
         self.today, self.case_xids, self.keys = "2056-03-01", [], 0
+        self.has_alerted = False
         daemon.restart(self.today)
         for bank, account in RESERVE.items():
             for currency in CURRENCIES:
