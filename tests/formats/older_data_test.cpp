@@ -9,6 +9,7 @@
 #include "formats/unpack.h"
 #include "storage/disk/vfs_shim.h"
 #include "storage/log/sqlite_log.h"
+#include "storage/tables/schema_version.h"
 #include "storage/tables/sqlite.h"
 #include "support/test_main.h"
 
@@ -129,7 +130,7 @@ class OlderDataTest : public QObject {
     void a_killed_migration_loses_no_record_data() {
         QTest::addColumn<QString>("version");
         for (const QString& version : QDir(folder({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
-            QTest::newRow(qPrintable(version)) << version;
+            if (version.toInt() < indoubt::storage::schema_version) QTest::newRow(qPrintable(version)) << version;
     }
     void a_killed_migration_loses_no_record() {
         QFETCH(QString, version);
