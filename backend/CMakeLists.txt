@@ -30,7 +30,7 @@ indoubt_library(view/summary PART_OF view ARROWS types view events base)
 indoubt_library(messaging/outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
 indoubt_library(messaging/subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 
-indoubt_library(payments/clearing PART_OF advice ARROWS view events base)
+indoubt_library(payments/clearing PART_OF advice ARROWS types view events base)
 indoubt_library(payments/risk     RUN_FAST ARROWS types view events base)
 indoubt_library(payments/workbook RUN_FAST ARROWS base LIBRARIES pugixml::pugixml PRIVATE_LIBRARIES PkgConfig::LIBZIP fmt::fmt)
 indoubt_library(payments/files    COMPILE_SOON ARROWS workbook events base LIBRARIES pugixml::pugixml fmt::fmt)

@@ -96,4 +96,15 @@ Result<Amount> typed_amount(std::string_view written, Currency currency) {
     return invalid_argument(msg("%1 is ambiguous: write %2 or %3", text, whole, decimal));
 }
 
+Result<Amount> typed_change(std::string_view written, Currency currency) {
+    const std::string plain = plain_text(written);
+    for (const std::string_view minus : {"-", "\u2212"}) {
+        if (!plain.starts_with(minus)) continue;
+        auto amount = typed_amount(plain.substr(minus.size()), currency);
+        if (amount) amount->minor = -amount->minor;
+        return amount;
+    }
+    return typed_amount(plain, currency);
+}
+
 }  // namespace indoubt::base

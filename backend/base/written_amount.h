@@ -18,5 +18,7 @@ DecimalReadings decimal_readings(std::string_view number);
 // Parses an amount that a user entered in this currency. Ambiguous input such as "1.250" is rejected with an error that gives both
 // readings.
 Result<Amount> typed_amount(std::string_view written, Currency currency);
+// The same, but it may begin with a minus sign.
+Result<Amount> typed_change(std::string_view written, Currency currency);
 
 }  // namespace indoubt::base

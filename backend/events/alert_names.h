@@ -14,6 +14,10 @@ inline const std::string arrears_alert_rule = translatable("Loans in arrears"); 
 inline const std::string approval_alert_rule = "Approval requested";                       // only notified, and never logged
 inline const std::string test_alert_rule = translatable("Test of the window");             // a user tests whether notifications arrive
 
+// Each currency has its own alert for a stop of its settlement.
+inline constexpr std::string_view settlement_alert_word = "settlement-stopped";
+inline std::string settlement_alert_rule(const std::string& currency) { return std::string(settlement_alert_word) + "." + currency; }
+
 // Each subscription has its own alert for lag. Users cannot give a rule a name with this prefix.
 inline constexpr std::string_view subscription_alert_prefix = "subscription/";
 inline std::string subscription_alert_rule(const std::string& name) { return std::string(subscription_alert_prefix) + name; }

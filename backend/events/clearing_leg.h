@@ -17,6 +17,9 @@
 namespace indoubt::events {
 
 inline constexpr std::string_view settlement_type = "settlement", window_type = "clearing-window", funding_type = "settlement-funding";
+// Such a payment changes one bank's settlement accounts against its suspense account. No type of a user can have a dot in its name.
+inline constexpr std::string_view correction_type = "settlement.correction", adjustment_type = "settlement.adjustment";
+inline bool repairs_books(std::string_view type) { return type == correction_type || type == adjustment_type; }
 // Whether the payment closes a window or settles one. Such payments move no customer funds.
 inline bool is_of_clearing(const Payment& payment) { return payment.type == window_type || payment.type == settlement_type; }
 
@@ -25,6 +28,7 @@ inline std::string settling_account(NodeId bank, const std::string& purpose, Cur
     return currency == Currency::of("EUR") ? name : name + "-" + currency.code();
 }
 inline std::string clearing_account(NodeId bank, Currency currency) { return settling_account(bank, "clearing", currency); }
+inline std::string suspense_account(NodeId bank, Currency currency) { return settling_account(bank, "suspense", currency); }
 inline std::string due_account(NodeId agent, NodeId bank, Currency currency) {
     return settling_account(agent, "due-" + bank.name(), currency);
 }

@@ -120,10 +120,7 @@ Likeness likeness_of(const Payment& payment) {
     return like;
 }
 
-// The numbered key of a follow-up begins with the key of its original, which may be a row of a file.
-bool comes_from_file(const Payment& payment) {
-    return payment.follows.empty() && (!payment.refs.file.empty() || !row_of(payment.idempotency_key).empty());
-}
+bool comes_from_file(const Payment& payment) { return payment.follows.empty() && !payment.refs.file.empty(); }
 
 std::string_view row_of(std::string_view key) {
     const std::string_view row = key.substr(0, row_size);

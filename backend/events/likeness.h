@@ -52,7 +52,7 @@ struct EarlierPayment {
 };
 inline constexpr Day repeat_days = 5;  // the maximum number of days between a payment and its duplicate
 
-// Whether its references or its key mark it as a row of a payment file. Other payments are deduplicated by their idempotency key alone.
+// Whether it is a row of a payment file, whose name every importer gives. Other payments are deduplicated by their idempotency key alone.
 bool comes_from_file(const Payment& payment);
 
 // The key of an imported row consists of "import-", 32 digits that identify the row, and its execution date or "undated". Keys of older

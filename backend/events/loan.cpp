@@ -77,10 +77,12 @@ std::vector<Instalment> loan_schedule(const LoanTerms& terms, std::uint32_t mont
     return schedule;
 }
 
-EarnedInterest earned_interest(const Recurrence& series, const std::string& today) {
+EarnedInterest earned_interest(const Recurrence& series, const std::string& today, const std::set<std::uint32_t>& missed) {
     constexpr Day month_days = 30;
     const auto schedule = loan_schedule(series.loan, series.count);
     EarnedInterest earned;
+    for (const std::uint32_t number : missed) earned.due_minor += schedule.at(number - 1).interest_minor;
+    if (missed.contains(series.number)) return earned;
     std::uint32_t number = std::max(series.number, 1U);
     for (; number <= schedule.size() && date_in_series(series, number) <= today; ++number)
         earned.due_minor += schedule[number - 1].interest_minor;
@@ -91,9 +93,8 @@ EarnedInterest earned_interest(const Recurrence& series, const std::string& toda
     return earned;
 }
 
-Text write_off_text(const Payment& instalment, const std::string& today) {
-    const EarnedInterest earned = earned_interest(*instalment.recurrence, today);
-    const auto amount = [&](std::int64_t minor) { return base::text({minor, instalment.amount.currency}, true); };
+Text write_off_text(const EarnedInterest& earned, Currency currency) {
+    const auto amount = [&](std::int64_t minor) { return base::text({minor, currency}, true); };
     return msg(
         "Cancelling the loan writes off %1 of interest (%2 due, %3 accrued). The principal is still owed, but is no longer collected.",
         amount(earned.total_minor()), amount(earned.due_minor), amount(earned.accrued_minor));

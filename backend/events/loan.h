@@ -3,6 +3,7 @@
 // interest are rounded half up to the minor unit, and the last instalment repays whatever is left.
 #pragma once
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,9 +46,10 @@ struct EarnedInterest {
     std::uint32_t days = 0;
     std::int64_t total_minor() const { return due_minor + accrued_minor; }
 };
-// `series` is that of the first unpaid instalment, and `today` has the form YYYY-MM-DD.
-EarnedInterest earned_interest(const Recurrence& series, const std::string& today);
-// What cancelling this instalment means for the loan.
-Text write_off_text(const Payment& instalment, const std::string& today);
+// `missed` has the numbers of the instalments that were closed as unpaid. `series` is that of the instalment that the schedule collects
+// next, or of a missed one if it collects none. `today` has the form YYYY-MM-DD.
+EarnedInterest earned_interest(const Recurrence& series, const std::string& today, const std::set<std::uint32_t>& missed);
+// What cancelling a loan means if it has earned this interest.
+Text write_off_text(const EarnedInterest& earned, Currency currency);
 
 }  // namespace indoubt::events

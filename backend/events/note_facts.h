@@ -45,6 +45,7 @@ enum class ActionKind : std::uint8_t {
     release_review = 4,
     reject_review = 5,
     accept_recovery = 6,  // The operator confirms what no log proves after a loss or a restore.
+    write_off = 7,        // In a remark on an instalment that was closed as unpaid: its loan was cancelled.
 };
 
 struct ApprovalRequest {

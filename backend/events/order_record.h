@@ -17,7 +17,10 @@ constexpr bool may_record_action(RecordKind kind) {
            kind == RecordKind::scheduled_over || kind == RecordKind::begin || kind == RecordKind::scheduled;
 }
 
-inline bool made_by_hand(const Payment& payment) { return !payment.by.empty() && !comes_from_file(payment); }
+// The stored audit chains leave out a payment with the key of a row, even if it names no file.
+inline bool made_by_hand(const Payment& payment) {
+    return !payment.by.empty() && !comes_from_file(payment) && (!payment.follows.empty() || row_of(payment.idempotency_key).empty());
+}
 
 // Opening many accounts at once writes several records. Only the last is forced, and it represents the action.
 inline bool records_action(const Record& record) {

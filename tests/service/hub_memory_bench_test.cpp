@@ -46,7 +46,7 @@ class HubMemoryBenchTest : public QObject {
                 source.push(std::exchange(s.log, {}));
                 source.idle();
                 ++now;
-                hub.catch_up();
+                hub.refresh();
             }
             if (i % (payments_of_hours / 10) != 0) continue;
             memory.push_back(mb_in_use());

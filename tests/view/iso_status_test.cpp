@@ -19,6 +19,7 @@ class IsoStatusTest : public QObject {
         tx.xid = {NodeId::of("T"), 1, 1};
         QCOMPARE(view::iso_text(tx), std::string("PDNG"));
         tx.decision = Outcome::commit;
+        tx.decision_durable = true;
         tx.state = PaymentState::committing;
         QCOMPARE(view::iso_text(tx), std::string("PDNG"));  // decided, and nobody has booked anything
         tx.state = PaymentState::committed;
@@ -28,6 +29,8 @@ class IsoStatusTest : public QObject {
         forced.node = NodeId::of("A");
         forced.heuristic = Heuristic::rollback;
         forced.phase = BranchPhase::aborted;
+        forced.enrolled = true;
+        tx.heuristic = Heuristic::mixed;
         tx.branches = {forced};
         QCOMPARE(view::iso_text(tx), std::string("PDNG"));  // its node is down: nobody has written the damage down yet
         tx.damage = tx.branches[0].damage = true;
@@ -75,6 +78,7 @@ class IsoStatusTest : public QObject {
         view::Transaction tx;
         tx.payment = payment;
         tx.decision = Outcome::abort;
+        tx.decision_durable = true;
         tx.refusal = events::Refusal::timeout;
         for (const auto& [late, code] : {std::pair("B", "AB05"), {"A", "AB06"}, {"C", "AB06"}, {"A, B", "AB06"}, {"B, C", "AB06"}}) {
             tx.reason = std::string("no vote from ") + late + " within 2000 ms";

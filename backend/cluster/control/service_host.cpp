@@ -50,7 +50,7 @@ base::Result<> ServiceHost::prepare_feed_key(const std::string& seed) {
 base::Result<> ServiceHost::serve() {
     int port = 0;
     grpc::ServerBuilder builder;
-    m_hub.catch_up();  // The view must know all accounts before the first request.
+    m_hub.refresh();  // The view must know all accounts before the first request.
     if (auto listening = transport::listen_on(builder, m_facts.address, &port); !listening) return listening.error();
     auto server = operators::OperatorServer::start(*this, builder, m_facts.address, m_token);
     if (!server) return server.error();

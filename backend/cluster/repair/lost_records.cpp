@@ -50,7 +50,7 @@ base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
         newest.counter = base::xid_counter_max;
         return newest;
     }
-    m_hub.catch_up();
+    m_hub.refresh();
     m_hub.with_view([&](const view::View& view) {
         for (std::size_t i = view.size(); i-- > 0;)
             if (const auto& xid = view.at(i).xid; xid.coordinator == manager) {

@@ -23,9 +23,8 @@ base::Result<> can_set(const Core& core, const std::string& account, const event
     if (auto may = core.books().may_set(account, after); !may || after.state != events::AccountState::closed) return may;
     for (const Xid& xid : core.open())
         if (const auto* records = core.records(xid, false); records && is_forced_on(*records, account))
-            return base::failed_precondition(
-                msg("payment %1 has a forced outcome here and may need compensation on this account; forget it before closing the account",
-                    xid.short_text()));
+            return base::failed_precondition(msg(
+                "payment %1 has a forced outcome here and may need compensation on this account; close that case first", xid.short_text()));
     return base::Ok{};
 }
 

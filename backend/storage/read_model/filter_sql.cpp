@@ -106,6 +106,7 @@ std::int64_t flags_for(FilterIs fact) {
         case FilterIs::uncompared:
         case FilterIs::uncorrected:
         case FilterIs::to_approve:
+        case FilterIs::refused:
             return flag::forced;
         case FilterIs::stuck:
         case FilterIs::overdue:
@@ -122,7 +123,6 @@ std::int64_t flags_for(FilterIs fact) {
         case FilterIs::blocked:
         case FilterIs::open:
         case FilterIs::finished:
-        case FilterIs::refused:
         case FilterIs::faulted:
         case FilterIs::clearing:
         case FilterIs::drill:
@@ -196,6 +196,8 @@ class FilterCompiler {
                 return by_route(node, exactly("0"));
             case FilterField::node:
                 return by_route(node, flagged(flag::request));
+            case FilterField::result:
+                return by_route(node, flagged(flag::forced | flag::open | flag::request));
             case FilterField::status:
                 return statuses(node);
             case FilterField::rule:

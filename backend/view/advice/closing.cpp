@@ -10,6 +10,7 @@
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/decision_record.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/fold/xa.h"
 
@@ -73,7 +74,7 @@ class ClosingPlanner {
         if (m_decision == events::Outcome::none && m_payment.open())
             return msg("the decision is still unknown; start the coordinator, or resolve the branches that are in doubt");
         if (!m_payment.forced_open() && !m_payment.open()) {
-            const events::Outcome closed_as = view::booked_outcome(m_payment);
+            const events::Outcome closed_as = view::as_outcome(view::result_of(m_payment));
             if (closed_as == m_result) return {};
             if (closed_as == events::Outcome::none)
                 return msg("its damage was forgotten without compensation; settle it with a separate payment");
@@ -193,7 +194,7 @@ events::Outcome kept_by_forgetting(const view::View& view, view::Transaction pay
         branch.corrected_by_hand = view::declares_correction(view.shape(), branch);
         branch.phase = view::BranchPhase::forgotten;
     }
-    return view::kept_outcome(payment);
+    return view::was_kept(payment) ? view::as_outcome(view::result_of(payment)) : events::Outcome::none;
 }
 
 }  // namespace indoubt::advice

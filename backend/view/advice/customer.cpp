@@ -13,8 +13,8 @@
 #include "view/advice/related_payments.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/reachability.h"
-#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
@@ -136,7 +136,7 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
                             status == PaymentStatus::dismissed;
         similar_paid = similar_paid || (stands && !(same_key && other.stored) && view::may_be_same(t, other));
         if (other.stored || status == PaymentStatus::failed || !sent_again) continue;
-        if (view::booked_outcome(other) == events::Outcome::commit)
+        if (view::is_paid(other))
             return msg("Another attempt, for %1, was successful: please do not pay again.", base::text(other.payment->amount));
         attempt_open = true;
     }
@@ -168,7 +168,7 @@ Later later_of(const view::View& view, const view::Transaction& t, const OtherAt
     const std::size_t place = view.index_of(t.xid);
     for (const view::Transaction* row : rows_beside(view, place == view::View::npos ? 0 : place + 1, attempts)) {
         const view::Transaction& other = *row;
-        if (!other.payment || other.payment->follows.empty() || view::booked_outcome(other) != events::Outcome::commit) continue;
+        if (!other.payment || other.payment->follows.empty() || other.stored || !view::is_paid(other)) continue;
         const events::Payment& one = *other.payment;
         const auto before = went_back.find(one.follows);
         if (before == went_back.end()) continue;
@@ -246,7 +246,7 @@ bool was_held_at_payer(const view::Transaction& t) {
 }
 
 Sentences settled(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
-    if (t.decision != events::Outcome::commit && t.state != view::PaymentState::committed) return not_carried_out(view, t, attempts, false);
+    if (!view::is_paid(t)) return not_carried_out(view, t, attempts, false);
     Sentences words = committed(view, t, attempts);
     if (std::ranges::any_of(t.branches, [&](const view::Branch& branch) { return view::is_unreachable(view, branch.node); }))
         words.push_back(msg("Recent charges or refunds may not be included."));
@@ -316,8 +316,7 @@ static Sentences words_on_state(const view::View& view, const view::Transaction&
         (t.open() || view::is_waiting(view::status_of(t, 0))))
         return {msg("A refund of %1 is pending.", base::text(t.payment->amount))};
     if (t.stored) return of_request(view, t, attempts);
-    if (const events::Outcome kept = view::kept_outcome(t); kept != events::Outcome::none)
-        return kept == events::Outcome::commit ? committed(view, t, attempts) : not_carried_out(view, t, attempts, false);
+    if (view::was_kept(t)) return view::is_paid(t) ? committed(view, t, attempts) : not_carried_out(view, t, attempts, false);
     const auto advised = advise(view, t);
     const auto verdict = advised.verdict;
     if (advised.ground == commit::Ground::ended_apart)

@@ -8,7 +8,7 @@
 #include "events/likeness.h"
 #include "payments/types/words.h"
 #include "view/fold/causes/why.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::advice {
@@ -56,7 +56,7 @@ void add_request_steps(const view::Transaction& row, bool attempted, std::vector
 Text attempt_result(view::Transaction attempt, std::int64_t now_hlc) {
     attempt.whole = nullptr;
     const Text status = view::label(view::status_of(attempt, now_hlc));
-    if (view::kept_outcome(attempt) != events::Outcome::none) return msg("%1: %2", status, view::why(attempt, {}));
+    if (view::was_kept(attempt)) return msg("%1: %2", status, view::why(attempt, {}));
     return attempt.reason.empty() ? status : msg("%1: %2", status, view::why_aborted(attempt));
 }
 

@@ -195,6 +195,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.shared(50, "stored", x.stored);
     v.shared(51, "whole", x.whole);
     v.flag(52, "votes_traced", x.votes_traced);
+    v.flag(53, "written_off", x.written_off);
 }
 
 template <class V>

@@ -51,6 +51,7 @@ const std::vector<FilterFieldInfo>& filter_fields() {
         {F::verdict, "verdict", T::choice, "verdict:", translatable("verdict of the risk rules")},
         {F::score, "score", T::number, "score>", translatable("risk score")},
         {F::label, "label", T::choice, "label:", translatable("whether it was marked as fraud or as good")},
+        {F::result, "result", T::choice, "result:", translatable("whether it was paid, also after a forced outcome")},
         {F::protocol, "protocol", T::text, "protocol:", translatable("commit protocol")},
         {F::manager, "manager", T::text, "manager:", translatable("coordinator, or XA transaction manager such as narayana")},
         {F::type, "type", T::text, "type:", translatable("payment type, such as transfer or refund")},
@@ -151,6 +152,10 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
     // A payment that the rules reject never starts, so no list has it.
     static const std::vector<FilterChoice> verdicts = {{"accept", translatable("accepted without a review")}, {"review", translatable("released after a review")}};
     static const std::vector<FilterChoice> labels = {{"none", translatable("not marked")}, {"fraud", translatable("marked as fraud")}, {"good", translatable("marked as good")}};
+    static const std::vector<FilterChoice> results = {
+        {"undecided", translatable("not decided or not started yet")}, {"paid", translatable("booked at every bank, or about to be")},
+        {"unpaid", translatable("no money moved, or it was reversed")}, {"pending", translatable("an outcome was forced, and the case must be closed")},
+        {"dismissed", translatable("its damage was forgotten without compensation")}};
     static const std::vector<FilterChoice> none;
     switch (field) {
         case FilterField::state: return states;
@@ -159,6 +164,7 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
         case FilterField::is: return facts;
         case FilterField::verdict: return verdicts;
         case FilterField::label: return labels;
+        case FilterField::result: return results;
         case FilterField::kind: return choices_of<events::EventKind, events::event_kinds>();
         case FilterField::message: return choices_of<events::MessageKind, events::message_kinds>();
         case FilterField::record: return choices_of<events::RecordKind, events::record_kinds>();

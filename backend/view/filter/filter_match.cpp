@@ -9,12 +9,12 @@
 #include "events/references.h"
 #include "view/filter/near_names.h"
 #include "view/fold/accounts/account_identity.h"
-#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/filter/filter_node.h"
 #include "view/queries/iso_status.h"
 #include "view/queries/party_nodes.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 
@@ -141,8 +141,8 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::heuristic: return tx.heuristic != Heuristic::none;
         case FilterIs::damaged: return tx.damage || damage_known(tx);
         case FilterIs::compensated: return compensated(tx);
-        case FilterIs::kept_commit: return kept_outcome(tx) == Outcome::commit;
-        case FilterIs::kept_rollback: return kept_outcome(tx) == Outcome::abort;
+        case FilterIs::kept_commit: return was_kept(tx) && is_paid(tx);
+        case FilterIs::kept_rollback: return was_kept(tx) && !is_paid(tx);
         case FilterIs::waiting: return tx.waiting();
         case FilterIs::open: return tx.open() || (is_request(tx.xid) && is_waiting(status_of(tx, 0)));
         case FilterIs::finished: return !is_matches(FilterIs::open, tx, context);
@@ -156,7 +156,7 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::look_again: return tx.look_again_ns != 0 && tx.look_again_ns <= context.now_hlc;
         case FilterIs::reminder: return tx.look_again_ns != 0 || tx.to_tell();
         case FilterIs::reminder_due: return tx.to_tell() || is_matches(FilterIs::look_again, tx, context);
-        case FilterIs::refused: return is_request(tx.xid) ? status_of(tx, 0) == PaymentStatus::rejected : tx.state == PaymentState::aborted && !tx.duplicates_another();
+        case FilterIs::refused: return is_request(tx.xid) ? status_of(tx, 0) == PaymentStatus::rejected : ended_unpaid(tx) && !tx.duplicates_another();
         case FilterIs::faulted: return tx.faulted;
         case FilterIs::clearing: return tx.payment && events::is_of_clearing(*tx.payment);
         case FilterIs::drill: return context.view && context.view->shape() && context.view->shape()->environment == "drill";
@@ -219,6 +219,7 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::rule: return payment && payment->assessment && names_rule_hit(term, *payment->assessment);
         case FilterField::verdict: return payment && payment->assessment && names_choice(term, payment->assessment->verdict);
         case FilterField::score: return payment && payment->assessment && within(term, payment->assessment->score);
+        case FilterField::result: return names_choice(term, result_of(tx));
         case FilterField::label: return names_choice(term, tx.label);
         case FilterField::vote:
             return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) { return names_choice(term, branch.vote); });

@@ -25,7 +25,7 @@ enum class FilterField : std::uint8_t {
     state, age, took, node, kind, message, record, vote, amount, currency, held, due, ref, e2e, uetr, file, account, party, bic, reason, is, waiting, by, claimed, at, since, ended, cause, xid,
     protocol, manager, type, follows,
     branch_vote,  // B.vote
-    payer_node, payee_node, refusal, rule, verdict, score, label, meta,
+    payer_node, payee_node, refusal, rule, verdict, score, label, meta, result,
     status,       // state: in a filter on payments
     words,        // "free text"
     near,         // only in a filter on payments, so that bulk actions and rules cannot use it

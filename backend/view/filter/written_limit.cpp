@@ -37,6 +37,7 @@ Holds holds(const FilterNode& term) {
                                                                                                        : Holds::until_it_gets_on;
         case FilterField::state:
         case FilterField::status:
+        case FilterField::result:
         case FilterField::took:
         case FilterField::vote:
         case FilterField::branch_vote:

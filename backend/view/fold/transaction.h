@@ -130,6 +130,7 @@ struct Transaction {
     std::vector<Accepted> accepted;          // until it has ended, when nobody can be in doubt any more
     events::FraudLabel label = events::FraudLabel::none;  // the latest mark by an operator
     std::int64_t labelled_hlc = 0;           // since when it has that label
+    bool written_off = false;                // an instalment that was closed as unpaid: its loan was cancelled since
     std::shared_ptr<const events::OperatorNote> intent;  // the last order for one outcome at all branches; null: none
     std::shared_ptr<const StoredRequest> stored;         // this row is a request, and no transaction; the fold makes none
     std::shared_ptr<const PaymentFacts> whole;           // set by regroup(), and not by the fold

@@ -8,7 +8,7 @@
 
 #include "events/loan.h"
 #include "view/fold/causes/rejections.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/tables/state.h"
 
 namespace indoubt::view {
@@ -23,7 +23,7 @@ void find_begun(const View& view, std::span<ScheduledRow> rows) {
         if (row.over && events::is_end_after_loss(*row.over)) unknown.emplace(row.key(), &row);
     for (std::size_t i = view.size(); !unknown.empty() && i-- > 0;) {
         const Transaction& payment = view.at(i);
-        if (!payment.payment || booked_outcome(payment) == Outcome::abort) continue;
+        if (!payment.payment || !may_have_paid(payment)) continue;
         const auto found = unknown.find(payment.payment->idempotency_key);
         if (found == unknown.end()) continue;
         ScheduledRow& row = *found->second;

@@ -3,10 +3,14 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
+#include <map>
 #include <utility>
 
 #include "events/loan.h"
 #include "events/series.h"
+#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -35,6 +39,25 @@ std::string_view word(LoanState state) {
 
 std::string Loan::next_due() const { return next == 0 ? std::string() : events::date_in_series(series(), next); }
 
+std::string Loan::overdue_since() const {
+    return state != LoanState::overdue ? std::string() : events::date_in_series(series(), missed.empty() ? next : *missed.begin());
+}
+
+bool is_missed_instalment(const Transaction& attempt) {
+    return attempt.payment && events::is_instalment(*attempt.payment) && !is_paid(attempt) &&
+           booked_result(attempt) != BookedResult::as_decided;
+}
+
+void LoanFacts::add_forced(const Transaction& forced) {
+    const std::uint32_t number = forced.payment->recurrence->number;
+    if (!latest) latest = forced.payment;
+    if (number == 0 && is_pending(forced))
+        payout_pending = true;
+    else if (!is_paid(forced) && booked_result(forced) != BookedResult::as_decided)
+        unpaid.insert(number);
+    if (forced.written_off) written_off.insert(number);
+}
+
 Loan loan_of(const LoanFacts& facts, const std::string& today) {
     Loan loan{facts.latest, LoanState::unknown, facts.reason};
     const std::uint32_t number = loan.series().number;
@@ -51,6 +74,7 @@ Loan loan_of(const LoanFacts& facts, const std::string& today) {
         if (facts.waits || facts.schedule_known) loan.state = facts.waits ? LoanState::scheduled : LoanState::failed;
         return loan;
     }
+    loan.unpaid = facts.unpaid;
     // A payout that has committed is on hold until it is posted. The refund of an overpayment never holds more than is posted.
     const std::int64_t owed = facts.account ? facts.account->held_minor - facts.account->posted_minor : 0;
     if (facts.account && owed <= 0) {
@@ -60,31 +84,41 @@ Loan loan_of(const LoanFacts& facts, const std::string& today) {
     }
     // The last instalment leaves the schedule when it commits, which is before it is posted.
     const auto repays_rest = [&](const events::Leg& leg) { return leg.account == loan.account() && leg.amount.minor == owed; };
-    const bool ending = facts.paid && number == loan.series().count && std::ranges::any_of(facts.latest->legs, repays_rest);
+    const bool ending = facts.paid && number == loan.series().count && !facts.unpaid.contains(number) &&
+                        std::ranges::any_of(facts.latest->legs, repays_rest);
     if (facts.waits || ending)
         collect_from(loan, std::max(number, 1U), today);
     else if (facts.account && facts.schedule_known)
         loan.state = LoanState::stopped;
     if (facts.account) loan.outstanding_minor = owed;
-    if (facts.unpaid.empty() || loan.state == LoanState::repaid) return loan;
-    loan.unpaid = facts.unpaid;
+    if (loan.next != 0) std::erase_if(loan.unpaid, [&](std::uint32_t one) { return one >= loan.next; });  // It is still collected.
+    std::ranges::set_difference(loan.unpaid, facts.written_off, std::inserter(loan.missed, loan.missed.end()));
+    if (loan.missed.empty() || loan.state == LoanState::unknown) return loan;
     const auto schedule = events::loan_schedule(loan.series().loan, loan.series().count);
-    for (const std::uint32_t missed : loan.unpaid) loan.arrears_minor += schedule.at(missed - 1).amount_minor();
-    loan.overdue_instalments += static_cast<std::uint32_t>(loan.unpaid.size());
-    if (loan.state == LoanState::active) loan.state = LoanState::overdue;
+    for (const std::uint32_t missed : loan.missed) loan.arrears_minor += schedule.at(missed - 1).amount_minor();
+    loan.overdue_instalments += static_cast<std::uint32_t>(loan.missed.size());
+    loan.state = LoanState::overdue;
     return loan;
 }
 
-std::vector<Loan> overdue_loans(const View& view, const std::string& today) {
-    std::vector<Loan> overdue;
+std::vector<Loan> overdue_loans(const View& view, const std::vector<TransactionPtr>& missed, const std::string& today) {
+    std::map<std::string, LoanFacts> loans;  // by name
+    for (const TransactionPtr& attempt : missed) loans[attempt->payment->refs.reference].add_forced(*attempt);
     for (const ScheduledRow& row : view.scheduled()) {
         const events::Payment& payment = *row.payment();
-        if (row.over || row.due() >= today || !events::is_instalment(payment) || payment.legs.empty()) continue;
-        const auto account = view.account(payment.legs.front().node, payment.creditor.account);
-        Loan loan =
-            loan_of({.latest = row.payment(), .waits = true, .account = account && !account->unopened ? account : std::nullopt}, today);
-        if (loan.state == LoanState::overdue) overdue.push_back(std::move(loan));
+        if (row.over || !events::is_instalment(payment) || payment.legs.empty()) continue;
+        if (row.due() >= today && !loans.contains(payment.refs.reference)) continue;
+        LoanFacts& facts = loans[payment.refs.reference];
+        facts.latest = row.payment();
+        facts.waits = true;
     }
+    std::vector<Loan> overdue;
+    for (auto& [name, facts] : loans) {
+        const auto account = view.account(facts.latest->legs.front().node, facts.latest->creditor.account);
+        if (account && !account->unopened) facts.account = account;
+        if (Loan loan = loan_of(facts, today); loan.state == LoanState::overdue) overdue.push_back(std::move(loan));
+    }
+    std::ranges::stable_sort(overdue, {}, &Loan::overdue_since);
     return overdue;
 }
 

@@ -22,8 +22,12 @@ struct LoanFacts {
     bool schedule_known = true;              // false if a coordinator that may hold a later payment cannot be asked
     std::optional<AccountRow> account = {};  // empty if its balance is unknown
     Text reason = {};                        // why `latest` was cancelled or has failed
-    std::set<std::uint32_t> unpaid = {};     // these payments committed, but their bookings do not stand; the payout has the number 0
-    bool payout_pending = false;             // the payout was forced, and its case is not closed
+    // The numbers of the payments whose bookings do not stand although the schedule will not repeat them. The payout has the number 0.
+    std::set<std::uint32_t> unpaid = {};
+    std::set<std::uint32_t> written_off = {};  // those of them after which the loan was cancelled
+    bool payout_pending = false;               // the payout was forced, and its case is not closed
+
+    void add_forced(const Transaction& forced);  // any payment of the loan
 };
 
 struct Loan {
@@ -34,19 +38,24 @@ struct Loan {
     std::int64_t outstanding_minor = 0, overpaid_minor = 0;  // of the principal
     std::uint32_t overdue_instalments = 0;
     std::int64_t arrears_minor = 0;       // their sum, including interest
-    std::set<std::uint32_t> unpaid = {};  // as in LoanFacts; they are overdue, but the schedule does not collect them again
+    std::set<std::uint32_t> unpaid = {};  // as in LoanFacts
+    std::set<std::uint32_t> missed = {};  // those of them that are overdue
 
     const std::string& name() const { return payment->refs.reference; }
     const events::Recurrence& series() const { return *payment->recurrence; }
     Currency currency() const { return payment->amount.currency; }
     const events::Party& borrower() const { return series().number == 0 ? payment->creditor : payment->debtor; }
     const std::string& account() const { return (series().number == 0 ? payment->debtor : payment->creditor).account; }
-    std::string next_due() const;  // empty if no instalment is collected
+    std::string next_due() const;       // empty if no instalment is collected
+    std::string overdue_since() const;  // empty if it is not overdue
 };
 
 // `today` is the cluster's date, as YYYY-MM-DD. An instalment is overdue from the day after its date.
 Loan loan_of(const LoanFacts& facts, const std::string& today);
-// The loan with the oldest overdue instalment comes first.
-std::vector<Loan> overdue_loans(const View& view, const std::string& today);
+// An instalment that is not paid, and that the schedule has given up or may give up because of a forced outcome.
+bool is_missed_instalment(const Transaction& attempt);
+
+// The loan with the oldest overdue instalment comes first. `missed` has all missed instalments, because the view may lack them.
+std::vector<Loan> overdue_loans(const View& view, const std::vector<TransactionPtr>& missed, const std::string& today);
 
 }  // namespace indoubt::view

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "payments/types/follow_ups.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/request_rows.h"
@@ -33,9 +33,9 @@ PaymentStatus own_status(const Transaction& row) {
 
 bool can_be_superseded(const Transaction& row) {
     if (row.stored) return true;
-    if (row.state != PaymentState::aborted && row.state != PaymentState::aborting) return false;
+    if (may_have_paid(row) || row.state == PaymentState::blocked) return false;
     const PaymentStatus status = own_status(row);
-    return status != PaymentStatus::forced && status != PaymentStatus::damaged && booked_result(row) == BookedResult::as_decided;
+    return status != PaymentStatus::forced && status != PaymentStatus::damaged && !was_kept(row);
 }
 
 bool still_waits(const TransactionPtr& row) { return row->stored && is_waiting(own_status(*row)); }
@@ -135,7 +135,7 @@ class Regrouping {
 
     base::Result<> add_follow_ups(const Transaction& lead, bool authorised, const Rows& rows, PaymentFacts& facts) {
         const auto booked_after = [](const Transaction& row, const std::string& key) {
-            return row.payment->follows == key && !row.open() && booked_outcome(row) == Outcome::commit;
+            return row.payment->follows == key && !row.stored && ended_paid(row);
         };
         std::vector<types::FollowUp> booked;
         for (const TransactionPtr& row : rows) {

@@ -6,8 +6,8 @@
 
 #include "payments/types/bank_books.h"
 #include "payments/types/type.h"
-#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::view {
 namespace {
@@ -80,8 +80,17 @@ PaymentStatus status_of(const Transaction& row, std::int64_t now_hlc) {
     if (damage_known(row) || row.contradictory()) return PaymentStatus::damaged;
     if (row.decision == Outcome::none && row.forced_open()) return PaymentStatus::forced;
     if (row.open()) return row.stuck(now_hlc) ? PaymentStatus::stuck : PaymentStatus::in_progress;
-    if (booked_result(row) == BookedResult::dismissed) return PaymentStatus::dismissed;
-    if (booked_outcome(row) != Outcome::commit) return PaymentStatus::failed;
+    switch (result_of(row)) {
+        case PaymentResult::undecided:
+        case PaymentResult::pending:
+            return PaymentStatus::forced;
+        case PaymentResult::dismissed:
+            return PaymentStatus::dismissed;
+        case PaymentResult::unpaid:
+            return PaymentStatus::failed;
+        case PaymentResult::paid:
+            break;
+    }
     return row.payment ? status_of_committed(*row.payment) : PaymentStatus::paid;
 }
 

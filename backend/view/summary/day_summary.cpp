@@ -62,8 +62,9 @@ Figure figure_of(const Volumes& volumes) {
 bool Group::clearing() const { return types::is_settlement_type(type); }
 
 void add(std::vector<Group>& groups, const Group& added) {
-    merge_entry(groups, added,
-                [](const Group& one) { return std::tie(one.outcome, one.refusal, one.payer_node, one.payee_node, one.type); });
+    merge_entry(groups, added, [](const Group& one) {
+        return std::tie(one.outcome, one.dismissed, one.refusal, one.payer_node, one.payee_node, one.type);
+    });
 }
 
 void add(std::vector<StatusVolumes>& totals, const StatusVolumes& added) {

@@ -26,6 +26,7 @@ struct Group {
     events::Outcome outcome = events::Outcome::none;
     events::Refusal refusal = events::Refusal::none;
     Volumes volumes = {};
+    bool dismissed = false;  // as in Total
 
     bool clearing() const;  // these payments fund, close or settle clearing windows
 };

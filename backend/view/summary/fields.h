@@ -57,6 +57,7 @@ constexpr void visit_fields(V& v, In<V, Total>& x) {
     v.word(1, "outcome", x.outcome, view::any_value);
     v.word(2, "refusal", x.refusal, view::any_value);
     visit_one(v, 3, "figure", x.figure);
+    v.flag(4, "dismissed", x.dismissed);
 }
 
 template <class V>
@@ -199,6 +200,7 @@ constexpr void visit_fields(V& v, In<V, Group>& x) {
     v.word(4, "outcome", x.outcome, view::any_value);
     v.word(5, "refusal", x.refusal, view::any_value);
     v.list(6, "volumes", x.volumes, entries_most);
+    v.flag(7, "dismissed", x.dismissed);
 }
 
 template <class V>

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "view/fold/causes/cause_text.h"
-#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 
 namespace indoubt::summary {
@@ -49,7 +49,7 @@ std::map<std::string, PastCause> forced_of(std::vector<events::Event> records, s
 bool was_forced(const view::Transaction& payment) { return payment.heuristic != events::Heuristic::none || payment.damage; }
 
 void add_forced(Forced& forced, const view::Transaction& payment) {
-    if (view::kept_outcome(payment) != events::Outcome::none) return forced.kept.add(payment);
+    if (view::was_kept(payment)) return forced.kept.add(payment);
     const bool decided = payment.decision != events::Outcome::none && payment.decision_durable;
     // This also holds before the branch has received the decision and logged the damage.
     const auto against = [&](const view::Branch& branch) { return decided && view::contradicts(payment, branch); };

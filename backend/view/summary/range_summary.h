@@ -38,9 +38,10 @@ struct Figure {
 };
 
 struct Total {
-    events::Outcome outcome = events::Outcome::none;  // none: open
+    events::Outcome outcome = events::Outcome::none;  // COMMIT: paid; ABORT: unpaid; none: open, pending or dismissed
     events::Refusal refusal = events::Refusal::none;  // of an abort
     Figure figure = {};
+    bool dismissed = false;
 };
 
 // What failures of the cluster did to the payments of a range. Each attempt is in at most one of the figures.

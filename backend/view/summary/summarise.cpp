@@ -12,9 +12,9 @@
 #include "base/limits.h"
 #include "events/alert_names.h"
 #include "view/fold/causes/rejections.h"
-#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/forced_outcomes.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/xa.h"
 #include "view/queries/waited.h"
 #include "view/summary/action_lines.h"
@@ -97,11 +97,6 @@ class PaymentPass {
         Sums damage;
     };
 
-    static bool ended_unpaid(const view::Transaction& payment) {
-        const events::Outcome kept = view::kept_outcome(payment);
-        return kept == events::Outcome::none ? payment.state == view::PaymentState::aborted : kept == events::Outcome::abort;
-    }
-
     // It began in the range, or was open at its start.
     bool in_range(const view::Transaction& payment) const {
         return payment.begun_hlc <= m_span.until_hlc && (payment.begun_hlc >= m_span.from_hlc || end_of(payment) > m_span.from_hlc);
@@ -121,7 +116,7 @@ class PaymentPass {
         if (payment.begun_hlc >= m_span.from_hlc) add_totals(tally);
         if (!waited || !add_attempt(payment)) add_aborted(tally);
         if (payment.stuck(m_now_hlc)) m_result.impact.stuck.add(payment);
-        if (waited && !payment.open() && !ended_unpaid(payment)) m_result.impact.delayed.add(payment);
+        if (waited && view::ended_paid(payment)) m_result.impact.delayed.add(payment);
         const std::int64_t commit = committed_hlc(payment);
         if (payment.open() && commit != 0 && commit >= m_span.from_hlc && commit <= m_span.until_hlc) ++m_unbooked;
 
@@ -145,7 +140,7 @@ class PaymentPass {
         if (!attempt.payment || attempt.payment->idempotency_key.empty()) return false;
         const std::string& key = attempt.payment->idempotency_key;
         if (m_waited_keys.size() == retried_keys_most && !m_waited_keys.contains(key)) return false;
-        if (!ended_unpaid(attempt)) {
+        if (!view::ended_unpaid(attempt)) {
             m_waited_keys[key].reset();
             return true;
         }
@@ -159,7 +154,7 @@ class PaymentPass {
     }
 
     void add_totals(const Tally& tally) {
-        for (const Total& total : tally.totals) figure_in(m_result.totals, total.outcome, total.refusal).add(total.figure);
+        for (const Total& total : tally.totals) figure_in(m_result.totals, total).add(total.figure);
         for (const Submitter& submitter : tally.submitters) add_submitter(m_submitters, submitter);
         for (const auto& [status, volumes] : tally.payments) {
             auto place = std::ranges::lower_bound(m_result.payments, status, {}, &StatusTotal::status);
@@ -322,8 +317,7 @@ Text state_text(const view::Transaction& payment, const std::string& damage) {
     const Text state = payment.contradictory()                         ? msg("mixed outcome")
                        : payment.state == view::PaymentState::in_doubt ? msg("in doubt")
                                                                        : base::term(view::word(payment.state));
-    if (const events::Outcome kept = view::kept_outcome(payment); kept != events::Outcome::none)
-        return kept == events::Outcome::commit ? msg("closed as paid") : msg("closed as unpaid");
+    if (view::was_kept(payment)) return view::is_paid(payment) ? msg("closed as paid") : msg("closed as unpaid");
     const Text harm = view::compensated(payment) ? msg("heuristic damage compensated")
                       : payment.damage           ? msg("heuristic damage of %1", damage)
                                                  : view::forced_text(payment);

@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::summary {
 
@@ -48,8 +49,7 @@ base::Result<> add_day_payments(DaySummary& day, Source& source, Span span, cons
         Tally tally;
         tally.add(*payment);
         add_tally(payment->begun_hlc, tally);
-        if (payment->state == view::PaymentState::committed && payment->age_ns(0) > slow_after_ns)
-            ++day.hours[hour_of(payment->begun_hlc)].latency.slow;
+        if (view::ended_paid(*payment) && payment->age_ns(0) > slow_after_ns) ++day.hours[hour_of(payment->begun_hlc)].latency.slow;
     };
     if (auto read = source.notable(span, 0, add_payment); !read) return read;
     if (auto read = source.tallies(span, add_tally); !read) return read;

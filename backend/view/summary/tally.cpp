@@ -3,11 +3,12 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 #include "events/order_record.h"
 #include "payments/types/bank_books.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/party_nodes.h"
 #include "view/queries/payment_status.h"
 
@@ -33,7 +34,7 @@ std::int64_t two_digits_up(std::int64_t value) {
 }
 
 Group group_of(const view::Transaction& payment, events::Outcome outcome, events::Refusal refusal) {
-    Group group{{}, {}, {}, outcome, refusal, {volume_of(payment)}};
+    Group group{{}, {}, {}, outcome, refusal, {volume_of(payment)}, view::is_dismissed(payment)};
     if (const auto& content = payment.payment) {
         group.type = content->type.empty() ? "transfer" : content->type;
         group.payer_node = view::payer_node(*content);
@@ -70,21 +71,18 @@ std::int64_t Histogram::percentile(std::uint64_t percent) const {
     return -1;
 }
 
-std::int64_t committed_hlc(const view::Transaction& payment) {
-    if (const events::Outcome kept = view::kept_outcome(payment); kept != events::Outcome::none)
-        return kept == events::Outcome::commit ? decided_hlc(payment) : 0;
-    return payment.decision == events::Outcome::commit || payment.state == view::PaymentState::committed ? decided_hlc(payment) : 0;
-}
+std::int64_t committed_hlc(const view::Transaction& payment) { return view::is_paid(payment) ? decided_hlc(payment) : 0; }
 
 std::int64_t end_of(const view::Transaction& payment) {
     if (payment.open()) return std::numeric_limits<std::int64_t>::max();
     return std::max(payment.begun_hlc, payment.ended_hlc != 0 ? payment.ended_hlc : payment.last_hlc);
 }
 
-Figure& figure_in(std::vector<Total>& totals, events::Outcome outcome, events::Refusal refusal) {
-    const auto key_of = [](const Total& total) { return std::pair(total.outcome, total.refusal); };
-    auto place = std::ranges::lower_bound(totals, std::pair(outcome, refusal), {}, key_of);
-    if (place == totals.end() || key_of(*place) != std::pair(outcome, refusal)) place = totals.insert(place, Total{outcome, refusal});
+Figure& figure_in(std::vector<Total>& totals, const Total& like) {
+    const auto key_of = [](const Total& total) { return std::tuple(total.outcome, total.refusal, total.dismissed); };
+    auto place = std::ranges::lower_bound(totals, key_of(like), {}, key_of);
+    if (place == totals.end() || key_of(*place) != key_of(like))
+        place = totals.insert(place, {like.outcome, like.refusal, {}, like.dismissed});
     return place->figure;
 }
 
@@ -108,14 +106,11 @@ void Tally::add(const view::Transaction& payment) {
     if (!view::is_superseded(payment) && !(payment.payment && types::is_settlement_type(payment.payment->type)))
         summary::add(payments, {view::status_of(payment, 0), {volume_of(payment)}});
     if (payment.stored) return;
-    const Outcome kept = view::kept_outcome(payment);
-    const Outcome outcome = payment.open() || kept != Outcome::none          ? kept
-                            : payment.state == view::PaymentState::committed ? Outcome::commit
-                                                                             : Outcome::abort;
+    const Outcome outcome = payment.open() ? Outcome::none : view::as_outcome(view::result_of(payment));
     first_begun_hlc = totals.empty() ? payment.begun_hlc : std::min(first_begun_hlc, payment.begun_hlc);
     last_ended_hlc = std::max(last_ended_hlc, end_of(payment));
     const events::Refusal refusal = outcome == Outcome::abort ? payment.refusal : events::Refusal::none;
-    figure_in(totals, outcome, refusal).add(payment);
+    figure_in(totals, {outcome, refusal, {}, view::is_dismissed(payment)}).add(payment);
     summary::add(groups, group_of(payment, outcome, refusal));
     add_started(risk, payment);
     if (const auto& content = payment.payment;
@@ -126,7 +121,7 @@ void Tally::add(const view::Transaction& payment) {
     }
 
     const std::int64_t commit = committed_hlc(payment);
-    if (commit == 0 && payment.decision != Outcome::abort && payment.open()) return;
+    if (commit == 0 && view::may_have_paid(payment)) return;
     Second& decided = entry_at(seconds, &Second::second, decided_hlc(payment) / ns_per_second);
     if (commit == 0) {
         ++decided.aborted;

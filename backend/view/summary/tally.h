@@ -59,8 +59,8 @@ struct Tally {
     void add(const view::Transaction& payment);
 };
 
-Figure& figure_in(std::vector<Total>& totals, events::Outcome outcome, events::Refusal refusal);
-std::int64_t committed_hlc(const view::Transaction& payment);  // when that was decided; 0: it was not, or not yet
-std::int64_t end_of(const view::Transaction& payment);         // the largest time while it is open
+Figure& figure_in(std::vector<Total>& totals, const Total& like);  // of the total with the same result and reason
+std::int64_t committed_hlc(const view::Transaction& payment);      // when that was decided; 0: it was not, or not yet
+std::int64_t end_of(const view::Transaction& payment);             // the largest time while it is open
 
 }  // namespace indoubt::summary

@@ -34,14 +34,14 @@ base::Result<view::FaultFacts> RemoteFaults::add(const std::string& text, const 
     const std::uint64_t id = ++m_last_id;
     for (RemoteHost* host : targets)
         if (auto added = change_at(*host, {FaultChange::Kind::add, id, rule->text}); !added) return added.error();
-    m_hub.catch_up();
+    m_hub.refresh();
     refresh();
     return view::FaultFacts{.id = id, .rule = rule->text};
 }
 
 base::Result<std::size_t> RemoteFaults::clear(std::optional<std::uint64_t> id, const events::OperatorNote& note) {
     const std::lock_guard lock(m_change_mutex);
-    m_hub.catch_up();
+    m_hub.refresh();
     const auto is_meant = [&](const view::FaultFacts& fault) { return !id || fault.id == *id; };
     base::Result<std::size_t> result = static_cast<std::size_t>(std::ranges::count_if(list(), is_meant));
     if (id && *result == 0) return base::not_found(msg("fault %1 does not exist", *id));
@@ -57,7 +57,7 @@ base::Result<std::size_t> RemoteFaults::clear(std::optional<std::uint64_t> id, c
             if (auto cleared = change_at(*host, {FaultChange::Kind::clear, fault.id}); !cleared)
                 result = base::Error{cleared.error().code, msg("fault %1 may still be active: %2", fault.id, cleared.error().message)};
         }
-    m_hub.catch_up();
+    m_hub.refresh();
     refresh();
     return result;
 }

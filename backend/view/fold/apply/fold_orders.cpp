@@ -69,6 +69,7 @@ void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> or
 void take_order(PaymentTable& payments, Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc) {
     if (events::is_refused(*written) || is_witness(*written)) return;  // it had no effect
     FoldedTransaction& tx = payments.edit(slot);
+    tx.written_off = tx.written_off || written->facts.action_kind == events::ActionKind::write_off;
     std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
     const auto place = std::upper_bound(said.begin(), said.end(), hlc, [](std::int64_t when, const Said& one) { return when < one.hlc; });
     for (auto same = place; same != said.begin() && std::prev(same)->hlc == hlc; --same)

@@ -13,7 +13,7 @@
 #include "view/fold/node_names.h"
 #include "view/fold/xa.h"
 #include "view/fold/causes/obstacles.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::view {
 
@@ -118,7 +118,7 @@ Text why_aborted(const Transaction& tx) {
 Text why(const Transaction& tx, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
     if (compensated(tx)) return msg("a forced outcome contradicted the decision and was compensated");
-    if (const Outcome kept = kept_outcome(tx); kept != Outcome::none) return kept == Outcome::commit ? msg("closed as paid") : msg("closed as unpaid");
+    if (was_kept(tx)) return is_paid(tx) ? msg("closed as paid") : msg("closed as unpaid");
     if (tx.damage && ended_externally(tx)) return msg("a branch was ended outside Indoubt, against the decision");
     if (tx.damage) return msg("a forced outcome contradicts the decision");
     if (tx.contradictory()) {
@@ -152,7 +152,7 @@ Text why(const Transaction& tx, const Broken& broken) {
 Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
     using base::term;
     if (compensated(tx, branch)) return msg("the forced outcome contradicted the decision and was compensated");
-    if (branch.heuristic != Heuristic::none && kept_outcome(tx) != Outcome::none) return msg("the forced outcome was kept instead of the decision");
+    if (branch.heuristic != Heuristic::none && was_kept(tx)) return msg("the forced outcome was kept instead of the decision");
     if (branch.damage) {
         const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, branch.node) : events::Sums{};
         const Text harm = stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at risk", term(meaning::contradicts), amounts(stake));

@@ -44,21 +44,4 @@ BookedResult booked_result(const Transaction& tx) {
     return none_booked && commits ? BookedResult::kept_rollback : BookedResult::dismissed;
 }
 
-Outcome kept_outcome(const Transaction& tx) {
-    const BookedResult result = booked_result(tx);
-    return result == BookedResult::kept_commit ? Outcome::commit : result == BookedResult::kept_rollback ? Outcome::abort : Outcome::none;
-}
-
-Outcome standing_outcome(const Transaction& tx) {
-    const Outcome kept = kept_outcome(tx);
-    return kept == Outcome::none ? tx.decision : kept;
-}
-
-Outcome booked_outcome(const Transaction& tx) {
-    if (booked_result(tx) != BookedResult::as_decided) return kept_outcome(tx);
-    if (tx.state == PaymentState::aborting || tx.state == PaymentState::aborted) return Outcome::abort;
-    if (tx.state == PaymentState::committing || tx.state == PaymentState::committed) return Outcome::commit;
-    return tx.decision_durable ? tx.decision : Outcome::none;  // A crash may still undo it.
-}
-
 }  // namespace indoubt::view

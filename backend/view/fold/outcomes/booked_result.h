@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The result of a payment according to its bookings. After a forced outcome it can differ from the decision, and it is the result that
-// answers to clients, payment states, follow-ups and reports follow. Pure; any thread.
+// How a payment's bookings relate to its decision. It tells whether a key is spent, and is the `booked_result` of JSON. To learn whether
+// the payment was paid, use result.h. Pure; any thread.
 #pragma once
 #include "view/fold/transaction.h"
 
@@ -16,13 +16,6 @@ enum class BookedResult : std::uint8_t {
 std::string_view word(BookedResult result);  // in JSON: "kept-commit"
 
 BookedResult booked_result(const Transaction& tx);
-// COMMIT: it is paid, or will be. ABORT: nothing remains booked, or will. None: it is undecided, pending or dismissed.
-Outcome booked_outcome(const Transaction& tx);
-// None unless a forced outcome was kept.
-Outcome kept_outcome(const Transaction& tx);
-// The decision, unless a forced outcome was kept instead.
-Outcome standing_outcome(const Transaction& tx);
-
 // Whether the branch's accounts show the payment.
 bool is_booked(const Transaction& tx, const Branch& branch);
 // Whether forgetting this branch declares that its external accounts were corrected by hand. `shape` may be null.
