@@ -11,7 +11,7 @@ std::span<const BuiltInRule> built_in_rules() {
     using namespace std::chrono_literals;
     using enum Severity;
     using enum Effect;
-    static const std::array<BuiltInRule, 29> all{{
+    static const std::array<BuiltInRule, 30> all{{
         {"damage", critical, 0s, none, translatable("a forced outcome contradicts the decision")},
         {"node-down", critical, 5s, outage, translatable("a node is down")},
         {"node-unreachable", critical, 10s, outage, translatable("a node is unreachable")},
@@ -40,6 +40,7 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::history_lag, warning, 10s, none, translatable("the payment history is over 10 s behind")},
         {checks::risk_history, warning, 0s, none, translatable("payments are held because the risk rules lack history")},
         {checks::recovery, critical, 0s, none, translatable("something is unproved after a loss or a restore")},
+        {checks::settlement, critical, 10s, none, translatable("settlement in a currency is stopped or keeps failing")},
         {checks::notifications, warning, 10s, none, translatable("a notification cannot be delivered")},
     }};
     return all;
@@ -94,6 +95,7 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::disk_full || rule == checks::disk_space) return msg("free some space, or enlarge the disk");
     if (rule == checks::disk_stall) return msg("check the disk");
     if (rule == checks::recovery) return msg("open the review, or run `indoubtctl recovery show`");
+    if (rule == checks::settlement) return msg("open the positions, or run `indoubtctl settle positions`");
     if (rule == checks::certificate) return msg("run `indoubtctl cluster renew`");
     if (rule == checks::clock) return msg("synchronize the clocks");
     if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "alerts/rules/severity.h"
+#include "events/alert_names.h"
 #include "view/fold/rows.h"
 
 namespace indoubt::rules {
@@ -17,7 +18,7 @@ inline constexpr std::string_view no_primary = "no-primary", host = "host", link
                                   clock = "clock", certificate = "certificate", mirror_lag = "mirror-lag", disk_full = "disk-full",
                                   disk_space = "disk-space", failing_commits = "failing-commits", history_lag = "history-lag",
                                   notifications = "notifications", risk_history = "risk-history", flapping = "flapping",
-                                  disk_stall = "disk-stall", recovery = "recovery";
+                                  disk_stall = "disk-stall", recovery = "recovery", settlement = events::settlement_alert_word;
 }
 inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other
 

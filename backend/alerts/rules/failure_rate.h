@@ -7,6 +7,7 @@
 
 #include "alerts/rules/findings.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::rules {
 
@@ -15,8 +16,8 @@ class FailureRate {
     using Nodes = std::vector<base::NodeId>;
 
     void add(const view::Transaction& finished) {
-        const bool failed = finished.state == view::PaymentState::aborted && view::is_failure(finished.refusal) &&
-                            finished.refusal != events::Refusal::operator_order;
+        const bool failed =
+            view::ended_unpaid(finished) && view::is_failure(finished.refusal) && finished.refusal != events::Refusal::operator_order;
         if (!failed) return void(++m_seconds[finished.ended_hlc / ns_per_s].others);
         Nodes nodes{finished.xid.coordinator};
         for (const view::Branch& branch : finished.branches) nodes.push_back(branch.node);

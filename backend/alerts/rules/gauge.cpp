@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "base/duration_text.h"
 #include "base/text.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::rules {
 
@@ -86,11 +87,12 @@ void Gauge::over(const view::Transaction& payment) {
     if (payment.duplicates_another() || !m_filter.matches(payment, as_of(payment.ended_hlc))) return;
     if (ended >= m_from) ++m_counted;
     if (ended <= m_judged - m_rule.within_s) return;
-    const bool paid = payment.state == view::PaymentState::committed;
+    const bool paid = view::is_paid(payment);
     Sums one;
     one.payments = 1;
     switch (m_limit.measure) {
         case Measure::refused:
+            if (!paid && view::may_have_paid(payment)) return;
             one.hits = paid ? 0 : 1;
             break;
         case Measure::took:  // only commits count, because an abort after a timeout says nothing about latency

@@ -172,9 +172,9 @@ base::Result<Rule> valid(Rule rule) {
 
 std::string counted(const Rule& rule, std::int64_t since_ns) {
     const Limit limit = read_limit(rule.when).value();
-    std::string terms = "(state:committed or is:refused)";  // duplicates of another payment are not counted
+    std::string terms = "(state:committed or is:refused or is:heuristic)";  // duplicates of another payment are not counted
     if (limit.measure == Measure::refused) terms = "is:refused";
-    if (limit.measure == Measure::took) terms = "state:committed " + limit.text();
+    if (limit.measure == Measure::took) terms = "-is:refused " + limit.text();
     if (limit.measure == Measure::age) terms = "is:open " + limit.text();
     if (limit.measure == Measure::amount) terms += " currency:" + std::string(limit.currency.code());
     if (limit.measure != Measure::age) {

@@ -11,7 +11,8 @@
 #include "payments/types/bank_books.h"
 #include "payments/types/type.h"
 #include "view/fold/accounts/account_identity.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/text_match.h"
 #include "view/fold/view.h"
 
@@ -137,9 +138,9 @@ std::optional<Observation> observe(const events::Payment& payment, std::int64_t 
 std::optional<Observation> observe(const view::Transaction& transaction, bool committed) {
     if (!transaction.payment) return std::nullopt;
     const events::Payment& payment = *transaction.payment;
-    const events::Outcome kept = view::kept_outcome(transaction);
-    committed = committed || transaction.state == view::PaymentState::committing || transaction.state == view::PaymentState::committed;
-    if (kept != events::Outcome::none) committed = kept == events::Outcome::commit;
+    // Until a bank has booked it, operators can still roll back every branch. A dismissed payment counts, because money has moved.
+    const bool is_booked = !transaction.open() || std::ranges::any_of(transaction.branches, view::posted);
+    committed = committed || view::is_dismissed(transaction) || (view::is_paid(transaction) && is_booked);
     const std::int64_t decided_ns = first_booked_ns(transaction);
     if (committed && !payment.follows.empty() && payment.reason_code == "FRAD") return returned_for_fraud(payment, decided_ns);
     const events::Assessment* assessment = payment.assessment.get();
@@ -148,8 +149,7 @@ std::optional<Observation> observe(const view::Transaction& transaction, bool co
     seen->started = !assessment || assessment->verdict != events::RiskVerdict::review;
     if (committed)
         seen->committed_ns = decided_ns;
-    else if (kept == events::Outcome::abort || transaction.state == view::PaymentState::aborting ||
-             transaction.state == view::PaymentState::aborted)
+    else if (!view::may_have_paid(transaction))
         seen->aborted_ns = decided_ns;
     seen->label = transaction.label;
     seen->labelled_ns = transaction.labelled_hlc;

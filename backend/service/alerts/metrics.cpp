@@ -59,6 +59,9 @@ void tell_payments(Page& page, const rules::Totals& totals) {
                 "Finished payments by outcome. The refused outcome counts aborted payments and those rejected before they began.");
     page.value(label("outcome", "committed"), totals.committed);
     page.value(label("outcome", "refused"), totals.refused);
+    page.metric("indoubt_payments_dismissed_total", "counter",
+                "Payments whose heuristic damage was forgotten without compensation. They are neither committed nor refused.");
+    page.value({}, totals.dismissed);
     page.metric("indoubt_refusals_total", "counter",
                 "Aborted and rejected payments by reason. Rejected payments never reached a coordinator.");
     // Every reason starts at zero, because Prometheus cannot see the increase of a counter that did not exist.
@@ -151,7 +154,7 @@ std::set<std::string> firing_built_in_rules(AlertEvaluator* evaluator) {
 
 std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag, AlertEvaluator* evaluator) {
     Hub& hub = host.hub();
-    hub.catch_up();
+    hub.refresh();
     const std::int64_t now = hub.watermark();
     const auto nodes = host.nodes();
     OpenPaymentFigures open;

@@ -83,10 +83,10 @@ class Trial {
         const auto voted_late = [&](const view::Branch& branch) { return branch.prepared_hlc > row.decided_hlc; };
         const bool ended_twice = row.decision == events::Outcome::abort && std::ranges::any_of(row.branches, voted_late);
         if (ended_twice && second(row.ended_hlc) != second(row.decided_hlc)) return true;
+        if (row.heuristic != events::Heuristic::none) return true;  // Its result may have been pending when it ended.
         if (!m_filter_changes) return false;
         const auto acted_late = [&](const view::Branch& branch) { return second(branch.decided_hlc) > second(row.ended_hlc); };
-        return is_too_old(row) || row.order || row.heuristic != events::Heuristic::none ||
-               (!row.open() && std::ranges::any_of(row.branches, acted_late));
+        return is_too_old(row) || row.order || (!row.open() && std::ranges::any_of(row.branches, acted_late));
     }
 
     // Folds the payment's records again, and queues its state at the end of each second in which it changed.

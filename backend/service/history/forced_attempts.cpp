@@ -7,10 +7,14 @@
 
 #include "base/check.h"
 #include "base/reason_code.h"
+#include "events/loan.h"
 #include "events/series.h"
 #include "service/history/past.h"
 #include "view/filter/lookups.h"
 #include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
+#include "view/queries/loans.h"
+#include "view/queries/provisional.h"
 
 namespace indoubt::operators {
 
@@ -46,7 +50,7 @@ Result<view::TransactionPtr> other_paid_attempt(Host& host, const view::Transact
     const auto too_late = [&] { return host.clock().now() >= until; };
     const auto visit = [&](const view::TransactionPtr& other) {
         const bool has_key = other->payment && other->payment->idempotency_key == key && !other->duplicates_another();
-        if (has_key && other->xid != attempt.xid && view::booked_outcome(*other) == events::Outcome::commit) paid = other;
+        if (has_key && other->xid != attempt.xid && view::is_paid(*other)) paid = other;
         return !paid;
     };
     const auto searched = search_history(host, view::with_reference(key), too_late, visit, banks);
@@ -68,7 +72,7 @@ Result<view::TransactionPtr> forced_holder(Host& host, const std::string& key) {
         if (result == view::BookedResult::pending) return found.transaction;
         if (result != view::BookedResult::as_decided && (!holder || result == view::BookedResult::kept_commit)) holder = found.transaction;
     }
-    if (holder && view::booked_result(*holder) == view::BookedResult::dismissed) {
+    if (holder && view::is_dismissed(*holder)) {
         const auto paid = other_paid_attempt(host, *holder);
         if (!paid) return paid.error();
         if (*paid) return view::TransactionPtr();
@@ -105,16 +109,34 @@ Progress answer_by_bookings(const view::Transaction& holder) {
             .duplicate = true};
 }
 
+Result<std::vector<view::TransactionPtr>> missed_instalments(Host& host, NodeId bank) {
+    std::vector<view::TransactionPtr> missed;
+    if (auto known = require_forced_keys(host); !known) return known.error();
+    if (!host.hub().forced_keys().has_instalments()) return missed;
+    const auto take = [&](const view::TransactionPtr& forced) {
+        if (view::is_missed_instalment(*forced)) missed.push_back(forced);
+        return true;
+    };
+    const auto banks = bank.empty() ? std::set<NodeId>() : std::set{bank};
+    if (auto searched = search_history(host, view::Filter::parse("is:heuristic type:loan-repay").value(), {}, take, banks); !searched)
+        return searched.error();
+    return missed;
+}
+
 runtime::Screening screen_forced_outcomes(Host& host, const events::Payment& stored) {
     using enum runtime::ForcedOutcomes;
-    const auto is_pending = [](const Result<view::TransactionPtr>& holder) {
-        return !holder || (*holder && view::booked_result(**holder) == view::BookedResult::pending);
-    };
+    const auto is_pending = [](const Result<view::TransactionPtr>& holder) { return !holder || (*holder && view::is_pending(**holder)); };
     if (events::is_instalment(stored)) {  // No bank guards it against its payout.
         if (!require_forced_keys(host)) return {.forced = pending};
         const auto payout = forced_holder(host, std::string(events::series_key(stored.idempotency_key)));
         if (is_pending(payout)) return {.forced = pending};
-        if (*payout && view::booked_outcome(**payout) != events::Outcome::commit) return {.forced = loan_unpaid};
+        if (*payout && !view::is_paid(**payout)) return {.forced = loan_unpaid};
+        // Until the case of a payoff is closed, the balance does not show whether the loan is repaid.
+        const auto pays_it_off = [&](const events::Payment& other) {
+            return events::is_payoff(other) && other.creditor.account == stored.creditor.account;
+        };
+        const auto payoff = host.hub().with_view([&](const view::View& view) { return view::provisional_payment(view, pays_it_off); });
+        if (payoff && view::is_pending(*payoff)) return {.forced = pending};
     }
     const bool has_history = host.hub().forced_keys().has_history();
     const auto holder = forced_holder(host, stored.idempotency_key);

@@ -20,6 +20,9 @@ Result<view::TransactionPtr> other_paid_attempt(Host& host, const view::Transact
 Result<view::TransactionPtr> forced_holder(Host& host, const std::string& key);
 // What a request under the key of that attempt is told.
 Progress answer_by_bookings(const view::Transaction& holder);
+// The instalments of all loans for which view::is_missed_instalment() holds. If `bank` is given, those at other banks may be missing.
+Result<std::vector<view::TransactionPtr>> missed_instalments(Host& host, NodeId bank = {});
+
 // Whether a stored payment may start or end.
 runtime::Screening screen_forced_outcomes(Host& host, const events::Payment& stored);
 

@@ -71,7 +71,7 @@ class RangeSource final : public summary::Source {
     }
     std::vector<events::Event> trace_of(const Xid& xid) override {
         m_host.keep_trace(xid);
-        m_host.hub().catch_up();
+        m_host.hub().refresh();
         return merged(m_host.journal().trace_of(xid), m_host.hub().events_of(xid));
     }
 

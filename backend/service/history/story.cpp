@@ -17,7 +17,7 @@
 #include "view/filter/order_filter.h"
 #include "view/filter/search.h"
 #include "view/fold/causes/rejections.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
 #include "view/summary/incident_text.h"
@@ -81,21 +81,19 @@ class StoryReader {
         const auto groups = payments_with(m_story.payment->payment->follows);
         if (!groups) return groups.error();
         for (const view::PaymentGroup& group : *groups)
-            if (!group.lead->open() && view::standing_outcome(*group.lead) == events::Outcome::commit) m_story.original = group.lead;
+            if (view::ended_paid(*group.lead)) m_story.original = group.lead;
         return base::Ok{};
     }
 
     Result<> add_follow_ups() {
-        if (view::standing_outcome(*m_story.payment) != events::Outcome::commit) return base::Ok{};
+        if (!view::is_paid(*m_story.payment)) return base::Ok{};
         std::vector<std::string> keys{m_story.payment->payment->idempotency_key};
         for (std::size_t next = 0; next < keys.size(); ++next) {
             const std::string key = keys[next];
             const auto rows = m_reading.related(key);
             if (!rows) return rows.error();
             for (const view::TransactionPtr& row : *rows) {
-                if (row->payment->follows != key ||
-                    (view::is_superseded(*row) && (row->open() || view::booked_outcome(*row) != events::Outcome::commit)))
-                    continue;
+                if (row->payment->follows != key || (view::is_superseded(*row) && (row->stored || !view::ended_paid(*row)))) continue;
                 m_story.follow_ups.push_back(*row);
                 const std::string& own = row->payment->idempotency_key;
                 if (keys.size() <= story_follow_ups_max && std::ranges::count(keys, own) == 0) keys.push_back(own);
@@ -137,8 +135,7 @@ class StoryReader {
     // After a failure, a customer may have paid under another reference. One such payment is enough to advise against a further one.
     Result<> add_replacement(const view::Filter& alike, const std::string& states) {
         const view::Transaction& own = *m_story.payment;
-        if (own.open() || view::is_waiting(view::status_of(own, 0)) || view::booked_outcome(own) == events::Outcome::commit)
-            return base::Ok{};
+        if (own.open() || view::is_waiting(view::status_of(own, 0)) || view::is_paid(own)) return base::Ok{};
         const std::int64_t until = std::max(own.begun_hlc, own.ended_hlc) + view::same_within_ns;
         const auto later = view::Filter::parse(states + " at:" + view::utc_text(view::submitted_hlc(own)) + ".." + view::utc_text(until),
                                                view::Scope::payments);
@@ -201,7 +198,7 @@ class StoryReader {
 Result<view::PaymentStory> with_incident(Host& host, Result<view::PaymentStory> story, const GivenUp& given_up) {
     if (!story) return story;
     const view::Transaction& row = *story->payment;
-    const bool failed = row.stored ? row.stored->outage : row.state == view::PaymentState::aborted && view::is_failure(row.refusal);
+    const bool failed = row.stored ? row.stored->outage : view::ended_unpaid(row) && view::is_failure(row.refusal);
     if (!failed && !row.stuck(story->now_hlc)) return story;
     const auto listed = summarise_history(host, {{row.begun_hlc, row.begun_hlc + row.age_ns(story->now_hlc)}, true}, given_up);
     if (!listed || listed->incidents.empty()) return story;
@@ -220,7 +217,8 @@ Result<view::TransactionPtr> only_payment(view::Rows matches, const std::string&
     constexpr std::size_t named_max = 8;
     const auto by_key =
         std::ranges::find_if(matches, [&](const auto& row) { return row->payment && row->payment->idempotency_key == text; });
-    if (by_key != matches.end()) return *by_key;
+    const auto by_xid = std::ranges::find(matches, text, [](const auto& row) { return row->xid.text(); });
+    if (by_key != matches.end() || by_xid != matches.end()) return *(by_key != matches.end() ? by_key : by_xid);
     std::set<std::string> keys;
     for (const view::TransactionPtr& row : matches)
         if (row->payment && !row->payment->idempotency_key.empty()) keys.insert(row->payment->idempotency_key);

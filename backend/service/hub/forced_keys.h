@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "events/likeness.h"
+#include "events/series.h"
 #include "view/fold/transaction.h"
 
 namespace indoubt::operators {
@@ -22,6 +23,7 @@ class ForcedKeys {
         const std::lock_guard lock(m_mutex);
         std::vector<base::Xid>& known = m_attempts[forced.payment->idempotency_key];
         if (known.empty() && events::comes_from_file(*forced.payment)) m_rows.push_back(events::likeness_of(*forced.payment));
+        if (events::is_instalment(*forced.payment)) m_has_instalments = true;
         if (std::ranges::count(known, forced.xid) == 0) known.push_back(forced.xid);
     }
     std::vector<base::Xid> attempts(const std::string& key) const {
@@ -39,6 +41,8 @@ class ForcedKeys {
         return keys;
     }
 
+    bool has_instalments() const { return m_has_instalments; }
+
     // Until the history has been read, a key that is missing here may have been forced before this process started.
     bool has_history() const { return m_has_history; }
     void set_has_history() { m_has_history = true; }
@@ -50,7 +54,7 @@ class ForcedKeys {
     mutable std::mutex m_mutex;
     std::unordered_map<std::string, std::vector<base::Xid>> m_attempts;
     std::vector<events::Likeness> m_rows;
-    std::atomic<bool> m_has_history = false, m_needs_scan = true;
+    std::atomic<bool> m_has_instalments = false, m_has_history = false, m_needs_scan = true;
 };
 
 }  // namespace indoubt::operators

@@ -63,7 +63,9 @@ class Hub {
     void stop();                                        // folds what is left, then wakes subscribers a last time
 
     // Any thread, not the hub's own. Everything pushed before the call is folded when it returns (or `false` after 500 ms).
-    bool catch_up();
+    [[nodiscard]] bool catch_up();
+    // The same wait, for a caller that continues either way: after its own write, or before it only displays the view.
+    void refresh() { (void)catch_up(); }
     // With nodes on other hosts, catch_up() first calls `barrier`. It returns a time after all that the reachable hosts had done when it
     // was called, or 0 if one of them did not answer in time. Set it before start().
     void set_barrier(std::function<std::int64_t()> barrier) { m_barrier = std::move(barrier); }

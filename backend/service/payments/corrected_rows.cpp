@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/corrected_rows.h"
+#include "view/fold/outcomes/result.h"
 
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>
-
-#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::operators {
 
@@ -49,7 +48,7 @@ std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& 
         if (!row.over) tell(*row.payment(), msg("scheduled for %1. Cancel that payment if this one replaces it", row.due()));
     for (std::size_t i = now.size(); i-- > 0 && !rows.empty();) {
         const view::Transaction& one = now.at(i);
-        if (!one.payment || view::standing_outcome(one) != events::Outcome::commit) continue;
+        if (!one.payment || !view::is_paid(one)) continue;
         const events::Day paid = events::day_of_ns(one.decided_hlc);
         if (paid >= today - events::repeat_days) tell(*one.payment, msg("paid on %1", events::date_text(paid)));
     }

@@ -8,7 +8,7 @@
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
 #include "service/payments/corrected_rows.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -31,7 +31,7 @@ Progress booked_answer_of(Host& host, const Judged& judged) {
     if (judged.repeat != DuplicateKind::paid_before) return answer_of(judged);
     const auto holder = forced_holder(host, judged.earlier->like.key);
     if (!holder) return failed_with(holder.error());
-    const bool paid = !*holder || view::booked_outcome(**holder) == events::Outcome::commit;
+    const bool paid = !*holder || view::is_paid(**holder);
     return paid ? answer_of(judged) : answer_by_bookings(**holder);
 }
 
@@ -40,7 +40,7 @@ base::Result<> drop_unpaid(Host& host, std::vector<EarlierPayment>& found) {
     std::erase_if(found, [&](EarlierPayment& one) {
         const auto holder = forced_holder(host, one.like.key);
         if (holder && *holder) one.decided = true;  // Waiting would not help, and booked_answer_of() has the answer.
-        return holder && *holder && view::booked_outcome(**holder) == events::Outcome::abort;
+        return holder && *holder && !view::may_have_paid(**holder);
     });
     return base::Ok{};
 }
@@ -52,7 +52,7 @@ base::Result<> add_partly_booked(Host& host, base::NodeId payer, const std::func
     for (const std::string& key : host.hub().forced_keys().keys_of_rows(matches)) {
         const auto holder = forced_holder(host, key);
         if (!holder) return holder.error();
-        if (!*holder || view::booked_outcome(**holder) == events::Outcome::abort) continue;
+        if (!*holder || !view::may_have_paid(**holder)) continue;
         const view::Transaction& attempt = **holder;
         if (payer_of(*attempt.payment) == payer && std::ranges::count(found, attempt.xid, &EarlierPayment::xid) == 0)
             found.push_back(
@@ -355,13 +355,12 @@ DuplicateDetector::Earlier DuplicateDetector::look_up_remapped(const events::Sou
 // A prepared payment may still commit or abort. The coordinator's decision counts even before the branch has logged it. After a node
 // restarts, the decision may take a moment.
 base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& found) {
-    using view::PaymentState;
     if (auto dropped = drop_unpaid(m_host, found); !dropped) return dropped;
     const auto until = m_host.clock().now() + undecided_most;
     for (;;) {
         const auto is_open = [](const EarlierPayment& one) { return !one.decided; };
         if (std::ranges::none_of(found, is_open)) return base::Ok{};
-        m_host.hub().catch_up();
+        m_host.hub().refresh();
         std::erase_if(found, [&](EarlierPayment& one) {
             if (one.decided) return false;
             {
@@ -369,9 +368,8 @@ base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& 
                 if (m_under_way.contains(one.xid)) return true;  // another import made it, and will report its outcome
             }
             const auto transaction = m_host.hub().with_view([&](const view::View& view) { return view.find(one.xid); });
-            const PaymentState state = transaction ? transaction->state : PaymentState::in_doubt;
-            one.decided = state == PaymentState::committing || state == PaymentState::committed;
-            return state == PaymentState::aborting || state == PaymentState::aborted;
+            one.decided = transaction && view::is_paid(*transaction);
+            return transaction && !view::may_have_paid(*transaction);
         });
         std::vector<Likeness> open;
         for (const EarlierPayment& one : found)

@@ -10,7 +10,7 @@
 #include "service/history/forgotten_branches.h"
 #include "service/history/past.h"
 #include "view/fold/accounts/account_choice.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 
@@ -73,7 +73,7 @@ std::optional<Progress> KeyGuard::early_answer(const events::Payment& payment, c
     if (const auto same = require_same_accounts(payment, *first.payment, different); !same) return failed_with(same.error());
     if (!payment.queued) return answer_by_bookings(first);
     // A queue must not wait for an operator, so the request is stored and waits in the schedule. The feed has the result.
-    if (view::booked_result(first) == view::BookedResult::pending) return std::nullopt;
+    if (view::is_pending(first)) return std::nullopt;
     return Progress{.stage = Progress::Stage::applied, .xid = first.xid, .text = {}, .duplicate = true};
 }
 
@@ -85,10 +85,9 @@ Result<> KeyGuard::require_stored(const events::Payment& payment, const Text& co
     if (scheduled && (!scheduled->over || scheduled->payment()->queued)) return base::Ok{};
     const auto first = payment_with_key(m_host, key);
     if (!first) return first.error();
-    const events::Outcome outcome = *first ? view::booked_outcome(**first) : events::Outcome::abort;
-    if (outcome == events::Outcome::none)
+    if (*first && view::is_unresolved(**first))
         return base::unavailable(msg("the idempotency key is in use by %1, which has not finished", (*first)->xid.short_text()));
-    return outcome == events::Outcome::commit ? Result<>(base::Ok{}) : refusal;
+    return *first && view::is_paid(**first) ? Result<>(base::Ok{}) : refusal;
 }
 
 ProgressCallback KeyGuard::reviewing(events::PaymentPtr payment, ProgressCallback progress) {

@@ -339,7 +339,7 @@ Result<RiskControl::Status> RiskControl::status() {
     if (current->damage) return *current->damage;
     if (const auto valid = m_host.settings().check(storage::risk_file); !valid) return Status{current->text, {}, {valid.error().message}};
     if (!current->history) return Status{current->text, {}, {}};
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     const auto book = m_payment_types();
     return Status{current->text, current->history->incomplete(),
                   risk::warnings_for(current->rules, book ? *book : types::built_in(), m_host.hub().snapshot(), m_host.facts().shape)};
@@ -373,7 +373,7 @@ Result<> RiskControl::load(const std::string& text, const std::optional<std::str
 }
 
 Result<> RiskControl::mark(const Xid& xid, events::FraudLabel label, const events::OperatorNote& by) {
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     const auto found = find_payment(m_host, xid);
     if (!found.transaction || !found.transaction->payment) return found.complete ? unknown_payment(xid) : not_all_asked(m_host);
     auto seen = risk::observe(*found.transaction, false);

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "base/time_zone.h"
+#include "service/history/past.h"
 #include "storage/read_model/actions.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -136,7 +138,8 @@ void RiskHistory::resume_flights() {
         const std::lock_guard lock(m_mutex);
         for (std::size_t i = 0; i < view.size(); ++i) {
             const view::Transaction& one = view.at(i);
-            if (one.state == view::PaymentState::committed || one.state == view::PaymentState::aborted) continue;
+            if (view::is_final(one)) continue;
+            if (one.heuristic != events::Heuristic::none) watch_forced(one);
             if (const auto seen = risk::observe(one, false); resume(seen)) m_watched.push_back({seen->key, seen->at_ns, one.xid});
         }
         for (const view::ScheduledRow& row : view.scheduled()) {
@@ -190,6 +193,9 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
     if (record.kind == events::RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit) {
         if (std::exchange(m_followed.at(record.xid.counter % m_followed.size()), record.xid) == record.xid) return;
         if (const auto transaction = view.find(record.xid)) add(risk::observe(*transaction, true));
+    } else if (record.kind == events::RecordKind::heuristic) {
+        const auto forced = view.find(record.xid);
+        if (const std::lock_guard lock(m_mutex); forced) watch_forced(*forced);
     } else if (record.kind == events::RecordKind::scheduled && record.payment) {
         // After a crash, Raft writes the latest scheduled payments again only once it has a leader.
         const auto row = view.scheduled(record.idempotency_key);
@@ -201,7 +207,7 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
         if (const std::lock_guard lock(m_mutex); record.outcome == events::Outcome::commit)
             m_watched.push_back({key, risk::after_all_ns, record.parking->xid});
         else if (record.parking->reason != events::ParkingReason::risk && record.parking->reason != events::ParkingReason::review)
-            m_history.finish(key, risk::before_all_ns, risk::after_all_ns);
+            finish(key, risk::before_all_ns, risk::after_all_ns);
         auto row = record.order ? view.scheduled(record.idempotency_key) : std::nullopt;
         if (!row) return;
         row->over = std::make_shared<const events::Record>(record);
@@ -237,13 +243,43 @@ void RiskHistory::take_answers() {
     }
     for (const Flight& flight : flights)
         if (flight.xid.empty())
-            m_history.finish(flight.key, flight.at_ns, flight.at_ns);
+            finish(flight.key, flight.at_ns, flight.at_ns);
         else
             m_watched.push_back(flight);
 }
 
+void RiskHistory::watch_forced(const view::Transaction& forced) {
+    const auto seen = risk::observe(forced, false);
+    if (!seen) return;
+    m_forced.insert_or_assign(seen->key, ForcedAttempt{forced.xid, *seen});
+    resume(seen);
+}
+
+// An answer or a decision does not end the flight of a forced attempt. Only its final result does.
+void RiskHistory::finish(std::uint64_t key, std::int64_t from_ns, std::int64_t until_ns) {
+    m_history.finish(key, from_ns, until_ns);
+    if (const auto forced = m_forced.find(key); forced != m_forced.end()) resume(forced->second.seen);
+}
+
+void RiskHistory::check_forced() {
+    std::unique_lock lock(m_mutex);
+    const auto watched = m_forced;
+    lock.unlock();
+    if (watched.empty() || !m_host.hub().catch_up()) return;
+    for (const auto& [key, attempt] : watched) {
+        auto found = m_host.hub().find(attempt.xid);
+        if (!found || !found->payment) found = find_payment(m_host, attempt.xid).transaction;
+        if (!found || found->heuristic == events::Heuristic::none || !view::is_final(*found)) continue;
+        const std::lock_guard ending(m_mutex);
+        if (m_forced.at(key).xid == attempt.xid) m_forced.erase(key);
+        if (const auto seen = risk::observe(*found, false)) m_history.add(*seen);
+        finish(key, attempt.seen.at_ns, attempt.seen.at_ns);
+    }
+}
+
 // An abort after a crash may have no record and no answer, so the view is asked.
 void RiskHistory::check_flights() {
+    check_forced();
     std::vector<Flight> watched;
     {
         const std::lock_guard lock(m_mutex);
@@ -260,7 +296,7 @@ void RiskHistory::check_flights() {
         if (seen && seen->committed_ns)
             m_history.add(*seen);
         else if (seen ? seen->aborted_ns.has_value() : current)
-            m_history.finish(flight.key, risk::before_all_ns, flight.at_ns);
+            finish(flight.key, risk::before_all_ns, flight.at_ns);
         else
             m_watched.push_back(flight);
     }
@@ -279,7 +315,7 @@ void RiskHistory::start_stored(const events::Payment& payment) {
 
 void RiskHistory::stop_stored(const events::Payment& payment) {
     const std::lock_guard lock(m_mutex);
-    m_history.finish(risk::key_hash(payment.idempotency_key), risk::before_all_ns, risk::after_all_ns);
+    finish(risk::key_hash(payment.idempotency_key), risk::before_all_ns, risk::after_all_ns);
 }
 
 risk::History RiskHistory::excerpt(std::span<const risk::Observation> payments) {

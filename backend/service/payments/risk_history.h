@@ -47,6 +47,10 @@ class RiskHistory {
         std::int64_t at_ns = 0;
         Xid xid = {};  // empty: it has moved no money; otherwise the view has the outcome
     };
+    struct ForcedAttempt {
+        Xid xid;
+        risk::Observation seen;
+    };
     // Nodes answer on their own threads, which must not wait for m_mutex.
     struct Answered {
         std::mutex mutex;
@@ -55,6 +59,9 @@ class RiskHistory {
 
     void take_answers();  // m_mutex
     void check_flights();
+    void watch_forced(const view::Transaction& forced);                           // m_mutex
+    void finish(std::uint64_t key, std::int64_t from_ns, std::int64_t until_ns);  // m_mutex
+    void check_forced();
     void resume_flights();
     void await_history(const events::Record& scheduled, std::int64_t hlc);  // m_mutex
     bool resume(const std::optional<risk::Observation>& payment);           // m_mutex; false: there was nothing to add
@@ -68,8 +75,9 @@ class RiskHistory {
     std::condition_variable m_changed;
     risk::History m_history;
     const std::shared_ptr<Answered> m_answered = std::make_shared<Answered>();
-    std::vector<Flight> m_watched;                   // flights whose end no further answer will report
-    std::map<std::string, std::int64_t> m_awaiting;  // when each was stored
+    std::vector<Flight> m_watched;                    // flights whose end no further answer will report
+    std::map<std::uint64_t, ForcedAttempt> m_forced;  // by key; they are in flight until their result is final
+    std::map<std::string, std::int64_t> m_awaiting;   // when each was stored
     std::int64_t m_assessed_ns = 0;
     Text m_problem;
     bool m_usable = false, m_stopped = false;
