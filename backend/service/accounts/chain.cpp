@@ -8,16 +8,19 @@
 #include <set>
 
 #include "base/account_number.h"
-#include "base/reason_code.h"
 #include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "payments/types/contradictions.h"
 #include "service/accounts/client_legs.h"
+#include "service/history/forced_attempts.h"
 #include "service/history/past.h"
+#include "service/host/barrier.h"
 #include "view/filter/lookups.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/own_accounts.h"
+#include "view/queries/request_rows.h"
 
 namespace indoubt::operators {
 
@@ -26,7 +29,7 @@ namespace {
 constexpr auto chain_most = std::chrono::seconds(5);
 constexpr std::size_t chained_at_once = 256, links_most = 1000;
 
-bool aborted(const view::Transaction& payment) { return view::booked_outcome(payment) == events::Outcome::abort; }
+bool aborted(const view::Transaction& payment) { return !view::may_have_paid(payment); }
 
 using PaymentFits = std::function<bool(const events::Payment&)>;
 
@@ -59,8 +62,7 @@ std::vector<view::TransactionPtr> in_the_view(const view::View& view, const Paym
 
 // A time before which no follow-up of the payment began. 0: there may be some from before this process.
 std::int64_t follow_ups_since(const view::Transaction& payment, std::int64_t from_ns) {
-    const bool paid_here =
-        payment.whole_payment && payment.begun_hlc >= from_ns && view::booked_outcome(payment) == events::Outcome::commit;
+    const bool paid_here = payment.whole_payment && payment.begun_hlc >= from_ns && view::is_paid(payment);
     return paid_here ? payment.begun_hlc : 0;
 }
 
@@ -109,17 +111,20 @@ Result<> may_continue(Host& host, const types::Type& type, const view::Transacti
     const events::Payment& continued = *before.payment;
     if (!types::continues(type, continued))
         return base::failed_precondition(msg("%1 is not a valid follow-up of a payment of type %2", type.name, types::type_of(continued)));
-    const view::BookedResult result = view::booked_result(before);
-    if (result == view::BookedResult::pending)
-        return base::failed_precondition(msg("an outcome of payment %1 was forced; close that case first", before.xid.short_text()),
-                                         base::ReasonCode::forced_outcome_pending);
-    if (result == view::BookedResult::dismissed)
-        return base::failed_precondition(
-            msg("a branch of payment %1 was forgotten without compensation, so it was not paid in full; make a separate payment instead",
+    switch (view::result_of(before)) {
+        case view::PaymentResult::paid:
+            break;
+        case view::PaymentResult::undecided:
+            return base::failed_precondition(msg("the original payment is not decided yet"));
+        case view::PaymentResult::unpaid:
+            return base::failed_precondition(msg("the original payment was not committed"));
+        case view::PaymentResult::pending:
+            return open_case_error(before);
+        case view::PaymentResult::dismissed:
+            return base::failed_precondition(msg(
+                "a branch of payment %1 was forgotten without compensation, so it was not paid in full; make a separate payment instead",
                 before.xid.short_text()));
-    if (const events::Outcome outcome = view::booked_outcome(before); outcome != events::Outcome::commit)
-        return base::failed_precondition(outcome == events::Outcome::abort ? msg("the original payment was not committed")
-                                                                           : msg("the original payment is not decided yet"));
+    }
     const Text why = types::why_not_reversible(type, continued, std::bind_front(is_account_of, std::ref(host)),
                                                std::bind_front(is_internal, std::ref(host)));
     if (!why.empty())
@@ -146,6 +151,25 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
     return paid == found.end() ? found.back() : *paid;
 }
 
+Result<view::TransactionPtr> holder_of_key(Host& host, const std::string& key) {
+    if (auto forced = forced_holder(host, key); !forced || *forced) return forced;
+    const auto stored = host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
+    // A held or queued request keeps its key after it was cancelled or rejected.
+    if (stored && stored->end() != events::ParkedEnd::started && (!stored->over || stored->in_review() || stored->payment()->queued))
+        return view::request_row(*stored);
+    if (host.key_is_unused(key)) return view::TransactionPtr();
+    auto found = payment_with_key(host, key);
+    return found && *found && aborted(**found) && !view::was_kept(**found) ? view::TransactionPtr() : found;
+}
+
+Result<> skip_foreign_keys(Host& host, types::Remainder& left) {
+    for (;; ++left.next) {
+        const auto holder = holder_of_key(host, left.next_key());
+        if (!holder) return holder.error();
+        if (!*holder || (*holder)->payment->follows == left.payment->idempotency_key) return base::Ok{};
+    }
+}
+
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns) {
     const std::int64_t since_hlc = follow_ups_since(payment, from_ns);
     const std::set<NodeId> banks = chain_banks(*payment.payment);
@@ -164,7 +188,7 @@ Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::
 ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups) {
     std::vector<types::FollowUp> all;
     // A partly booked follow-up counts as undecided: it uses up its amount, but gives nothing back yet.
-    for (const auto& one : follow_ups) all.push_back({one->xid, one->payment, view::booked_outcome(*one)});
+    for (const auto& one : follow_ups) all.push_back({one->xid, one->payment, view::as_outcome(view::result_of(*one))});
     auto left = types::remainder_of(payment->payment, all);
     return {std::move(payment), std::move(left)};
 }
@@ -186,7 +210,7 @@ static Result<std::vector<ChainLink>> open_among(Host& host, std::vector<view::T
         }
         auto follow_ups = continuing(host, keys, banks, since_hlc);
         if (!follow_ups) return follow_ups.error();
-        std::erase_if(*follow_ups, [](const auto& next) { return view::booked_outcome(*next) != events::Outcome::commit; });
+        std::erase_if(*follow_ups, [](const auto& next) { return !view::is_paid(*next); });
         for (const auto& one : some)
             if (ChainLink link = with_rest(one, *follow_ups); link.left.left_minor > 0) open.push_back(std::move(link));
     }
@@ -221,7 +245,7 @@ Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::Accou
 }
 
 Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t from_ns) {
-    host.hub().catch_up();
+    host.hub().refresh();
     auto first = payment_by_xid(host, xid);
     if (!first) return first.error();
     for (std::size_t i = 0; i < links_most && !(*first)->payment->follows.empty(); ++i) {
@@ -238,6 +262,8 @@ Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t
         auto follow_ups = follow_ups_of(host, *payment, from_ns);
         if (!follow_ups) return follow_ups.error();
         chain.push_back(with_rest(payment, *follow_ups));
+        // If this fails, the key is only a proposal, which the coordinator rejects if it is in use.
+        if (view::is_paid(*payment) && chain.back().left.left_minor > 0) (void)skip_foreign_keys(host, chain.back().left);
         std::erase_if(*follow_ups, [&](const auto& one) { return one->payment->follows != payment->payment->idempotency_key; });
         if (!aborted(*payment)) next.insert(next.end(), follow_ups->rbegin(), follow_ups->rend());
     }

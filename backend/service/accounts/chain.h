@@ -11,7 +11,7 @@
 #include "payments/types/type.h"
 #include "service/host/host.h"
 #include "view/filter/filter.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 
@@ -34,6 +34,12 @@ view::Filter reserving_filter();
 // The payment with this idempotency key that has committed or may still commit. An aborted one is returned only if there is no other. Null
 // if none is known.
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key);
+
+// The payment or stored request that keeps any other from using the key. Null if the key is free.
+Result<view::TransactionPtr> holder_of_key(Host& host, const std::string& key);
+
+// Skips the numbers whose keys belong to payments that do not continue this one. Any client may use such a key.
+Result<> skip_foreign_keys(Host& host, types::Remainder& left);
 
 // The payment's direct follow-ups, and the returns of its refunds. `from_ns` is the start time of this process.
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns);

@@ -12,7 +12,7 @@ std::set<base::Currency> Cleared::now() {
     std::lock_guard lock(m_mutex);
     const auto time = m_host.clock().now();
     if (m_held || (m_looked.time_since_epoch().count() != 0 && time - m_looked < looks_every)) return m_currencies;
-    if (m_looked.time_since_epoch().count() == 0) m_host.hub().catch_up();
+    if (m_looked.time_since_epoch().count() == 0) m_host.hub().refresh();
     m_looked = time;
     // a currency is never removed
     m_currencies.merge(m_host.hub().with_view([](const view::View& view) { return clearing::cleared(view); }));

@@ -12,7 +12,7 @@ namespace indoubt::operators {
 static Result<> check_loan_leg(Host& host, const std::string& name, const events::Leg& leg) {
     const std::string key = events::loan_key(name);
     for (const view::ScheduledRow& row : host.hub().snapshot().scheduled())
-        if (!row.over && events::series_key(row.key()) == key)
+        if (!row.over && events::is_of_loan(*row.payment()) && events::series_key(row.key()) == key)
             return base::invalid_argument(
                 msg("%1 is repaid by instalments; to repay it early, use `indoubtctl loan payoff %2`", leg.account, name));
     return base::Ok{};

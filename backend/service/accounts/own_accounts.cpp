@@ -11,7 +11,8 @@
 
 namespace indoubt::operators {
 
-Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency) {
+Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency,
+                                std::optional<events::AccountKind> kind) {
     if (host.facts().shape.has_external_accounts(node)) {
         // Open authorisations are found by the balance of their account. The other accounts are ordinary ones, which the user creates.
         if (types::is_for_authorisations(purpose)) return runtime::needs_ledger(node);
@@ -27,8 +28,10 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
     const auto note = daemon_note(msg("open accounts"), msg("an account of the bank itself, for the first payment that needs it"));
     base::Error refused;
     for (const bool further : {false, true}) {  // the participant rejects a name that exists in another currency
-        const std::string wanted = view::own_line(node, purpose, currency, further).account;
-        host.hub().catch_up();
+        events::AccountLine line = view::own_line(node, purpose, currency, further);
+        line.kind = kind.value_or(line.kind);
+        const std::string wanted = line.account;
+        host.hub().refresh();
         if (const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
             row && !is_of_bank(row->kind)) {
             refused =
@@ -36,13 +39,11 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
             continue;
         }
         auto first = first_answer();
-        if (auto sent = host.open_accounts(node, {view::own_line(node, purpose, currency, further)}, note, std::move(first.callback));
-            !sent)
-            return sent.error();
+        if (auto sent = host.open_accounts(node, {line}, note, std::move(first.callback)); !sent) return sent.error();
         if (first.future.wait_for(order_answer_most) != std::future_status::ready)
             return base::unavailable(msg("node %1 has not yet opened its account %1/%2; try again", node.name(), purpose));
         const auto answer = first.future.get();
-        host.hub().catch_up();
+        host.hub().refresh();
         if (std::string name = known(); !name.empty()) return name;
         if (answer.code == base::ErrorCode::ok) return wanted;  // the view has not caught up yet
         refused = {answer.code, answer.text};

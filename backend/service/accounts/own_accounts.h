@@ -8,12 +8,15 @@
 // Waits for the participant where it has to open one: call it on a Worker, as account_resolver.cpp does, or ask view::own_account first,
 // which never waits. Any number of callers at once get the same account.
 #pragma once
+#include <optional>
+
 #include "service/host/host.h"
 #include "view/queries/own_accounts.h"
 
 namespace indoubt::operators {
 
-// Returns the account's name in the participant's ledger.
-Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency);
+// Returns the account's name in the participant's ledger. A new account gets `kind`, or else the usual kind for its purpose.
+Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency,
+                                std::optional<events::AccountKind> kind = {});
 
 }  // namespace indoubt::operators

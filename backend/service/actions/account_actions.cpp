@@ -152,7 +152,7 @@ Result<OpenedAccounts> open_accounts(Host& host, const Requester& by, NodeId nod
     const auto opened = await_answer(first.future, open_accounts_timeout, {base::ErrorCode::deadline_exceeded, late});
     if (!opened) return opened.error();
     if (auto copied = await_second_copy(host, node); !copied) return copied.error();
-    host.hub().catch_up();
+    host.hub().refresh();
     return OpenedAccounts{std::strtoull(opened->english().c_str(), nullptr, 10), std::move(warnings)};
 }
 
@@ -165,7 +165,7 @@ Result<view::AccountRow> set_account(Host& host, PaymentAdmission& admission, co
     const auto note = signed_note_of(by, action_of(settings));
     if (!note) return note.error();
     const auto current = [&](const std::string& name, const std::string& at) {
-        host.hub().catch_up();
+        host.hub().refresh();
         return host.hub().with_view([&](const view::View& view) { return account_named(view, name, at); });
     };
     const auto row = current(account, node);

@@ -40,6 +40,13 @@ base::Error transfer_is_held(const view::AccountRow& row, const std::string& to)
         view::full_name(row), to));
 }
 
+// A compensation may need the balance, and the bank does not close the account even if the forced outcome agrees with the decision.
+Result<> require_no_case(const view::View& view, const view::AccountRow& row) {
+    for (const Xid& xid : view.forced_transactions())
+        if (const auto forced = view.find(xid); forced->payment && has_leg_on(*forced->payment, row)) return open_case_error(*forced);
+    return base::Ok{};
+}
+
 Result<> check_closable(const view::AccountRow& row) {
     const std::string name = view::full_name(row);
     if (row.state == AccountState::closed) return base::failed_precondition(msg("account %1 is already closed", name));
@@ -98,11 +105,13 @@ Result<> check_receiver(Host& host, const view::AccountRow& row, const view::Acc
 
 Result<ClosingPlan> plan_closing(Host& host, PaymentAdmission& admission, const rpcs::ClosingQuery& query) {
     constexpr std::size_t listed_max = 100;
-    if (auto current = await_barrier(host); !current) return current.error();
-    const view::View view = host.hub().snapshot();
+    const auto current = current_view(host);
+    if (!current) return current.error();
+    const view::View& view = *current;
     const auto row = account_named(view, query.account, query.node);
     if (!row) return row.error();
     if (auto heard = require_reachable(host, row->node); !heard) return heard.error();
+    if (auto none = require_no_case(view, *row); !none) return none.error();
     if (auto closable = check_closable(*row); !closable) return closable.error();
     ClosingPlan plan{*row, {}, {row->account, row->node, {}, row->posted_minor}};
     if (!query.to.empty()) {

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/actions/loan_payoff.h"
 
+#include <set>
+
 #include "events/loan.h"
 #include "events/series.h"
 #include "service/accounts/chain.h"
+#include "service/actions/loan_arrears.h"
 #include "service/actions/scheduled_actions.h"
 #include "service/host/barrier.h"
 #include "view/fold/accounts/account_identity.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -33,9 +37,10 @@ std::optional<view::ScheduledRow> latest_of_loan(const view::View& view, const s
     return latest;
 }
 
-bool owes_as_scheduled(const events::Recurrence& series, std::int64_t owed_minor) {
+bool owes_as_scheduled(const events::Recurrence& series, const std::set<std::uint32_t>& missed, std::int64_t owed_minor) {
     const auto schedule = events::loan_schedule(series.loan, series.count);
     if (series.number == 0 || series.number > schedule.size()) return false;
+    for (const std::uint32_t number : missed) owed_minor -= schedule.at(number - 1).principal_minor;
     return owed_minor == schedule[series.number - 1].principal_minor + schedule[series.number - 1].remaining_minor;
 }
 
@@ -43,12 +48,15 @@ Result<QuotedLoan> quoted_loan(Host& host, const std::string& name) {
     if (auto current = await_barrier(host); !current) return current.error();
     const auto payout = payout_of(host, name);
     if (!payout) return payout.error();
-    if (!*payout || view::booked_outcome(**payout) != events::Outcome::commit)
+    if (*payout && view::is_pending(**payout)) return open_case_error(**payout);
+    if (!*payout || !view::is_paid(**payout))
         return base::not_found(msg("no loan \"%1\" has been paid out; `indoubtctl loan list` shows all loans", name));
     const events::Payment& paid = *(*payout)->payment;
     const events::Leg& lent = paid.legs.at(0);
     if (auto heard = require_reachable(host, lent.node); !heard) return heard.error();
-    const view::View view = host.hub().snapshot();
+    const auto current = view_for_decision(host, view::on_account(lent.node, lent.account));
+    if (!current) return current.error();
+    const view::View& view = *current;
     const auto account = view.account(lent.node, lent.account);
     if (!account || account->unopened) return base::unavailable(msg("the balance of the account %1 is unknown", lent.account));
     const std::int64_t owed_minor = std::max<std::int64_t>(account->held_minor - account->posted_minor, 0);
@@ -60,15 +68,17 @@ Result<QuotedLoan> quoted_loan(Host& host, const std::string& name) {
         for (const view::NodeRow& node : view.nodes())
             if (node.coordinator && node.state != view::NodeState::up)
                 return base::unavailable(msg("the state of the loan is unknown, because %1 is unreachable", node.node.name()));
-    const bool stopped = !latest || (latest->over && latest->end() != events::ParkedEnd::started);
-    if (stopped) return loan;
-    const events::Recurrence& series = *latest->payment()->recurrence;
-    if (latest->over || !owes_as_scheduled(series, owed_minor))
+    const auto arrears = arrears_of(host, paid.idempotency_key, lent.node);
+    if (!arrears) return arrears.error();
+    if (!loan.instalment && arrears->instalments.empty()) return loan;  // Its interest was written off.
+
+    const events::Recurrence& series = *(loan.instalment ? loan.instalment->payment() : arrears->instalments.front()->payment)->recurrence;
+    if (loan.instalment && !owes_as_scheduled(series, arrears->numbers(), owed_minor))
         return base::unavailable(
             msg("the balance of %1 differs from the loan's schedule. If an instalment is being paid, try again; if one was forced, cancel "
                 "the loan first",
                 lent.account));
-    const events::EarnedInterest earned = events::earned_interest(series, loan.quote.day);
+    const events::EarnedInterest earned = events::earned_interest(series, loan.quote.day, arrears->numbers());
     loan.quote.due_interest_minor = earned.due_minor;
     loan.quote.accrued_interest_minor = earned.accrued_minor;
     loan.quote.accrued_days = earned.days;

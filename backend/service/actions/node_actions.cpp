@@ -28,7 +28,7 @@ Result<NodeFacts> control_node(Host& host, const Requester& by, const std::strin
     if (action == NodeAction::kill_host && host.hosts().empty())
         return base::failed_precondition(msg("this cluster runs in one process, so it has no host to kill; crash the node instead"));
     auto facts = host.control(*node, action, *note, seen);
-    if (facts && action != NodeAction::kill_host) host.hub().catch_up();
+    if (facts && action != NodeAction::kill_host) host.hub().refresh();
     return facts;
 }
 

@@ -5,6 +5,8 @@
 #include <functional>
 
 #include "service/host/host.h"
+#include "view/fold/view.h"
+#include "view/queries/provisional.h"
 
 namespace indoubt::operators {
 
@@ -16,5 +18,12 @@ Result<> await_barrier(Host& host);
 Result<> require_reachable(Host& host, const std::function<bool(const view::NodeRow&)>& concerned);
 Result<> require_reachable(Host& host, NodeId node);
 base::Error unreachable_error(const view::NodeRow& node);  // the error of these two
+
+// Unlike await_barrier(), it also fails in a single process if the hub is behind.
+Result<view::View> current_view(Host& host);
+// A current view from whose balances an amount may be computed. It waits briefly for the open payments that `concerned` selects, and then
+// fails with UNAVAILABLE. If one of them is pending, it fails at once with open_case_error().
+Result<view::View> view_for_decision(Host& host, const view::PaymentTest& concerned);
+base::Error open_case_error(const view::Transaction& forced);  // FORCED_OUTCOME_PENDING
 
 }  // namespace indoubt::operators

@@ -20,7 +20,7 @@ base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here)
 
 std::int64_t Host::appended_hlc() {
     constexpr std::int64_t recent_ns = 50'000'000;  // a busy hub is always this close, and is not disturbed
-    if (hub().watermark() < now_ns() - recent_ns) hub().catch_up();
+    if (hub().watermark() < now_ns() - recent_ns) hub().refresh();
     return hub().watermark() - 1;
 }
 

@@ -136,7 +136,7 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
 
 Result<> settle_bank(Host& host, const view::AccountRow& account, const std::string& named) {
     const auto still_open = [&] {
-        host.hub().catch_up();
+        host.hub().refresh();
         const auto now = host.hub().with_view([&](const view::View& view) { return view.account(account.node, account.account); });
         return now && view::banks_of(*now).empty();
     };
@@ -154,7 +154,7 @@ Result<> settle_bank(Host& host, const view::AccountRow& account, const std::str
     if (auto sent = host.set_account(account.node, account.account, settings, note, std::move(first.callback)); !sent) return sent;
     const Text late = msg("node %1 has not yet logged the bank of account %2; try again", account.node.name(), account.account);
     if (const auto answer = await_answer(first.future, answer_most, base::unavailable(late)); !answer) return answer.error();
-    host.hub().catch_up();
+    host.hub().refresh();
     return base::Ok{};
 }
 

@@ -25,6 +25,7 @@
 #include "storage/disk/directory_files.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/causes/reachability.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 
@@ -276,7 +277,7 @@ void TypeRegistry::begin_waiting() {
     for (std::size_t i = 0; i < batch.size(); ++i) {
         auto& [payment, protocol, progress] = batch[i];
         const bool repeated = !seen.insert(keys[i]).second;
-        if (repeated) m_host.hub().catch_up();
+        if (repeated) m_host.hub().refresh();
         const auto done = types ? begin(**types, std::move(payment), unused[i] && !repeated, std::move(protocol), progress) : types.error();
         if (!done) progress(failed_with(done.error()));
     }
@@ -289,7 +290,7 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
     // If the history is incomplete, the coordinator still rejects a used key.
     const auto known =
         key_is_unused ? Result<view::TransactionPtr>(view::TransactionPtr()) : payment_with_key(m_host, payment.idempotency_key);
-    if (known && *known && (*known)->whole_payment && view::booked_outcome(**known) != events::Outcome::abort) {
+    if (known && *known && (*known)->whole_payment && view::may_have_paid(**known)) {
         const events::Payment& made = *(*known)->payment;
         const bool same_parties = m_host.hub().with_view([&](const view::View& view) {
             return (!type->asks_payer() || is_party_of(view, payment.debtor, made, made.debtor)) &&
@@ -424,7 +425,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
     const std::string follows = payment.follows;
     for (const auto& one : *follow_ups) {
-        if (one->payment->idempotency_key != payment.idempotency_key || view::booked_outcome(*one) == events::Outcome::abort) continue;
+        if (one->payment->idempotency_key != payment.idempotency_key || !view::may_have_paid(*one)) continue;
         if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
             return number ? base::failed_precondition(msg(
                                 "another follow-up of this payment was submitted concurrently; check the remaining amount, then try again"))
@@ -436,15 +437,16 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         return start_follow_up(follows, number, as_duplicate,
                                [&](const ProgressCallback& on_progress) { return m_next(one->payment, protocol, on_progress); });
     }
-    const ChainLink link = with_rest(*before, *follow_ups);
+    ChainLink link = with_rest(*before, *follow_ups);
+    if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
+        if (auto skipped = skip_foreign_keys(m_host, link.left); !skipped) return skipped;
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
         return base::invalid_argument(
             msg("payment.idempotency_key: the next follow-up of this payment must use the key \"%1\"", link.left.next_key()));
     if (!number && !m_host.key_is_unused(payment.idempotency_key)) {
         const auto other = payment_with_key(m_host, payment.idempotency_key);
         if (!other) return other.error();
-        if (*other && view::booked_outcome(**other) != events::Outcome::abort)
-            return runtime::key_used_by(payment.idempotency_key, (*other)->xid);
+        if (*other && view::may_have_paid(**other)) return runtime::key_used_by(payment.idempotency_key, (*other)->xid);
     }
     if (auto may = may_continue(m_host, *type, **before); !may) return may;
     const events::Payment& continued = *(*before)->payment;
