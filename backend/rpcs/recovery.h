@@ -2,6 +2,7 @@
 // The requests and the reply for the review of a recovery (recovery.proto).
 #pragma once
 #include "base/money.h"
+#include "events/event.h"
 #include "rpcs/common.h"
 
 namespace indoubt::rpcs {
@@ -32,14 +33,26 @@ constexpr void visit_fields(V& v, In<V, WaitingSum>& x) {
     v.currency(2, "currency", x.currency);
 }
 
+struct CorrectionPosting {
+    std::string account;
+    base::Amount change;  // negative for a debit
+};
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, CorrectionPosting>& x) {
+    v.text(1, "account", x.account);
+    v.part(2, "change", x.change, [] { return true; });
+}
+
 struct RecoveryItem {
-    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting };
+    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting, correction };
     std::string id;
     Kind kind = Kind::unknown;
     Text evidence = {}, waits = {}, advice = {};
     std::uint64_t payment_count = 0;
     std::vector<WaitingSum> sums = {};
-    std::vector<WaitingPayment> payments = {};  // the first of them
+    std::vector<WaitingPayment> payments = {};                    // the first of them
+    std::vector<CorrectionPosting> if_paid = {}, if_unpaid = {};  // what a correction would book
 };
 
 template <class V>
@@ -55,6 +68,8 @@ constexpr void visit_fields(V& v, In<V, RecoveryItem>& x) {
     v.number(9, "payment_count", x.payment_count);
     v.list(10, "sums", x.sums, rows_max);
     v.list(11, "payments", x.payments, rows_max);
+    v.list(12, "if_paid", x.if_paid, rows_max);
+    v.list(13, "if_unpaid", x.if_unpaid, rows_max);
 }
 
 struct Recovery {
@@ -82,6 +97,7 @@ struct RecoveryAcceptance {
     using Reply = Recovery;
     std::vector<std::string> items;
     std::string actor, reason, idempotency_key = {};
+    events::Outcome settle_as = events::Outcome::none;  // for corrections: COMMIT is paid, and ABORT is unpaid
 };
 
 template <class V>
@@ -90,6 +106,7 @@ constexpr void visit_fields(V& v, In<V, RecoveryAcceptance>& x) {
     v.text(2, "actor", x.actor);
     v.text(3, "reason", x.reason);
     v.text(4, "idempotency_key", x.idempotency_key);
+    v.word(5, "settle_as", x.settle_as, 2);
 }
 
 }  // namespace indoubt::rpcs

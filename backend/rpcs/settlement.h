@@ -70,6 +70,7 @@ struct CurrencyPositions {
     std::vector<BankPosition> banks = {};      // those that match the filter
     std::vector<BankFlow> flows = {};          // from and to those banks, before netting; empty if they are not known
     std::vector<ClearingWindow> windows = {};  // the most recent closed ones, newest first
+    Text stop = {};                            // why no window can be closed or settled now; empty if one can
 };
 
 template <class V>
@@ -80,6 +81,8 @@ constexpr void visit_fields(V& v, In<V, CurrencyPositions>& x) {
     v.list(4, "flows", x.flows, rows_max);
     v.list(5, "windows", x.windows, rows_max);
     v.zigzag(6, "guarantee_minor", x.guarantee_minor);
+    v.text(7, "stop", x.stop);
+    v.ids(8, "stop_ids", x.stop);
 }
 
 struct PositionList {
@@ -140,7 +143,7 @@ constexpr void visit_fields(V& v, In<V, SettleResult>& x) {
 }
 
 // It has the numbers of v1::SettlementAction, which describes the actions.
-enum class SettleAction : std::uint8_t { agent = 1, fund, cap, close_window, settle, credit, guarantee, repay };
+enum class SettleAction : std::uint8_t { agent = 1, fund, cap, close_window, settle, credit, guarantee, repay, adjust };
 
 struct SettleOrder {
     static constexpr std::string_view method = "Settle";
@@ -149,18 +152,20 @@ struct SettleOrder {
     NodeId bank;          // for agent, fund, cap, credit and repay
     base::Amount amount;  // for fund, cap, credit, guarantee and repay; with `cover`, the most that the guarantee fund pays
     std::string actor, reason = {}, idempotency_key = {};
-    bool cover = false;  // for settle: the guarantee fund first pays what banks lack
+    bool cover = false;        // for settle: the guarantee fund first pays what banks lack
+    std::string account = {};  // for adjust: `amount`, which may be negative, is added to its balance
 };
 
 template <class V>
 constexpr void visit_fields(V& v, In<V, SettleOrder>& x) {
-    v.kind(1, "action", x.action, static_cast<int>(SettleAction::repay));
+    v.kind(1, "action", x.action, static_cast<int>(SettleAction::adjust));
     v.node(2, "bank", x.bank);
     if (V::fills || !x.amount.currency.empty()) v.part(3, "amount", x.amount);
     v.text(4, "actor", x.actor);
     v.text(5, "reason", x.reason);
     v.text(6, "idempotency_key", x.idempotency_key);
     v.flag(7, "cover", x.cover);
+    v.text(8, "account", x.account);
 }
 
 }  // namespace indoubt::rpcs

@@ -5,57 +5,43 @@
 #include <functional>
 #include <string>
 
+#include "base/wide_sum.h"
 #include "events/clearing_leg.h"
 #include "payments/clearing/guarantee.h"
+#include "payments/types/bank_books.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/queries/own_accounts.h"
 
 namespace indoubt::clearing {
 
-using events::Outcome;
-
 namespace {
 
-// Pending amounts by node and account: those that are decided but not booked, or booked against the decision, and those that are undecided.
+// What open and pending payments change, by node and account.
 struct UnderWay {
     struct Sums {
-        std::int64_t decided = 0, in = 0, out = 0;
+        std::int64_t decided = 0;      // the missing legs of paid payments, less the booked legs of all others
+        std::int64_t in = 0, out = 0;  // the legs of unresolved payments
     };
     std::map<std::pair<NodeId, std::string>, Sums> accounts;
-    bool closing = false;
 
     void add(const view::Transaction& tx) {
-        if (!tx.payment) return;
-        const bool decided = tx.decision != Outcome::none && tx.decision_durable, commits = decided && tx.decision == Outcome::commit;
-        closing = closing || (!decided && events::is_of_clearing(*tx.payment));
+        const bool paid = view::is_paid(tx), unresolved = view::is_unresolved(tx);
         for (const events::Leg& leg : tx.payment->legs) {
             const view::Branch* branch = tx.branch(leg.node);
             const bool booked = branch && view::posted(*branch);
-            // Until a pending credit reaches its settlement account, the bank appears to have a shortfall, which the fund would cover
-            // needlessly.
-            const bool covers =
-                (tx.payment->type == cover_type || tx.payment->type == events::funding_type) && leg.kind == events::LegKind::credit;
-            closing = closing || (covers && tx.open() && !booked && (!decided || commits));
             Sums& sums = accounts[{leg.node, leg.account}];
-            if (booked != commits) sums.decided += booked ? -leg.signed_minor() : leg.signed_minor();
-            if (!decided) (events::takes(leg.kind) ? sums.out : sums.in) += leg.amount.minor;
+            if (booked != paid) sums.decided += booked ? -leg.signed_minor() : leg.signed_minor();
+            if (unresolved) (events::takes(leg.kind) ? sums.out : sums.in) += leg.amount.minor;
         }
     }
+
     Sums of(NodeId node, const std::string& account) const {
         const auto found = accounts.find({node, account});
         return found == accounts.end() ? Sums{} : found->second;
     }
 };
-
-// Payments with a heuristic outcome that has not been forgotten.
-std::set<base::Xid> forced(const view::View& view) {
-    std::set<base::Xid> all;
-    for (const view::Cause& cause : view.causes(view.last_hlc()))
-        if (cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage)
-            all.insert(cause.payments.begin(), cause.payments.end());
-    return all;
-}
 
 template <class Minor>
 Positions nonzero_positions(const std::vector<BankStanding>& banks, Minor minor_of) {
@@ -65,10 +51,17 @@ Positions nonzero_positions(const std::vector<BankStanding>& banks, Minor minor_
     return positions;
 }
 
-std::int64_t sum_of(const Standing& standing) {
-    std::int64_t sum = 0;
-    for (const BankStanding& bank : standing.banks) sum += bank.owes_minor;
-    return sum;
+using Balances = std::vector<std::pair<std::string, std::int64_t>>;  // by account
+
+// Empty if the balances sum to zero.
+Text imbalance_of(const Balances& balances, Currency currency) {
+    base::WideSum sum = 0;
+    std::vector<Text> named;
+    for (const auto& [account, minor] : balances) {
+        sum += minor;
+        named.push_back(msg("%1 (%2)", account, base::text({minor, currency}, true)));
+    }
+    return sum == 0 ? Text() : msg("%1 sum to %2 instead of zero", base::join_and(named), base::wide_sum_text(sum, currency));
 }
 
 void read(const view::View& view, const UnderWay& under_way, Standing& standing) {
@@ -82,7 +75,7 @@ void read(const view::View& view, const UnderWay& under_way, Standing& standing)
         return row ? row->posted_minor - row->held_minor : 0;
     };
     standing.guarantee_minor = own(standing.agent, guarantee_purpose);
-    standing.banks.clear();
+    std::vector<Balances> invariants(2);  // Each must sum to zero: the positions, the due amounts, and every account with its mirror.
     for (const NodeId bank : banks_of(view)) {
         const std::string clearing = events::clearing_account(bank, currency);
         const auto open = under_way.of(bank, clearing);
@@ -94,7 +87,14 @@ void read(const view::View& view, const UnderWay& under_way, Standing& standing)
         }
         one.owes_fund_minor = own(bank, debt_purpose);
         standing.banks.push_back(one);
+        const std::string money = events::money_account(standing.agent, bank, currency),
+                          mirror = events::mirror_account(standing.agent, bank, currency);
+        invariants[0].emplace_back(clearing, one.owes_minor);
+        invariants[1].emplace_back(events::due_account(standing.agent, bank, currency), one.due_minor);
+        invariants.push_back({{money, decided(standing.agent, money)}, {mirror, decided(bank, mirror)}});
     }
+    for (const Balances& balances : invariants)
+        if (standing.imbalance.empty()) standing.imbalance = imbalance_of(balances, currency);
 }
 
 }  // namespace
@@ -150,27 +150,20 @@ NodeId agent_of(const view::View& view) {
     return {};
 }
 
+view::PaymentTest settlement_payments_in(Currency currency) {
+    return [currency](const events::Payment& payment) {
+        return types::is_settlement_type(payment.type) &&
+               std::ranges::any_of(payment.legs, [&](const events::Leg& leg) { return leg.amount.currency == currency; });
+    };
+}
+
 std::optional<Standing> standing_of(const view::View& view, Currency currency) {
     Standing standing{currency, agent_of(view), {}, view.last_hlc()};
     if (standing.agent.empty() || !cleared(view).contains(currency)) return std::nullopt;
     UnderWay under_way;
-    for (const base::Xid& xid : view.open_transactions())
-        if (const auto tx = view.find(xid)) under_way.add(*tx);
-    standing.closing = under_way.closing;
-    // A branch that was forced against the decision is finished, but its balances are wrong, so the decision is counted instead. Otherwise,
-    // an amount that a window already includes would fall due again.
-    for (const base::Xid& xid : forced(view))
-        if (const auto tx = view.find(xid); tx && !tx->open()) under_way.add(*tx);
+    for (const view::TransactionPtr& tx : view::provisional_payments(view)) under_way.add(*tx);
     read(view, under_way, standing);
-    if (sum_of(standing) == 0) return standing;
-    // The same applies to forgotten heuristic outcomes, except those of windows. A window changes no position, and a later window includes
-    // whatever it left open.
-    const auto known = forced(view);
-    for (std::size_t i = 0; i < view.size(); ++i)
-        if (const view::Transaction& tx = view.at(i); !tx.open() && tx.heuristic != events::Heuristic::none && !known.contains(tx.xid))
-            if (!tx.payment || tx.payment->type != events::window_type) under_way.add(tx);
-    read(view, under_way, standing);
-    standing.apart = sum_of(standing) != 0;
+    standing.provisional = view::provisional_payment(view, settlement_payments_in(currency));
     return standing;
 }
 

@@ -16,8 +16,10 @@ struct Window {
     base::Xid closed_by, settled_by;               // the payments that closed and settled it
 };
 
-// The windows whose payments are in this view, oldest first.
-std::vector<Window> windows_of(const view::View& view, Currency currency);
+// The payments in this view that close or settle windows.
+std::vector<view::TransactionPtr> clearing_payments(const view::View& view);
+// The windows that such payments have closed in the standing's currency, oldest first.
+std::vector<Window> windows_of(const std::vector<view::TransactionPtr>& payments, const Standing& standing);
 
 // The gross customer flows between banks since the last settled window. Empty if they do not add up to the banks' positions, which happens
 // when the view no longer has all of these payments.

@@ -38,7 +38,7 @@ bool is_usual_purpose(std::string_view purpose) {
 
 bool is_settlement_type(std::string_view type) {
     return type == events::window_type || type == events::settlement_type || type == events::funding_type || type == "guarantee-funding" ||
-           type == "guarantee-cover" || type == "guarantee-repayment";
+           type == "guarantee-cover" || type == "guarantee-repayment" || events::repairs_books(type);
 }
 
 }  // namespace indoubt::types

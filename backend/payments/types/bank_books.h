@@ -18,7 +18,7 @@ bool is_for_authorisations(std::string_view purpose);
 // Whether it is a settlement purpose, or another that the built-in types use.
 bool is_usual_purpose(std::string_view purpose);
 
-// The types for closing a window, settlement, settlement funding and the guarantee fund.
+// The types for closing a window, settlement, settlement funding, the guarantee fund, corrections and adjustments.
 bool is_settlement_type(std::string_view type);
 
 // A top-up goes to a wallet, and a withdrawal comes from one.

@@ -36,6 +36,8 @@ constexpr TypeWords type_words[] = {
     {"guarantee-funding", translatable("Guarantee fund contribution"), translatable("paid into the guarantee fund")},
     {"guarantee-cover", translatable("Guarantee fund cover"), translatable("paid by the guarantee fund")},
     {"guarantee-repayment", translatable("Guarantee fund repayment"), translatable("repaid to the guarantee fund")},
+    {"settlement.correction", translatable("Settlement correction"), translatable("corrected between banks")},
+    {"settlement.adjustment", translatable("Settlement adjustment"), translatable("adjusted between banks")},
 };
 
 // ISO 20022, external return reason codes.

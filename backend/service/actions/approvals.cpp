@@ -52,7 +52,7 @@ Result<NodeId> Approvals::write(events::NoteFacts facts, events::Evidence eviden
     auto node = write_down(m_host, m_payment.xid, &m_payment, note);
     if (!node) return node;
     m_serializer.record_note(m_host, m_payment, note);
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     return node;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 #include <condition_variable>
 #include <deque>
+#include <functional>
 #include <mutex>
 #include <string>
 #include <unordered_map>
@@ -24,8 +25,9 @@ class OnceTable {
 
     // `work` of the first call with this key; every later one gets its answer, or waits for it while it is at work. The key of
     // another request is refused: what was asked for must not be taken for done.
+    // `is_complete` is asked after `work` has succeeded. If it says no, the answer is not kept.
     template <class Work>
-    Answer run(const std::string& key, const std::string& request, const Work& work) {
+    Answer run(const std::string& key, const std::string& request, const Work& work, const std::function<bool()>& is_complete = {}) {
         if (key.empty()) return first_reply(work());
         {
             std::unique_lock lock(m_mutex);
@@ -43,7 +45,7 @@ class OnceTable {
         base::Result<std::string> reply = work();
         {
             std::lock_guard lock(m_mutex);
-            if (is_final(reply)) {
+            if (is_final(reply) && (!reply || !is_complete || is_complete())) {
                 Entry& entry = m_entries[key];
                 entry.done = true;
                 entry.answer = {reply};

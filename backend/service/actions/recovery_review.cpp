@@ -65,7 +65,7 @@ Result<> RecoveryReview::accept(const std::vector<std::string>& ids, const Reque
     const auto note = signed_note_of(by, {});
     if (!note) return note.error();
     const std::lock_guard lock(m_mutex);
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     auto items = recovery_items(m_host, 0);
     for (const std::string& id : ids)
         if (std::ranges::none_of(items, [&id](const OpenItem& item) { return item.shown.id == id; }))
@@ -103,7 +103,7 @@ Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note)
     } else {
         done = settle(item.shown.kind == Kind::restore ? events::Safeguard::Kind::restore : events::Safeguard::Kind::loss, item.node);
     }
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     return done;
 }
 

@@ -9,10 +9,12 @@
 #include "events/alert_names.h"
 #include "events/notes.h"
 #include "net/security/files.h"
+#include "service/history/forced_attempts.h"
 #include "service/history/payment_history.h"
 #include "service/host/act_parts.h"
 #include "storage/read_model/actions.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -62,10 +64,11 @@ Text written_change(const rules::ChannelsChange& change) {
 
 }  // namespace
 
-AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag, RiskControl* risk)
+AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag, RiskControl* risk, const SettlementScheduler* settlement)
     : m_host(host),
       m_lag(lag),
       m_risk(risk),
+      m_settlement(settlement),
       m_path(host.data_file(rules::book_file)),
       m_notified_path(host.data_file(rules::notified_file)),
       m_started_ns(host.now_ns()),
@@ -171,7 +174,7 @@ void AlertEvaluator::run() {
 
 void AlertEvaluator::judge() {
     Hub& hub = m_host.hub();
-    hub.catch_up();
+    hub.refresh();
     const std::int64_t notified = hub.watermark();  // read first, so that the payments include all that ended by then
     auto changed = hub.take_changed_payments();
     // On a gateway that was primary before, an earlier evaluator has taken some of the changes.
@@ -188,12 +191,14 @@ void AlertEvaluator::judge() {
         notify(*request, configured_channels());
     for (const auto& payment : changed) {
         const auto news = m_ends.look(*payment);
+        const bool has_just_ended = news == rules::PaymentEnds::News::over && payment->ended_hlc >= m_started_ns;
+        if (!payment->open() && view::is_pending(*payment) && (has_just_ended || payment->ended_hlc < m_started_ns))
+            m_uncounted.insert(payment->xid);
+        else if (view::is_final(*payment) && (m_uncounted.erase(payment->xid) > 0 || has_just_ended))
+            m_totals.add(*payment);
         if (news == rules::PaymentEnds::News::known) continue;
         for (auto& [name, kept] : m_gauges) rules::tell(kept.gauge, news, *payment);
-        if (news == rules::PaymentEnds::News::over && payment->ended_hlc >= m_started_ns) {
-            m_totals.add(*payment);
-            m_failures.add(*payment);
-        }
+        if (has_just_ended) m_failures.add(*payment);
     }
     for (const auto& event : turned_away) {
         const std::uint64_t payments = view::turned_away(event);
@@ -236,11 +241,14 @@ void AlertEvaluator::judge_schedule() {
 }
 
 void AlertEvaluator::judge_arrears() {
+    if (const std::lock_guard lock(m_mutex); !m_arrears.is_due(m_host.clock().now())) return;
+    // The other alerts must not wait while the history is read for the first time.
+    const auto missed = m_host.hub().forced_keys().has_history() ? missed_instalments(m_host) : base::unavailable({});
     const view::View view = m_host.hub().snapshot();
     std::lock_guard lock(m_mutex);
     if (m_gauges.contains(events::arrears_alert_rule)) return;  // A rule had this name before it was reserved.
     const bool fired_before = m_arrears.firing();
-    if (auto alert = m_arrears.update(view, m_host.today(), m_host.clock().now(), m_host.now_ns()))
+    if (auto alert = m_arrears.update(view, missed, m_host.today(), m_host.clock().now(), m_host.now_ns()))
         m_turns.push_back({std::move(*alert), configured_channels(), fired_before && m_arrears.firing()});
 }
 
@@ -269,7 +277,7 @@ Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
         lock.lock();
     }
     lock.unlock();
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     return base::Ok{};
 }
 
@@ -294,7 +302,7 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
     read_model::Snapshot* file = reading ? reading->file() : nullptr;
     const bool complete = file && (reading->caught_up() || reading->file_hlc() >= m_started_ns) &&
                           reading->checked(read_model::scan_actions(*file, {.topic = read_model::ActionTopic::alert}, take)).ok();
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     const auto known = m_host.hub().with_view([](const view::View& view) {
         std::map<std::string, std::int64_t> since_ns;
         for (const auto& row : view.alerts())

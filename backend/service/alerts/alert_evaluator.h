@@ -33,11 +33,13 @@
 namespace indoubt::operators {
 
 class RiskControl;
+class SettlementScheduler;
 
 class AlertEvaluator {
   public:
     // Rules are stored in the host's data directory. Without one, they are kept only in memory.
-    explicit AlertEvaluator(Host& host, const LagMonitor* lag = nullptr, RiskControl* risk = nullptr);
+    explicit AlertEvaluator(Host& host, const LagMonitor* lag = nullptr, RiskControl* risk = nullptr,
+                            const SettlementScheduler* settlement = nullptr);
     ~AlertEvaluator();
     AlertEvaluator(const AlertEvaluator&) = delete;
     AlertEvaluator& operator=(const AlertEvaluator&) = delete;
@@ -134,6 +136,7 @@ class AlertEvaluator {
     Host& m_host;
     const LagMonitor* const m_lag;
     RiskControl* const m_risk;
+    const SettlementScheduler* const m_settlement;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
     bool m_first_run = true, m_resumed = false;  // used only by the task
@@ -155,6 +158,7 @@ class AlertEvaluator {
     std::map<std::string, KnownImpact> m_impacts;  // of the alerts that are being notified
     std::map<std::string, Firing> m_firing;        // by name
     rules::Totals m_totals;
+    std::set<Xid> m_uncounted;                       // These payments have ended, but their result is pending.
     std::deque<events::Event> m_rejections;          // events about rejected payments, kept as long as a rule may need them
     std::deque<view::TransactionPtr> m_at_the_door;  // the latest rejected payments, for filtered rules that are added later
     std::int64_t m_watermark_ns = 0;

@@ -8,6 +8,7 @@
 #include "service/alerts/alert_evaluator.h"
 #include "service/history/payment_history.h"
 #include "service/payments/risk_control.h"
+#include "service/settlement/settlement_scheduler.h"
 
 namespace indoubt::operators {
 
@@ -32,6 +33,8 @@ rules::Findings AlertEvaluator::find_problems() {
     }
     if (Text summary = recovery_summary(m_host); !summary.empty())
         found.push_back({rules::checks::recovery, rules::whole_cluster, std::move(summary)});
+    for (auto& [currency, why] : m_settlement ? m_settlement->stops() : SettlementScheduler::Stops())
+        found.push_back({rules::checks::settlement, currency, std::move(why)});
     if (const auto lag_ns = m_host.history().lag_ns(); lag_ns && *lag_ns > history_lag_max_ns)
         found.push_back({rules::checks::history_lag, rules::whole_cluster,
                          msg("the payment history is %1 behind, so searches and reports are incomplete", base::duration_text(*lag_ns))});

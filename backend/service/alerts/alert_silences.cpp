@@ -73,7 +73,7 @@ Result<> AlertEvaluator::remove_silence(const std::string& alert, const events::
 Result<rules::Acknowledgement> AlertEvaluator::acknowledge(const std::string& alert, const events::OperatorNote& by) {
     if (auto size = fits("alert", alert, base::limits::text_bytes_max); !size) return size.error();
     Hub& hub = m_host.hub();
-    hub.catch_up();
+    hub.refresh();
     const std::int64_t watermark = hub.watermark();
     const view::View view = hub.snapshot();
     const std::int64_t now = std::max(watermark, view.last_hlc());

@@ -3,10 +3,12 @@
 #pragma once
 #include "indoubt/v1/recovery.pb.h"
 #include "service/actions/recovery_review.h"
+#include "service/settlement/settlement_scheduler.h"
 
 namespace indoubt::operators {
 
 Result<> get_recovery(Host& host, std::uint64_t limit, v1::Recovery& reply);
-Result<> accept_recovery(Host& host, RecoveryReview& review, const v1::AcceptRecoveryRequest& request, v1::Recovery& reply);
+Result<> accept_recovery(Host& host, RecoveryReview& review, SettlementScheduler& settlement, const v1::AcceptRecoveryRequest& request,
+                         v1::Recovery& reply);
 
 }  // namespace indoubt::operators

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The handlers of GetPositions and Settle.
+#include <algorithm>
+
 #include "base/text.h"
+#include "service/access/permissions.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "service/grpc/handlers.h"
 #include "service/host/act_parts.h"
 #include "service/settlement/positions.h"
+#include "storage/disk/directory_files.h"
 #include "wire/by_fields.h"
 
 namespace indoubt::operators {
@@ -17,8 +21,21 @@ static_assert([] {
     return same_number(set_agent, v1::SETTLEMENT_ACTION_AGENT) && same_number(fund, v1::SETTLEMENT_ACTION_FUND) &&
            same_number(set_cap, v1::SETTLEMENT_ACTION_CAP) && same_number(close_window, v1::SETTLEMENT_ACTION_CLOSE_WINDOW) &&
            same_number(settle, v1::SETTLEMENT_ACTION_SETTLE) && same_number(set_credit_line, v1::SETTLEMENT_ACTION_CREDIT) &&
-           same_number(pay_guarantee, v1::SETTLEMENT_ACTION_GUARANTEE) && same_number(repay_guarantee, v1::SettlementAction_MAX);
+           same_number(pay_guarantee, v1::SETTLEMENT_ACTION_GUARANTEE) && same_number(repay_guarantee, v1::SETTLEMENT_ACTION_REPAY) &&
+           same_number(adjust, v1::SettlementAction_MAX);
 }());
+
+Result<> authorise_adjustment(Host& host, const Users& users, const Caller& caller, SettlementOrder& order) {
+    if (order.actor.empty()) return actor_missing();
+    if (auto allowed = authorise(users, caller, {Right::administer}); !allowed) return allowed;
+    if (auto known = host.settings().check(storage::users_file); !known) return known;  // It has the thresholds.
+    const std::int64_t minor = order.amount_minor.value_or(0);
+    order.by_authenticated = !caller.owner;
+    order.needs_approval = std::ranges::any_of(users.seen_by(caller).second_above, [&](const events::Amount& limit) {
+        return limit.currency.code() == order.currency && (minor > limit.minor || minor < -limit.minor);
+    });
+    return base::Ok{};
+}
 
 }  // namespace
 
@@ -29,11 +46,12 @@ grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v
     return covered(host, reply);
 }
 
-grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const v1::SettleRequest& request, v1::SettleReply& reply) {
+Result<> order_settlement(Host& host, SettlementScheduler& scheduler, const Users& users, const Caller& caller,
+                          const v1::SettleRequest& request, v1::SettleReply& reply) {
     const auto note = note_of(requester_of(request), msg("set up settlement"));
-    if (!note) return to_status(note.error());
+    if (!note) return note.error();
     if (!v1::SettlementAction_IsValid(request.action()) || request.action() == v1::SETTLEMENT_ACTION_UNSPECIFIED)
-        return to_status(base::invalid_argument(msg("action: must be agent, fund, cap, close window, settle, credit, guarantee or repay")));
+        return base::invalid_argument(msg("action: must be agent, fund, cap, close window, settle, credit, guarantee, repay or adjust"));
     SettlementOrder asked{.action = static_cast<SettlementOrder::Action>(request.action()),
                           .currency = request.amount().currency(),
                           .cover = request.cover(),
@@ -42,11 +60,15 @@ grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const 
     if (request.has_amount()) asked.amount_minor = request.amount().minor();
     if (asked.needs_bank()) {
         const auto bank = node_named(request.bank(), "bank");
-        if (!bank) return to_status(bank.error());
+        if (!bank) return bank.error();
         asked.bank = *bank;
     }
+    if (asked.action == SettlementOrder::Action::adjust) {
+        asked.account = request.account();
+        if (const auto allowed = authorise_adjustment(host, users, caller, asked); !allowed) return allowed.error();
+    }
     const auto made = scheduler.execute(asked);
-    if (!made) return to_status(made.error());
+    if (!made) return made.error();
     rpcs::SettleResult result;
     for (const SettlementPayment& payment : *made) {
         result.payments.push_back(
@@ -55,7 +77,8 @@ grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const 
             result.payments.back().lacking.push_back(position_of(host.hub().snapshot(), bank, payment.amount.currency));
     }
     wire::to_generated(result, reply);
-    return covered(host, reply);
+    cover(host, *reply.mutable_coverage());
+    return base::Ok{};
 }
 
 }  // namespace indoubt::operators

@@ -3,6 +3,7 @@
 
 #include <grpcpp/impl/codegen/proto_utils.h>
 
+#include <algorithm>
 #include <memory>
 
 #include "base/check.h"
@@ -71,13 +72,20 @@ grpc::ServerGenericBidiReactor* UnaryCalls::start(const google::protobuf::Method
     return new Reactor(m_components, m_routes.at(method.input_type()), method, context);
 }
 
+// Settle succeeds even if one of its payments was aborted or is unresolved. A retry must then learn that payment's present result.
+static bool is_complete(const google::protobuf::Message& reply) {
+    const auto* settled = dynamic_cast<const v1::SettleReply*>(&reply);
+    return !settled || std::ranges::all_of(settled->payments(), [](const auto& one) { return one.outcome() == v1::OUTCOME_COMMIT; });
+}
+
 grpc::Status UnaryCalls::run_once(const Message& request, const std::string& key, const std::string& actor, const Caller& caller,
                                   Message& reply, const std::function<Result<>()>& change) {
     const std::string scoped_key = key.empty() ? key : request.GetDescriptor()->name() + "/" + key;
-    const auto answer = m_once.run(scoped_key, key.empty() ? key : request.SerializeAsString(), [&]() -> Result<std::string> {
+    const auto work = [&]() -> Result<std::string> {
         if (const Result<> done = change(); !done) return done.error();
         return reply.SerializeAsString();
-    });
+    };
+    const auto answer = m_once.run(scoped_key, key.empty() ? key : request.SerializeAsString(), work, [&] { return is_complete(reply); });
     if (answer.refused) m_components.refusals.write(attempt_of(request), actor, caller.owner, answer.reply.error().message);
     if (!answer.reply) return to_status(answer.reply.error());
     reply.ParseFromString(*answer.reply);

@@ -15,6 +15,6 @@ rpcs::BankPosition position_of(const view::View& view, const clearing::BankStand
 Result<rpcs::PositionList> current_positions(Host& host, const std::string& filter_text);
 
 // The most recent closed windows, oldest first.
-std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, base::Currency currency);
+std::vector<clearing::Window> closed_windows(Host& host, const clearing::Standing& standing);
 
 }  // namespace indoubt::operators

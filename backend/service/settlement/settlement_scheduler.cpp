@@ -14,6 +14,7 @@
 #include "payments/clearing/accounts.h"
 #include "payments/clearing/payments.h"
 #include "payments/clearing/standing.h"
+#include "payments/types/bank_books.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/chain.h"
 #include "service/accounts/client_legs.h"
@@ -23,7 +24,9 @@
 #include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
 #include "service/settlement/positions.h"
+#include "service/settlement/stops.h"
 #include "view/fold/accounts/account_line.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -41,15 +44,6 @@ Result<events::Amount> amount_to_move(const SettlementOrder& order) {
     if (!currency) return in_field("amount", currency.error());
     if (order.amount_minor.value_or(0) <= 0) return base::invalid_argument(msg("amount: must be greater than zero"));
     return events::Amount{*order.amount_minor, *currency};
-}
-
-// The idempotency key of the payment that an operator action makes. An action without a key makes a new payment each time.
-Result<std::string> key_of_order(const std::string& kind, const SettlementOrder& order, std::int64_t now_ns) {
-    static std::atomic<std::uint64_t> count{0};
-    if (order.note.idempotency_key.empty()) return kind + std::to_string(now_ns) + "/" + std::to_string(++count);
-    if (auto fit = fits("idempotency_key", order.note.idempotency_key, base::limits::text_bytes_max - kind.size()); !fit)
-        return fit.error();
-    return kind + order.note.idempotency_key;
 }
 
 // Settlement finds its accounts by their names.
@@ -78,6 +72,14 @@ const Progress* first_unpaid(const SettlementPayments& made) {
     return nullptr;
 }
 
+// Empty if the step has succeeded.
+Text failure_of(const Result<>& done, const SettlementPayments& made) {
+    const Progress* unpaid = first_unpaid(made);
+    if (done && !unpaid) return {};
+    const Text& why = done ? unpaid->text : done.error().message;
+    return why.empty() ? msg("its payment is not decided yet") : why;
+}
+
 // Positions are computed from the balances of all banks.
 Result<> require_all_banks(Host& host) {
     return require_reachable(host, [](const view::NodeRow& row) { return !row.coordinator; });
@@ -96,7 +98,7 @@ void SettlementScheduler::open_missing() {
 
 Result<> SettlementScheduler::open_accounts(NodeId agent, const events::OperatorNote& by) {
     std::lock_guard turn(m_turn);
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     const auto missing = m_host.hub().with_view([&](const view::View& view) { return clearing::missing_accounts(view, agent); });
     m_admission.cleared().hold(true);
     Result<> done = base::Ok{};
@@ -109,7 +111,7 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
         if (done) done = await_second_copy(m_host, node);
         if (!done) break;
     }
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     m_admission.cleared().hold(false);
     return done;
 }
@@ -127,6 +129,39 @@ Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNot
     return open_accounts(agent, by);
 }
 
+// The idempotency key of the payment that an operator action makes. An action without a key makes a new payment each time.
+Result<std::string> SettlementScheduler::key_of_order(const std::string& kind, const SettlementOrder& order) {
+    static std::atomic<std::uint64_t> count{0};
+    if (order.note.idempotency_key.empty()) return kind + std::to_string(m_host.now_ns()) + "/" + std::to_string(++count);
+    if (auto fit = fits("idempotency_key", order.note.idempotency_key, base::limits::text_bytes_max - kind.size()); !fit)
+        return fit.error();
+    return kind + order.note.idempotency_key;
+}
+
+bool SettlementScheduler::has_paid(const std::string& key) {
+    const auto known = payment_with_key(m_host, key);
+    return known && *known && view::may_have_paid(**known);
+}
+
+// An attempt that no view shows yet leaves its key unspent, so a repetition gets the same key, and the coordinator pays only one.
+Result<bool> SettlementScheduler::is_unspent(const std::string& key, std::int64_t cut_hlc) {
+    const auto holder = holder_of_key(m_host, key);
+    if (!holder) return holder.error();
+    const view::Transaction* used = holder->get();
+    if (used && types::is_settlement_type(used->payment->type) && (!view::is_final(*used) || used->ended_hlc > cut_hlc))
+        return base::unavailable(msg("payment %1 has changed the balances meanwhile; try again", used->xid.short_text()));
+    return used == nullptr;
+}
+
+Result<std::string> SettlementScheduler::unspent_key(const std::string& key, std::int64_t cut_hlc) {
+    for (int number = 1;; ++number) {
+        std::string candidate = number == 1 ? key : key + "-" + std::to_string(number);
+        const auto unspent = is_unspent(candidate, cut_hlc);
+        if (!unspent) return unspent.error();
+        if (*unspent) return candidate;
+    }
+}
+
 Progress SettlementScheduler::pay(events::Payment payment, const std::string& actor) {
     payment.by = actor;
     const auto made = std::make_shared<const events::Payment>(std::move(payment));
@@ -142,28 +177,35 @@ Result<> SettlementScheduler::close(const clearing::Standing& standing, const st
     const auto due = standing.not_yet_due();
     if (due.empty()) return base::Ok{};
     const std::string day = events::date_text(m_host.today());
-    int next = 1;
-    for (const clearing::Window& window : closed_windows(m_host, standing.agent, standing.currency))
+    int next = 1;  // The search starts with the latest window, so that it is noticed if the positions do not include that one yet.
+    for (const clearing::Window& window : closed_windows(m_host, standing))
         if (window.number.starts_with(clearing::window_number(day, 0).substr(0, 8)))
-            next = static_cast<int>(std::strtol(window.number.c_str() + 8, nullptr, 10)) + 1;
-    if (next > windows_a_day)
-        return base::failed_precondition(msg("the limit of 99 windows a day is reached; the next one can be closed tomorrow"));
-    const std::string number = clearing::window_number(day, next);
-    auto payment = clearing::close_window(standing.agent, standing.currency, number, due, standing.cut_hlc);
-    const events::Amount amount = payment.amount;
-    const Progress closed = pay(std::move(payment), actor);
-    if (closed.xid.empty()) return closed.error();
-    made.push_back({closed, amount, number});
-    return base::Ok{};
+            next = static_cast<int>(std::strtol(window.number.c_str() + 8, nullptr, 10));
+    for (; next <= windows_a_day; ++next) {
+        const std::string number = clearing::window_number(day, next);
+        auto payment = clearing::close_window(standing.agent, standing.currency, number, due, standing.cut_hlc);
+        const auto unspent = is_unspent(payment.idempotency_key, standing.cut_hlc);
+        if (!unspent) return unspent.error();
+        if (!*unspent) continue;
+        const events::Amount amount = payment.amount;
+        const Progress closed = pay(std::move(payment), actor);
+        if (closed.xid.empty()) return closed.error();
+        made.push_back({closed, amount, number});
+        return base::Ok{};
+    }
+    return base::failed_precondition(msg("the limit of 99 windows a day is reached; the next one can be closed tomorrow"));
 }
 
 Result<> SettlementScheduler::settle(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made) {
     const auto due = standing.due();
     if (due.empty()) return base::Ok{};
-    const auto closed = closed_windows(m_host, standing.agent, standing.currency);
+    const auto closed = closed_windows(m_host, standing);
     if (closed.empty())
         return base::unavailable(msg("cannot determine from the log of node %1 which window is due; try again", standing.agent.name()));
     auto payment = clearing::settle(standing.agent, standing.currency, closed.back().number, due);
+    const auto key = unspent_key(payment.idempotency_key, standing.cut_hlc);
+    if (!key) return key.error();
+    payment.idempotency_key = *key;
     const events::Amount amount = payment.amount;
     const Progress paid = pay(std::move(payment), actor);
     if (paid.xid.empty()) return paid.error();
@@ -213,7 +255,7 @@ Result<> SettlementScheduler::fund(const SettlementOrder& order, SettlementPayme
     const auto amount = amount_to_move(order);
     if (!amount) return amount.error();
     const Currency currency = amount->currency;
-    const auto key = key_of_order("funding/", order, m_host.now_ns());
+    const auto key = key_of_order("funding/", order);
     if (!key) return key.error();
     const auto at_agent = own_account(m_host, agent, "outside", currency), at_bank = own_account(m_host, bank, "outside", currency);
     if (!at_agent || !at_bank) return at_agent ? at_bank.error() : at_agent.error();
@@ -228,20 +270,17 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     if (!amount) return amount.error();
     const Currency currency = amount->currency;
     if (auto heard = require_reachable(m_host, bank); !heard) return heard;
-    m_host.hub().catch_up();
-    const auto view = m_host.hub().snapshot();
-    if (clearing::agent_of(view).empty()) return not_set_up();
-    const auto standing = clearing::standing_of(view, currency);
+    // A deposit depends on no balance, and a compensation may need it.
+    const auto view = bank.empty() ? current_view(m_host) : view_for_decision(m_host, clearing::settlement_payments_in(currency));
+    if (!view) return view.error();
+    if (clearing::agent_of(*view).empty()) return not_set_up();
+    const auto standing = clearing::standing_of(*view, currency);
     if (!standing) return base::failed_precondition(msg("there are no accounts in %1", currency.code()));
-    const auto key = key_of_order("guarantee/", order, m_host.now_ns());
+    const auto key = key_of_order("guarantee/", order);
     if (!key) return key.error();
     if (!bank.empty()) {
-        const auto paid_before = [&] {  // a retry gets the first answer, although the debt is now smaller
-            const auto known = payment_with_key(m_host, *key);
-            return known && *known && view::booked_outcome(**known) != events::Outcome::abort;
-        };
         const events::Amount owed{standing->bank(bank) ? standing->bank(bank)->owes_fund_minor : 0, currency};
-        if (amount->minor > owed.minor && !paid_before())
+        if (amount->minor > owed.minor && !has_paid(*key))  // A retry gets the first answer, although the debt is now smaller.
             return base::failed_precondition(msg("%1 owes the guarantee fund only %2", bank.name(), base::text(owed, true)));
     }
     const auto accounts = guarantee(standing->agent, currency, bank.empty() ? std::vector<NodeId>() : std::vector{bank});
@@ -285,7 +324,7 @@ Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
     if (auto sent = m_host.set_account(keeper, account, settings, by, std::move(first.callback)); !sent) return sent.error();
     auto done = await_answer(first.future, keeper, order_answer_most);
     if (done) done = await_second_copy(m_host, keeper);
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     return done;
 }
 
@@ -306,6 +345,8 @@ Result<> SettlementScheduler::dispatch(const SettlementOrder& order, SettlementP
             return pay_to_guarantee({}, order, made);
         case SettlementOrder::Action::repay_guarantee:
             return pay_to_guarantee(order.bank, order, made);
+        case SettlementOrder::Action::adjust:
+            return adjust(order, made);
     }
     return base::Ok{};
 }
@@ -338,6 +379,7 @@ void SettlementScheduler::by_itself() {
     const int minute = minute_of_day(now), before = static_cast<int>(std::exchange(m_minute, minute));
     if (m_host.hub().with_view(clearing::agent_of).empty()) return;
     open_missing();
+    find_stops();
     const bool its_hour = std::any_of(std::begin(closes_at), std::end(closes_at), [&](int at) { return before < at && at <= minute; });
     {
         std::lock_guard turn(m_turn);
@@ -354,14 +396,12 @@ void SettlementScheduler::by_itself() {
 // No caller waits for the answer, so a failure is written to the audit log. Requires m_turn.
 void SettlementScheduler::close_by_itself(bool first_try) {
     m_close_at_ns = m_host.now_ns() + again_after_ns;
-    const auto view = view_to_act_on();
     std::erase_if(m_unclosed, [&](Currency currency) {
         SettlementPayments made;
-        const auto done = view ? carry_out_in(*view, currency, Step::close, {}, made) : Result<>(view.error());
-        const auto* unpaid = first_unpaid(made);
-        if (done && !unpaid) return true;
-        if (!first_try) return false;
-        const Text why = cut_to(done ? unpaid->text : done.error().message, base::limits::reason_bytes_max);
+        const auto done = carry_out_in(currency, Step::close, {}, made);
+        const Text why = cut_to(failure_of(done, made), base::limits::reason_bytes_max);
+        note_attempt(currency, Step::close, why);
+        if (why.empty() || !first_try) return why.empty();
         const auto note = daemon_note(msg("put off closing the window in %1", currency.code()), why);
         (void)write_down(m_host, {}, nullptr, note);  // nothing is logged if no node is up
         return false;
@@ -370,20 +410,37 @@ void SettlementScheduler::close_by_itself(bool first_try) {
 
 Result<view::View> SettlementScheduler::view_to_act_on() {
     if (auto heard = require_all_banks(m_host); !heard) return heard.error();
-    if (!m_host.hub().catch_up()) return base::unavailable(msg("the cluster is busy and the positions may be out of date; try again"));
-    auto view = m_host.hub().snapshot();
-    if (clearing::agent_of(view).empty()) return not_set_up();
+    auto view = current_view(m_host);
+    if (view && clearing::agent_of(*view).empty()) return not_set_up();
     return view;
 }
 
-Result<> SettlementScheduler::carry_out_in(const view::View& view, Currency currency, Step step, const SettlementOrder& order,
-                                           SettlementPayments& made) {
-    const auto standing = clearing::standing_of(view, currency);
-    if (!standing) return base::Ok{};
-    if (standing->closing)
-        return base::unavailable(msg("closing or settling a window in %1 is still in progress; try again", currency.code()));
-    if (standing->apart)
-        return base::failed_precondition(msg("the positions in %1 do not sum to zero: a bank has lost records", currency.code()));
+Result<clearing::Standing> SettlementScheduler::checked_standing(Currency currency) {
+    if (auto heard = require_all_banks(m_host); !heard) return heard.error();
+    const auto view = view_for_decision(m_host, clearing::settlement_payments_in(currency));
+    if (!view) {
+        base::Error error = view.error();
+        error.message = msg("settlement in %1 waits: %2", currency.code(), error.message);
+        return error;
+    }
+    const auto standing = clearing::standing_of(*view, currency);
+    if (!standing) return not_set_up();
+    if (auto checked = check_settlement(*view, *standing, open_corrections(m_host)); !checked) return checked.error();
+    return *standing;
+}
+
+void SettlementScheduler::note_attempt(Currency currency, Step step, const Text& failure) {
+    const std::int64_t now_ns = m_host.now_ns();
+    const std::lock_guard lock(m_stops_mutex);
+    if (failure.empty()) return void(m_failures.erase({currency, step}));
+    Failure& known = m_failures.try_emplace({currency, step}, Failure{now_ns}).first->second;
+    known.why = failure;
+    known.lasts = now_ns - known.since_ns >= again_after_ns / 2;  // The time of an attempt is taken at its end.
+}
+
+Result<> SettlementScheduler::carry_out_in(Currency currency, Step step, const SettlementOrder& order, SettlementPayments& made) {
+    const auto standing = checked_standing(currency);
+    if (!standing) return standing.error();
     if (step == Step::close) return close(*standing, order.actor, made);
     const auto covered = cover_lack(*standing, order, made);
     if (!covered) return covered.error();
@@ -397,12 +454,17 @@ Result<> SettlementScheduler::carry_out(Step step, const SettlementOrder& order,
     const auto view = view_to_act_on();
     if (!view) return view.error();
     std::optional<base::Error> failed;
-    for (const Currency currency : clearing::cleared(*view))
-        if (auto done = carry_out_in(*view, currency, step, order, made); !done && !failed) failed = done.error();
-    m_host.hub().catch_up();
+    for (const Currency currency : clearing::cleared(*view)) {
+        SettlementPayments own;
+        const Result<> done = carry_out_in(currency, step, order, own);
+        if (!done && !failed) failed = done.error();
+        // A window that an operator fails to close is not retried, so that failure cannot last.
+        if (const Text why = failure_of(done, own); why.empty() || step == Step::settle) note_attempt(currency, step, why);
+        made.insert(made.end(), own.begin(), own.end());
+    }
+    m_host.hub().refresh();
     if (step == Step::close && !failed && !first_unpaid(made)) m_unclosed.clear();  // an operator has closed the postponed window
-    if (failed && !made.empty())
-        return base::Error{failed->code, msg("%1. The rest was not affected: check the positions", failed->message)};
+    if (failed && !made.empty()) failed->message = msg("%1. The rest was not affected: check the positions", failed->message);
     if (failed) return *failed;
     if (step == Step::settle && !first_unpaid(made)) m_again_at_ns = 0;
     return base::Ok{};

@@ -3,9 +3,11 @@
 // If a bank cannot pay, settlement is retried every five minutes. Every step is an ordinary payment (payments/clearing/payments.h), so this
 // class has no durable state. Calls wait for payments and must run on a worker.
 #pragma once
+#include <map>
 #include <mutex>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "base/periodic_task.h"
 #include "payments/clearing/guarantee.h"
@@ -24,7 +26,8 @@ struct SettlementOrder {
         settle,
         set_credit_line,
         pay_guarantee,
-        repay_guarantee
+        repay_guarantee,
+        adjust
     };
     Action action = Action::settle;
     NodeId bank = {};  // only if needs_bank()
@@ -33,8 +36,13 @@ struct SettlementOrder {
     bool cover = false;         // settle: the guarantee fund first pays what the banks lack, up to the amount if there is one
     std::string actor = {};     // the author of the payments; may be empty
     events::OperatorNote note = {};
+    std::string account = {};     // adjust: the amount, which may be negative, is added to its balance
+    bool needs_approval = false;  // adjust: the amount is above the approval threshold
+    bool by_authenticated = false;
 
-    bool needs_bank() const { return action != Action::close_window && action != Action::settle && action != Action::pay_guarantee; }
+    bool needs_bank() const {
+        return action != Action::close_window && action != Action::settle && action != Action::pay_guarantee && action != Action::adjust;
+    }
 };
 
 // A payment that a SettlementOrder has made.
@@ -53,6 +61,12 @@ class SettlementScheduler {
     void stop() { m_task.stop(); }
 
     Result<SettlementPayments> execute(const SettlementOrder& order);
+    // Books the correction of a review item (stops.h) at each bank that needs it. After a failure it can be repeated.
+    Result<> correct(const std::string& item, bool as_paid, const events::OperatorNote& by);
+
+    using Stops = std::map<std::string, Text>;  // by currency code
+    // Where settlement is stopped, as of a few seconds ago, or has failed again after a retry. Quick.
+    Stops stops() const;
 
   private:
     using Currency = base::Currency;
@@ -74,11 +88,23 @@ class SettlementScheduler {
     // Runs the step for every currency that needs it. A failure in one currency does not stop the others; the first error is returned.
     Result<> carry_out(Step step, const SettlementOrder& order, SettlementPayments& made);
     Result<view::View> view_to_act_on();
-    Result<> carry_out_in(const view::View& view, Currency currency, Step step, const SettlementOrder& order, SettlementPayments& made);
+    Result<clearing::Standing> checked_standing(Currency currency);
+    Result<> carry_out_in(Currency currency, Step step, const SettlementOrder& order, SettlementPayments& made);
+    void note_attempt(Currency currency, Step step, const Text& failure);  // empty: it has succeeded
     void close_by_itself(bool first_try);
     Result<> close(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made);
     Result<> settle(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made);
+    Result<> adjust(const SettlementOrder& order, SettlementPayments& made);
     Progress pay(events::Payment payment, const std::string& actor);
+
+    Result<std::string> key_of_order(const std::string& kind, const SettlementOrder& order);
+    bool has_paid(const std::string& key);  // or may have
+    // Whether a new payment can have the key. Fails if the key's payment has changed after `cut_hlc`, the time of the balances in use.
+    Result<bool> is_unspent(const std::string& key, std::int64_t cut_hlc);
+    Result<std::string> unspent_key(const std::string& key, std::int64_t cut_hlc);  // `key`, or else with "-2", "-3" and so on
+
+    void find_stops();
+    Stops firing_stops(const std::string& currency) const;  // empty: all currencies
 
     Host& m_host;
     PaymentAdmission& m_admission;
@@ -90,6 +116,15 @@ class SettlementScheduler {
     std::int64_t m_close_at_ns = 0;
     // When to retry the settlement of amounts that may still be due, also after a start; 0 if there are none. Guarded by m_turn.
     std::int64_t m_again_at_ns;
+
+    struct Failure {
+        std::int64_t since_ns = 0;
+        Text why = {};
+        bool lasts = false;  // It has failed again after the pause between automatic attempts.
+    };
+    mutable std::mutex m_stops_mutex;  // guards the next two members
+    std::optional<Stops> m_stops;      // empty while they are unknown
+    std::map<std::pair<Currency, Step>, Failure> m_failures;
     base::PeriodicTask m_task;
 };
 

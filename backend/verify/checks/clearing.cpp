@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks what banks owe each other. In a cleared payment, each bank's legs sum to zero with the leg at its clearing account, and the bank
-// books all of them or none. A window contains exactly the payments that were decided up to its cut and are in no earlier window. A
-// settlement leaves nothing due. A bank's balance at the agent matches its own record of that balance.
+// books all of them or none. A window contains exactly the payments that were decided up to its cut and are in no earlier window, except
+// that a payment that was forced against its decision is in the windows so far either once or not at all. A settlement leaves nothing due.
+// A bank's balance at the agent matches its own record of that balance.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -52,12 +53,13 @@ Index given_up_at(const Trace& trace, const Story& story) {
     return never;
 }
 
-// The first window and the first settlement after a clearing payment was given up. They include the amounts that it left open.
+// The first window and the first settlement after an adjustment, or after a clearing payment was given up. They include what it left open.
 std::set<const Story*> catching_up(const Trace& trace, const std::vector<std::pair<Index, const Story*>>& committed) {
     std::set<const Story*> found;
     for (const Story& story : trace.stories()) {
-        if (!story.payment || story.heuristics.empty() || !events::is_of_clearing(*story.payment)) continue;
-        const Index given_up = given_up_at(trace, story);
+        const bool adjusts = story.payment && story.payment->type == events::adjustment_type;
+        if (!adjusts && (!story.payment || story.heuristics.empty() || !events::is_of_clearing(*story.payment))) continue;
+        const Index given_up = adjusts ? story.events.front() : given_up_at(trace, story);
         std::set<std::string> types;
         for (const auto& [at, later] : committed)
             if (later->events.front() > given_up && events::is_of_clearing(*later->payment) &&
@@ -65,6 +67,44 @@ std::set<const Story*> catching_up(const Trace& trace, const std::vector<std::pa
                 found.insert(later);
     }
     return found;
+}
+
+// An operator can close such a payment with either result, and it is left out of the windows until then.
+bool is_disputed(const Story& story) {
+    const Outcome decided = committed_at(story) != never ? Outcome::commit : Outcome::abort;
+    return std::ranges::any_of(story.heuristics, [&](const Written& forced) { return forced.record->outcome != decided; });
+}
+
+void add_positions(Sums& sums, const Story& story, Currency currency, std::int64_t sign) {
+    for (const Leg& leg : story.payment->legs)
+        if (events::keeps_position(leg) && leg.amount.currency == currency) sums[{leg.node, currency}] += sign * leg.signed_minor();
+    std::erase_if(sums, [](const auto& one) { return one.second == 0; });
+}
+
+// The positions from each subset of the disputed payments. Empty if there are too many.
+std::set<Sums> disputed_sums(const Trace& trace, Currency currency) {
+    constexpr std::size_t sums_max = 4096;
+    std::set<Sums> all{Sums()};
+    for (const Story& story : trace.stories()) {
+        if (!counts(story) || events::is_of_clearing(*story.payment) || !is_disputed(story)) continue;
+        for (Sums sums : std::set(all)) {
+            add_positions(sums, story, currency, 1);
+            all.insert(std::move(sums));
+        }
+        if (all.size() > sums_max) return {};
+    }
+    return all;
+}
+
+// Each of `before` that is one of `possible` once `change` is added.
+std::set<Sums> possible_after(const std::set<Sums>& before, const Sums& change, const std::set<Sums>& possible) {
+    std::set<Sums> after;
+    for (Sums sums : before) {
+        for (const auto& [bank, minor] : change) sums[bank] += minor;
+        std::erase_if(sums, [](const auto& one) { return one.second == 0; });
+        if (possible.contains(sums)) after.insert(std::move(sums));
+    }
+    return after;
 }
 
 std::string named(const Story& story) { return events::best_reference(*story.payment); }
@@ -96,16 +136,18 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
     std::map<Currency, std::int64_t> cut;  // the time up to which payments belong to a window
     Sums due;
     const auto excused = catching_up(trace, committed);
+    std::map<Currency, std::set<Sums>> possible, included;  // what disputed payments can add, and what they may have added so far
     for (const auto& [at, story] : committed) {
         if (!events::is_of_clearing(*story->payment)) continue;
         // a partial trace does not show which payments the window must contain
-        const bool judged = trace.whole() && !excused.contains(story);
+        const Currency currency = story->payment->amount.currency;
+        if (included.try_emplace(currency, std::set{Sums()}).second) possible[currency] = disputed_sums(trace, currency);
+        const bool judged = trace.whole() && !excused.contains(story) && !possible[currency].empty();
         if (judged)
             finding.exercised();
         else
             finding.untraced();
         if (!trace.whole()) continue;
-        const Currency currency = story->payment->amount.currency;
         Sums stated;
         for (const Leg& leg : story->payment->legs)
             if (const NodeId bank = events::due_from(leg); !bank.empty()) stated[{bank, currency}] += leg.signed_minor();
@@ -118,15 +160,15 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
                                            bank.first.name()));
         } else {
             const std::int64_t until = events::cut_of(*story->payment);
-            Sums owed;
+            Sums unexplained = stated;
             for (const auto& [decided, other] : committed) {
                 const std::int64_t hlc = trace[decided].hlc;
                 if (hlc <= cut[currency] || hlc > until || !counts(*other) || events::is_of_clearing(*other->payment)) continue;
-                for (const Leg& leg : other->payment->legs)
-                    if (events::keeps_position(leg) && leg.amount.currency == currency) owed[{leg.node, currency}] += leg.signed_minor();
+                if (!is_disputed(*other)) add_positions(unexplained, *other, currency, -1);
             }
-            std::erase_if(owed, [](const auto& one) { return one.second == 0; });
-            if (judged && owed != stated)
+            const auto after = possible_after(included[currency], unexplained, possible[currency]);
+            included[currency] = judged && !after.empty() ? after : possible[currency];
+            if (judged && after.empty())
                 finding.broken(at, msg("%1 does not equal the sum of the payments up to its cut-off, each counted once", named(*story)));
             cut[currency] = until;
         }
@@ -138,7 +180,7 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
 
 void check_agent(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
-        if (!story.payment || committed_at(story) == never) continue;
+        if (!story.payment || committed_at(story) == never || events::repairs_books(story.payment->type)) continue;
         const auto at_agent = [](const Leg& leg) { return names(leg, "for-") || names(leg, "at-"); };
         if (std::none_of(story.payment->legs.begin(), story.payment->legs.end(), at_agent)) continue;
         if (!finding.can_judge(story)) continue;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "events/clearing_leg.h"
+#include "payments/clearing/corrections.h"
 #include "payments/clearing/guarantee.h"
 #include "payments/clearing/payments.h"
 #include "payments/clearing/standing.h"
@@ -62,10 +63,12 @@ void Treasurer::open_accounts(Means means) {
         if (tight) add(own_name(node, clearing::debt_purpose), AccountKind::own, 0);
         if (tight && node == agent) add(own_name(node, clearing::guarantee_purpose), AccountKind::own, money_minor);
         add(events::mirror_account(agent, node, euro), AccountKind::mirror, 0);
+        add(events::suspense_account(node, euro), AccountKind::mirror, 0);
         for (const NodeId bank : m_world->participants()) {
             if (node != agent) break;
             add(events::due_account(agent, bank, euro), AccountKind::mirror, 0);
-            add(events::money_account(agent, bank, euro), AccountKind::settlement, tight ? tight_money_minor : money_minor);
+            add(events::money_account(agent, bank, euro), AccountKind::settlement, 0);
+            lines.back().floor_minor = -(tight ? tight_money_minor : money_minor);  // Its mirror cannot be opened with a negative balance.
         }
         m_world->open_accounts(node, std::move(lines));
     }
@@ -87,11 +90,25 @@ void Treasurer::cover(const clearing::Standing& standing) {
     });
 }
 
+bool Treasurer::correct_dismissals(const view::View& view) {
+    std::vector<view::TransactionPtr> payments;
+    payments.reserve(view.size());
+    for (std::size_t i = 0; i < view.size(); ++i) payments.push_back(view.find(view.at(i).xid));
+    const auto open = clearing::uncorrected_dismissals(payments);
+    for (const clearing::Dismissal& dismissal : open)
+        for (const auto& [bank, postings] : dismissal.corrections(dismissal.payment->xid.counter % 2 == 0)) {
+            auto payment = std::make_shared<events::Payment>(dismissal.correction(postings));
+            payment->idempotency_key = dismissal.key(bank);
+            m_world->submit(std::move(payment), std::nullopt, [](const runtime::OutAnswer&) {});
+        }
+    return !open.empty();
+}
+
 void Treasurer::act() {
     const view::View view = seen_by(*m_world);
     if (!has_heard_of_all_starts(view, *m_world)) return;
     const auto standing = clearing::standing_of(view, euro);
-    if (!standing || standing->closing || standing->apart) return;
+    if (!standing || standing->provisional || correct_dismissals(view) || !standing->imbalance.empty()) return;
     const auto due = standing->due(), news = standing->not_yet_due();
     const NodeId agent = standing->agent;
     if (m_was_short && standing->guarantee_minor > 0 && !standing->lacking().empty()) {

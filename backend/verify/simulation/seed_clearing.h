@@ -2,6 +2,7 @@
 // Interbank clearing in a seeded run. In some runs, windows are closed and settled during the faults, and once more after all are repaired.
 #pragma once
 #include "verify/simulation/operators.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::clearing {
 struct Standing;
@@ -25,6 +26,7 @@ class Treasurer {
 
   private:
     void act();
+    bool correct_dismissals(const view::View& view);  // false: none awaits its correction
     void cover(const clearing::Standing& standing);
     World* m_world;
     Coverage* m_coverage;

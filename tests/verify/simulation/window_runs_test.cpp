@@ -198,6 +198,8 @@ class WindowRunsTest : public QObject {
 
         QCOMPARE(life.moved("C/for-A"), std::int64_t{-9'000});
         QCOMPARE(life.moved("C/due-A"), std::int64_t{0});
+        QCOMPARE(life.moved("B/suspense") + life.moved("C/suspense"), std::int64_t{-500});  // Either bank has corrected the dismissal.
+        for (const char* name : {"Windows", "Money at the agent"}) QVERIFY2(life.judged().at(name).holds, name);
     }
 };
 

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of SettlementScheduler that reports stops, and books the corrections and adjustments that end them.
+#include <algorithm>
+#include <cstdint>
+#include <limits>
+#include <memory>
+#include <utility>
+
+#include "base/reason_code.h"
+#include "events/alert_names.h"
+#include "events/clearing_leg.h"
+#include "events/notes.h"
+#include "payments/types/bank_books.h"
+#include "service/accounts/account_settings.h"
+#include "service/accounts/own_accounts.h"
+#include "service/host/act_parts.h"
+#include "service/host/barrier.h"
+#include "service/settlement/settlement_scheduler.h"
+#include "service/settlement/stops.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+// A suspense account can be negative, as a clearing account can. If its usual name is taken, it gets another.
+Result<> open_suspense_accounts(Host& host, clearing::Postings& postings) {
+    for (auto& [bank, account, change] : postings) {
+        if (account != events::suspense_account(bank, change.currency)) continue;
+        auto opened = own_account(host, bank, std::string(types::purpose_of(bank, account)), change.currency, events::AccountKind::mirror);
+        if (!opened) return opened.error();
+        account = std::move(*opened);
+    }
+    return base::Ok{};
+}
+
+// Whether the account is one that check_settlement() compares with others.
+bool is_adjustable(const view::AccountRow& row, const clearing::Standing& standing) {
+    return std::ranges::any_of(standing.banks, [&](const clearing::BankStanding& one) {
+        return row.account == events::clearing_account(one.bank, row.currency) ||
+               row.account == events::due_account(standing.agent, one.bank, row.currency) ||
+               row.account == events::money_account(standing.agent, one.bank, row.currency) ||
+               row.account == events::mirror_account(standing.agent, one.bank, row.currency);
+    });
+}
+
+}  // namespace
+
+Result<> SettlementScheduler::correct(const std::string& item, bool as_paid, const events::OperatorNote& by) {
+    const std::lock_guard turn(m_turn);
+    if (auto heard = require_reachable(m_host, [](const view::NodeRow& row) { return !row.coordinator; }); !heard) return heard;
+    const auto view = view_for_decision(m_host, [](const events::Payment& payment) { return payment.type == events::correction_type; });
+    const auto open = view ? open_corrections(m_host) : view.error();
+    if (!open) return open.error();
+    const auto dismissal = std::ranges::find(*open, item, [](const clearing::Dismissal& one) { return review_item(one).id; });
+    if (dismissal == open->end()) return base::not_found(msg("\"%1\" is not an open item; `indoubtctl recovery show` lists them", item));
+
+    for (auto& [bank, postings] : dismissal->corrections(as_paid)) {
+        if (auto opened = open_suspense_accounts(m_host, postings); !opened) return opened;
+        const auto key = unspent_key(dismissal->key(bank), view->last_hlc());
+        if (!key) return key.error();
+        events::Payment payment = dismissal->correction(postings);
+        payment.idempotency_key = *key;
+        payment.remark = by.reason;
+        const Progress booked = pay(std::move(payment), by.actor);
+        if (booked.stage == Progress::Stage::failed) return booked.error();
+        if (booked.outcome == events::Outcome::abort)
+            return base::failed_precondition(msg("%1 has not booked its correction, so the item stays open: %2", bank.name(), booked.text));
+        if (booked.outcome != events::Outcome::commit)
+            return base::unavailable(msg("the correction at %1 is not decided yet; it is safe to try again", bank.name()));
+    }
+    m_host.hub().refresh();
+    return base::Ok{};
+}
+
+Result<> SettlementScheduler::adjust(const SettlementOrder& order, SettlementPayments& made) {
+    const std::int64_t minor = order.amount_minor.value_or(0);
+    if (minor == 0 || minor == std::numeric_limits<std::int64_t>::min()) return base::invalid_argument(msg("amount: must not be zero"));
+    if (order.note.reason.empty()) return base::invalid_argument(msg("reason: required for an adjustment"));
+    const auto key = key_of_order("adjustment/", order);
+    if (!key) return key.error();
+
+    const std::lock_guard turn(m_turn);
+    const auto view = view_to_act_on();
+    const auto row = view ? account_named(*view, order.account, {}) : view.error();
+    if (!row) return row.error();
+    const auto standing = clearing::standing_of(*view, row->currency);
+    if (!standing || !is_adjustable(*row, *standing))
+        return base::invalid_argument(msg("account: %1 is not a clearing, due-, for- or at- account", row->account));
+    if (order.currency != row->currency.code())
+        return base::invalid_argument(msg("amount: the account %1 is in %2", row->account, row->currency.code()));
+    // Closing a case or correcting a dismissal would book the difference a second time. A retry still gets its first answer.
+    if (m_host.key_is_unused(*key) || !has_paid(*key)) {
+        clearing::Standing balanced = *standing;
+        balanced.imbalance.clear();
+        if (auto explained = check_settlement(*view, balanced, open_corrections(m_host)); !explained) return explained;
+    }
+
+    auto postings = clearing::with_suspense({{row->node, row->account, {minor, row->currency}}});
+    if (auto opened = open_suspense_accounts(m_host, postings); !opened) return opened;
+    events::Payment payment = clearing::repair_payment(events::adjustment_type, "ADJUSTMENT " + row->account, postings);
+    payment.idempotency_key = *key;
+    payment.remark = order.note.reason;
+    payment.by_authenticated = order.by_authenticated;
+    if (auto valid = events::validate(payment); !valid) return valid;
+    const events::Amount amount = payment.amount;
+    if (order.needs_approval)  // The coordinator holds it until another user releases it.
+        payment.assessment = std::make_shared<const events::Assessment>(
+            events::Assessment{.verdict = events::RiskVerdict::review, .hits = {{"approval-threshold"}}, .at_ns = m_host.now_ns()});
+    const Progress booked = pay(std::move(payment), order.actor);
+    if (booked.held)
+        return base::Error{.code = base::ErrorCode::failed_precondition,
+                           .message = msg("the adjustment exceeds the approval threshold and is held for review; another user must "
+                                          "release it with `indoubtctl review release %1`",
+                                          *key),
+                           .reason = base::ReasonCode::approval_pending,
+                           .provisional = true};
+    if (booked.xid.empty()) return booked.stage == Progress::Stage::failed ? booked.error() : base::failed_precondition(booked.text);
+    made.push_back({booked, amount});
+    m_host.hub().refresh();
+    return base::Ok{};
+}
+
+void SettlementScheduler::find_stops() {
+    const auto view = current_view(m_host);
+    const auto corrections = view ? open_corrections(m_host) : view.error();
+    std::optional<Stops> found(std::in_place);
+    for (const Currency currency : view ? clearing::cleared(*view) : std::set<Currency>()) {
+        const auto standing = clearing::standing_of(*view, currency);
+        const Result<> checked = standing ? check_settlement(*view, *standing, corrections) : base::Ok{};
+        if (is_stop(checked))
+            found->emplace(currency.code(), checked.error().message);
+        else if (!checked)
+            found->merge(firing_stops(currency.code()));
+    }
+    const std::lock_guard lock(m_stops_mutex);
+    m_stops = view ? std::move(found) : std::nullopt;
+}
+
+// While nothing better is known, an alert that fires goes on firing.
+SettlementScheduler::Stops SettlementScheduler::firing_stops(const std::string& currency) const {
+    const std::string prefix = events::settlement_alert_rule({});
+    Stops firing;
+    m_host.hub().with_view([&](const view::View& view) {
+        for (const view::AlertRow& row : view.alerts())
+            if (const auto alert = events::alert_of(*row.record->order); alert && alert->rule.starts_with(prefix + currency))
+                firing.emplace(alert->rule.substr(prefix.size()), alert->text);
+    });
+    return firing;
+}
+
+SettlementScheduler::Stops SettlementScheduler::stops() const {
+    std::unique_lock lock(m_stops_mutex);
+    const std::optional<Stops> known = m_stops;
+    const auto failures = m_failures;
+    lock.unlock();
+    Stops all = known ? *known : firing_stops({});
+    for (const auto& [step, failure] : failures)
+        if (failure.lasts) all.emplace(step.first.code(), msg("settlement in %1 keeps failing: %2", step.first.code(), failure.why));
+    return all;
+}
+
+}  // namespace indoubt::operators
