@@ -13,6 +13,7 @@
 #include "events/loan.h"
 #include "events/series.h"
 #include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::books {
 namespace {
@@ -20,16 +21,16 @@ namespace {
 using TakePayout = std::function<void(const events::PaymentPtr&)>;
 using FindPayouts = std::function<base::Result<view::CompleteUntil>(const TakePayout&)>;
 
-// Null if no payment has committed under the key, by a decision or by a forced commit that was kept.
-base::Result<events::PaymentPtr> committed_loan_payment(client::OperatorClient& client, const std::string& key) {
+// Null if no payment of a loan has paid or spent the key, or is pending under it.
+base::Result<events::PaymentPtr> made_loan_payment(client::OperatorClient& client, const std::string& key) {
     const auto xids = client.exact_matches(key);
     if (!xids && xids.error().code != base::ErrorCode::not_found) return xids.error();
     for (const base::Xid& xid : xids ? *xids : std::vector<base::Xid>()) {
         const auto found = client.show(xid);
         if (!found) return found.error();
         const view::Transaction& made = **found;
-        const bool committed = view::standing_outcome(made) == events::Outcome::commit || made.decision == events::Outcome::commit;
-        if (committed && made.payment && made.payment->idempotency_key == key && made.payment->recurrence &&
+        const bool spent = view::is_paid(made) || view::booked_result(made) != view::BookedResult::as_decided;
+        if (spent && made.payment && made.payment->idempotency_key == key && made.payment->recurrence &&
             made.payment->recurrence->is_loan())
             return made.payment;
     }
@@ -45,18 +46,10 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
         if (payout && events::is_of_loan(*payout)) loans[payout->refs.reference] = {.latest = payout, .paid = true};
     });
     if (!complete_until) return complete_until.error();
-    std::vector<events::PaymentPtr> unbooked, pending_payouts;
+    std::vector<view::TransactionPtr> forced_rows;
     const auto forced = client.export_payments({.filter = "type:loan-pay-out,loan-repay is:heuristic"}, [&](const auto& rows) {
-        for (const view::TransactionPtr& row : rows) {
-            if (!row->payment || !events::is_of_loan(*row->payment)) continue;
-            const bool paid = view::booked_outcome(*row) == events::Outcome::commit;
-            if (paid && !events::is_instalment(*row->payment)) loans[row->payment->refs.reference] = {.latest = row->payment, .paid = true};
-            if (view::booked_result(*row) == view::BookedResult::pending && !events::is_instalment(*row->payment))
-                pending_payouts.push_back(row->payment);
-            const bool left_schedule =
-                row->decision == events::Outcome::commit || view::booked_result(*row) == view::BookedResult::dismissed;
-            if (!paid && left_schedule) unbooked.push_back(row->payment);
-        }
+        for (const view::TransactionPtr& row : rows)
+            if (row->payment && events::is_of_loan(*row->payment)) forced_rows.push_back(row);
         return true;
     });
     if (!forced) return forced.error();
@@ -68,10 +61,8 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
         const bool paid = row.state == "started" || (facts.paid && !events::is_instalment(*row.payment));
         facts = {.latest = row.payment, .waits = row.state == "waiting", .paid = paid, .reason = row.reason};
     }
-    for (const events::PaymentPtr& payment : unbooked)
-        loans.try_emplace(payment->refs.reference, view::LoanFacts{payment}).first->second.unpaid.insert(payment->recurrence->number);
-    for (const events::PaymentPtr& payout : pending_payouts)
-        loans.try_emplace(payout->refs.reference, view::LoanFacts{payout}).first->second.payout_pending = true;
+    for (const view::TransactionPtr& row : forced_rows)
+        if (view::booked_result(*row) != view::BookedResult::as_decided) loans[row->payment->refs.reference].add_forced(*row);
     const auto accounts = client.accounts("kind:loan", all);
     if (!accounts) return accounts.error();
     const auto info = client.info();
@@ -100,8 +91,9 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
 
 base::Result<LoanBook> read_loans(client::OperatorClient& client) {
     return read_loan_book(client, [&](const TakePayout& take) -> base::Result<view::CompleteUntil> {
-        const auto found = client.export_payments({.filter = "type:loan-pay-out state:committing,committed"}, [&](const auto& rows) {
-            for (const view::TransactionPtr& row : rows) take(row->payment);
+        const auto found = client.export_payments({.filter = "type:loan-pay-out"}, [&](const auto& rows) {
+            for (const view::TransactionPtr& row : rows)
+                if (view::is_paid(*row)) take(row->payment);
             return true;
         });
         if (!found) return found.error();
@@ -111,7 +103,7 @@ base::Result<LoanBook> read_loans(client::OperatorClient& client) {
 
 base::Result<view::Loan> read_loan(client::OperatorClient& client, const std::string& name) {
     const auto book = read_loan_book(client, [&](const TakePayout& take) -> base::Result<view::CompleteUntil> {
-        const auto payout = committed_loan_payment(client, events::loan_key(name));
+        const auto payout = made_loan_payment(client, events::loan_key(name));
         if (!payout) return payout.error();
         take(*payout);
         return view::CompleteUntil{};
@@ -127,14 +119,15 @@ base::Result<view::Loan> read_loan(client::OperatorClient& client, const std::st
 
 // Instalments are paid in order, so those of a loan that has ended are found in the history by bisection.
 base::Result<std::uint32_t> count_paid_instalments(client::OperatorClient& client, const view::Loan& loan) {
-    if (loan.state != view::LoanState::stopped && loan.state != view::LoanState::repaid) return std::max(loan.next, 1U) - 1;
+    using enum view::LoanState;
+    if (loan.next != 0 || (loan.state != stopped && loan.state != repaid && loan.state != overdue)) return std::max(loan.next, 1U) - 1;
     std::vector<events::PaymentPtr> candidates;
     for (events::PaymentPtr next = loan.payment; next; next = events::next_in_series(*next))
         if (events::is_instalment(*next)) candidates.push_back(next);
     std::size_t low = 0, high = candidates.size();
     while (low < high) {
         const std::size_t middle = (low + high) / 2;
-        const auto made = committed_loan_payment(client, candidates[middle]->idempotency_key);
+        const auto made = made_loan_payment(client, candidates[middle]->idempotency_key);
         if (!made) return made.error();
         if (*made)
             low = middle + 1;
@@ -146,11 +139,11 @@ base::Result<std::uint32_t> count_paid_instalments(client::OperatorClient& clien
 
 std::string_view instalment_state(const view::Loan& loan, std::uint32_t number, std::uint32_t paid) {
     using view::LoanState;
-    if (loan.unpaid.contains(number)) return translatable("overdue");
-    if (number <= paid) return translatable("paid");
-    if (loan.state == LoanState::stopped || loan.state == LoanState::failed || loan.state == LoanState::repaid)
-        return translatable("cancelled");
-    return number < loan.next + loan.overdue_instalments - loan.unpaid.size() ? translatable("overdue") : translatable("planned");
+    if (loan.missed.contains(number)) return translatable("overdue");
+    if (number <= paid && !loan.unpaid.contains(number)) return translatable("paid");
+    const bool has_ended = loan.state == LoanState::stopped || loan.state == LoanState::failed || loan.state == LoanState::repaid;
+    if (has_ended || loan.unpaid.contains(number) || (loan.state == LoanState::overdue && loan.next == 0)) return translatable("cancelled");
+    return number < loan.next + loan.overdue_instalments - loan.missed.size() ? translatable("overdue") : translatable("planned");
 }
 
 std::string rate_text(const view::Loan& loan) {

@@ -272,7 +272,7 @@ class ActionPipeline::Job {
         const auto node = write_down(m_host, m_xid, m_payment.get(), *note);
         if (!node) return node.error();
         if (m_lock) m_serializer.record_note(m_host, *m_payment, *note);
-        m_host.hub().catch_up();
+        m_host.hub().refresh();
         return written_reply(*node);
     }
 

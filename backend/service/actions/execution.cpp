@@ -71,7 +71,7 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     // All steps are sent before any answer is awaited. A step that cannot be sent does not undo the others.
     std::vector<Sent> sent;
     const bool proved = std::ranges::any_of(plan.steps, [](const OrderStep& step) { return step.proof_lsn > 0; });
-    if (proved) (void)host.hub().catch_up();  // events reach the history after the view, from which the plan was made
+    if (proved) host.hub().refresh();  // events reach the history after the view, from which the plan was made
     const auto proofs = proved ? host.hub().events_of(transaction.xid) : std::vector<events::Event>();
     const events::OperatorNote logged = forces_outcome(action) ? naming_unreachable(host, note, transaction) : note;
     for (const auto& step : plan.steps) {
@@ -107,7 +107,7 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
         if (!worst || (is_retryable(error.code) && !is_retryable(worst->code))) worst = error;
     }
     if (done.empty()) return sent.size() == 1 ? *worst : base::Error{worst->code, refused};
-    host.hub().catch_up();
+    host.hub().refresh();
     ActionReply reply = executed_reply(action, done, missed);
     if (!refused.empty()) reply.text = msg("%1; %2", reply.text, refused);
     if (!logged.evidence.empty()) reply.text = msg("%1; the evidence was incomplete: %2", reply.text, logged.evidence);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <memory>
 
 #include "base/reason_code.h"
 #include "base/text.h"
@@ -10,12 +11,14 @@
 #include "events/references.h"
 #include "events/series.h"
 #include "service/access/permissions.h"
+#include "service/accounts/chain.h"
+#include "service/actions/loan_arrears.h"
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
 #include "storage/disk/directory_files.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -48,12 +51,9 @@ Result<view::ScheduledRow> scheduled_named(const view::View& view, const std::st
 // The node that holds the schedule may not know that the payment has begun: an earlier incarnation may have started it, and another
 // node may have finished it since.
 view::TransactionPtr begun_as(const view::View& view, const std::string& key) {
-    using view::PaymentState;
-    for (std::size_t i = view.size(); i-- > 0;) {
-        const view::Transaction& one = view.at(i);
-        const bool aborts = one.state == PaymentState::aborting || one.state == PaymentState::aborted;
-        if (!aborts && one.payment && one.payment->idempotency_key == key) return view.find(one.xid);
-    }
+    for (std::size_t i = view.size(); i-- > 0;)
+        if (const view::Transaction& one = view.at(i); one.payment && one.payment->idempotency_key == key && view::may_have_paid(one))
+            return view.find(one.xid);
     return nullptr;
 }
 
@@ -70,23 +70,34 @@ Result<> require_unbooked(Host& host, const view::ScheduledRow& row) {
     const auto holder = forced_holder(host, row.key());
     if (!holder) return holder.error();
     if (!*holder) return started ? paid_already(row.xid()) : Result<>(base::Ok{});
-    const view::BookedResult result = view::booked_result(**holder);
-    if (result == view::BookedResult::kept_commit) return paid_already((*holder)->xid);
-    if (result != view::BookedResult::pending)
-        return base::failed_precondition(answer_by_bookings(**holder).text, base::ReasonCode::key_spent);
+    if (view::is_paid(**holder)) return paid_already((*holder)->xid);
+    if (!view::is_pending(**holder)) return base::failed_precondition(answer_by_bookings(**holder).text, base::ReasonCode::key_spent);
     return base::failed_precondition(msg("an outcome of its attempt %1 was forced; close that case first. To prevent a new attempt, freeze "
                                          "the payer's account before you close it or start the coordinator",
                                          (*holder)->xid.short_text()),
                                      base::ReasonCode::forced_outcome_pending);
 }
 
-Result<view::ScheduledRow> find_unpaid(Host& host, const std::string& name) {
+// A payment that is not in the schedule may have the name as its key, and the operator may mean that one.
+Result<> require_unambiguous(Host& host, const std::string& name, const std::string& matched_key) {
+    if (matched_key == name || events::series_key(matched_key) == name) return base::Ok{};
+    const auto keyed = payment_with_key(host, name);
+    if (!keyed)
+        return base::unavailable(msg("it is unknown whether '%1' is also the key of another payment, because %2. Or specify the key %3",
+                                     name, keyed.error().message, matched_key));
+    if (!*keyed) return base::Ok{};
+    return base::failed_precondition(
+        msg("'%1' is the key of the payment %2, and the reference of the scheduled payment with the key %3; "
+            "nothing was changed. If you mean the scheduled payment, specify its key",
+            name, (*keyed)->xid.short_text(), matched_key));
+}
+
+Result<view::ScheduledRow> find_scheduled(Host& host, const std::string& name) {
     if (const auto current = await_barrier(host); !current) return current.error();
     auto row = host.hub().with_view([&](const view::View& view) { return scheduled_named(view, name); });
     if (!row)  // An unreachable coordinator may have it.
         if (const auto heard = require_reachable(host, &view::NodeRow::coordinator); !heard) return heard.error();
-    if (!row) return row.error();
-    if (row->end() == events::ParkedEnd::started) return require_unbooked(host, *row).error();
+    if (const auto clear = row ? require_unambiguous(host, name, row->key()) : base::Ok{}; !clear) return clear.error();
     return row;
 }
 
@@ -100,13 +111,49 @@ Result<> check_reviewer(const Users& users, const Caller& caller, const std::str
                        msg("the owner cannot review a payment that was submitted with the owner's token; ask %1", approvers)};
 }
 
-void audit_write_off(Host& host, const view::View& view, const events::Payment& instalment, events::OperatorNote note) {
+bool is_repaid(const view::View& view, const events::Payment& instalment) {
     const auto lent = view.account(instalment.legs.at(1).node, instalment.creditor.account);
-    if (lent && lent->posted_minor >= lent->held_minor) return;
+    return lent && lent->posted_minor >= lent->held_minor;
+}
+
+Result<> write_off_interest(Host& host, const events::Payment& instalment, const LoanArrears& arrears, events::OperatorNote note) {
+    if (auto written = write_off(host, arrears, note); !written) return written;
     note.action = msg("write off the interest of the loan %1", instalment.refs.reference);
-    note.reason = events::write_off_text(instalment, events::date_text(host.today()));
+    note.reason = events::write_off_text(
+        events::earned_interest(*instalment.recurrence, events::date_text(host.today()), arrears.numbers()), instalment.amount.currency);
     note.idempotency_key.clear();
     (void)write_down(host, {}, nullptr, std::move(note));
+    return base::Ok{};
+}
+
+// The schedule no longer has a missed instalment, so the answer describes it as the schedule would after a cancellation.
+DecidedPayment as_cancelled(Host& host, const view::Transaction& instalment, const events::OperatorNote& note) {
+    events::Record scheduled, over;
+    scheduled.idempotency_key = instalment.payment->idempotency_key;
+    scheduled.payment = instalment.payment;
+    scheduled.at_ns = instalment.begun_hlc;
+    events::Parking parking{std::string(events::word(events::ParkingReason::dated)), instalment.payment->execution_date, {}, {}};
+    scheduled.parking = std::make_shared<const events::Parking>(parking);
+    parking.end = events::ParkedEnd::withdrawn;
+    over.parking = std::make_shared<const events::Parking>(parking);
+    over.order = std::make_shared<const events::OperatorNote>(note);
+    over.text = note.reason;
+    over.at_ns = host.now_ns();
+    const NodeId node = instalment.xid.coordinator;
+    return {{node, std::make_shared<const events::Record>(scheduled), std::make_shared<const events::Record>(over)}, node};
+}
+
+// The arrears of the loan that the name means, if any. The schedule forgets a loan some weeks after its last instalment.
+Result<LoanArrears> arrears_named(Host& host, const Result<view::ScheduledRow>& row, const std::string& name) {
+    if (row && !events::is_instalment(*row->payment())) return LoanArrears();
+    if (row) return arrears_of(host, std::string(events::series_key(row->key())), row->payment()->legs.at(0).node);
+    if (row.error().code != base::ErrorCode::not_found || !host.hub().forced_keys().has_instalments()) return LoanArrears();
+    auto arrears = arrears_of(host, name);
+    if (!arrears || !arrears->instalments.empty()) return arrears;
+    arrears = arrears_of(host, events::loan_key(name));
+    if (!arrears || arrears->instalments.empty()) return arrears;
+    const auto clear = require_unambiguous(host, name, events::loan_key(name));
+    return clear ? arrears : clear.error();
 }
 
 }  // namespace
@@ -127,7 +174,7 @@ Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, 
     }
     if (auto copied = await_second_copy(host, row.node); !copied) return copied.error();
     const std::string& key = row.key();
-    host.hub().catch_up();
+    host.hub().refresh();
     const auto now = host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
     return DecidedPayment{now ? *now : row, row.node};
 }
@@ -138,19 +185,31 @@ Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const 
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to cancel a scheduled payment"));
     const auto note = note_of(by, msg("withdraw parked"));
     if (!note) return note.error();
-    const auto row = find_unpaid(host, name);
-    if (!row) return row.error();
-    if (const auto& series = row->payment()->recurrence; series && series->is_loan())
+    const auto row = find_scheduled(host, name);
+    const Result<> unbooked = row ? require_unbooked(host, *row) : row.error();
+    if (row && !row->over && !unbooked) return unbooked.error();
+    const auto arrears = arrears_named(host, row, name);
+    if (!arrears) return arrears.error();
+    if (!arrears->instalments.empty() || (row && events::is_of_loan(*row->payment())))
         if (auto allowed = authorise(users, caller, {.rights = Right::submit, .loan = true}); !allowed) return allowed.error();
-    if (auto unbooked = require_unbooked(host, *row); !unbooked) return unbooked.error();
+    if (!arrears->instalments.empty() && (!row || row->over)) {
+        const view::Transaction& missed = *arrears->instalments.front();
+        const auto current = view_for_decision(host, view::on_account(missed.payment->legs.at(1).node, missed.payment->creditor.account));
+        if (!current) return current.error();
+        if (is_repaid(*current, *missed.payment))
+            return base::failed_precondition(msg("the loan %1 is already repaid", missed.payment->refs.reference));
+        if (auto written = write_off_interest(host, *missed.payment, *arrears, *note); !written) return written.error();
+        return as_cancelled(host, missed, *note);
+    }
+    if (!unbooked) return unbooked.error();
     const view::View payments = host.hub().snapshot();
     if (const auto begun = begun_as(payments, row->key())) {
-        if (begun->state == view::PaymentState::committing || begun->state == view::PaymentState::committed)
-            return paid_already(begun->xid);
+        if (view::is_paid(*begun)) return paid_already(begun->xid);
         return base::failed_precondition(msg("the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it"));
     }
     auto cancelled = send_decision(host, *row, *note);
-    if (cancelled && !row->over && events::is_instalment(*row->payment())) audit_write_off(host, payments, *row->payment(), *note);
+    if (cancelled && !row->over && events::is_instalment(*row->payment()) && !is_repaid(payments, *row->payment()))
+        if (auto written = write_off_interest(host, *row->payment(), *arrears, *note); !written) return written.error();
     return cancelled;
 }
 
@@ -161,8 +220,9 @@ Result<DecidedPayment> decide_review(Host& host, const Users& users, const Calle
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to release or reject a held payment"));
     note->facts.action_kind = release ? events::ActionKind::release_review : events::ActionKind::reject_review;
     note->owner = caller.owner;
-    const auto row = find_unpaid(host, name);
+    const auto row = find_scheduled(host, name);
     if (!row) return row.error();
+    if (row->end() == events::ParkedEnd::started) return require_unbooked(host, *row).error();
     // A submitter can cancel the payment that the reviewer has checked, and submit another with the same reference.
     const auto is_replaced = [&](const view::ScheduledRow& other) {
         return other.in_review() && other.end() == events::ParkedEnd::withdrawn && events::is_named(other.payment()->refs, name);

@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "base/clock.h"
+#include "base/result.h"
 #include "events/likeness.h"
 #include "events/note_facts.h"
 #include "view/fold/rows.h"
@@ -16,8 +18,11 @@ class ArrearsAlert {
   public:
     // Continues from the last record of this alert.
     void resume(const events::Alert& last) { m_last = last; }
+    using Missed = base::Result<std::vector<view::TransactionPtr>>;  // as missed_instalments() returns them
+    bool is_due(base::Clock::Time now) const { return now >= m_next_check; }
     // Returns the alert if it fires or resolves now, or if its text has changed.
-    std::optional<events::Alert> update(const view::View& view, events::Day today, base::Clock::Time now, std::int64_t now_ns);
+    std::optional<events::Alert> update(const view::View& view, const Missed& missed, events::Day today, base::Clock::Time now,
+                                        std::int64_t now_ns);
     bool firing() const { return m_last && m_last->firing; }
 
   private:

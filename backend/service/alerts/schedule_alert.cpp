@@ -43,7 +43,7 @@ std::string failures_filter(const std::vector<view::ScheduledRow>& failures) {
     std::size_t count = 0;
     for (auto row = failures.rbegin(); row != failures.rend() && count < failures_in_filter_most; ++row)
         if (!row->xid().empty()) xids += (count++ == 0 ? "" : ",") + row->xid().text();
-    return xids.empty() ? "state:aborted" : "xid:" + xids;
+    return xids.empty() ? "is:refused" : "xid:" + xids;
 }
 
 }  // namespace
