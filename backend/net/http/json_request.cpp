@@ -78,6 +78,12 @@ class StrictJson final : public nlohmann::json_sax<nlohmann::json> {
     Text m_problem;
 };
 
+// The parser appends an excerpt of the input on further lines, which may hold personal data.
+std::string parser_message(const std::string& full) {
+    const std::string_view first = base::beginning(std::string_view(full).substr(0, full.find('\n')), 300);
+    return base::valid_utf8(first) ? std::string(first) : std::string();
+}
+
 // The field has no presence, so the message cannot tell an absent limit from 0.
 void fill_absent_limits(nlohmann::json& lines) {
     if (lines.is_array())
@@ -102,7 +108,7 @@ base::Result<> parse_json_request(std::string_view body, google::protobuf::Messa
     }
     if (const auto parsed = google::protobuf::util::JsonStringToMessage({body.data(), body.size()}, &request); !parsed.ok())
         return base::invalid_argument(
-            msg("the body is not a valid %1: %2", request.GetTypeName(), base::beginning(parsed.message().as_string(), 300)));
+            msg("the body is not a valid %1: %2", request.GetTypeName(), parser_message(parsed.message().as_string())));
     const auto* submit = dynamic_cast<const v1::SubmitRequest*>(&request);
     const bool takes_everything = submit && !submit->payment().follows().empty() && !submit->payment().has_amount();
     if (takes_everything && strict.names_amount())

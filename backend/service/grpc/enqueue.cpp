@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/enqueue.h"
 
-#include <google/protobuf/util/json_util.h>
 #include <google/protobuf/util/time_util.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
-#include <set>
 
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "net/http/json_request.h"
 #include "service/convert/attempts.h"
 #include "service/convert/convert.h"
 #include "service/payments/queued_requests.h"
@@ -28,44 +26,13 @@ Result<std::int64_t> parse_request_expiry(const std::string& text) {
     return std::clamp<std::int64_t>(time.seconds(), 1, last_second) * 1'000'000'000 + time.nanos();
 }
 
-// The parser appends an excerpt of the input on further lines, which may hold personal data.
-std::string parser_message(const std::string& full) {
-    const std::string_view first = base::beginning(std::string_view(full).substr(0, full.find('\n')), base::limits::text_bytes_max);
-    return base::valid_utf8(first) ? std::string(first) : std::string();
-}
-
-// Protobuf's parser reads the amount 10.00 as 10 minor units, and takes the last of two fields with the same name.
-Result<> check_unambiguous(std::string_view json) {
-    using Event = nlohmann::json::parse_event_t;
-    std::vector<std::set<std::string>> names;  // of each open object
-    Result<> result = base::Ok{};
-    const auto inspect = [&](int, Event event, const nlohmann::json& value) {
-        if (event == Event::object_start) names.emplace_back();
-        if (event == Event::object_end) names.pop_back();
-        if (event == Event::key && !names.back().insert(value.get<std::string>()).second)
-            result = base::invalid_argument(msg("the message repeats the field \"%1\"", value.get<std::string>()));
-        if (event == Event::value && value.is_number_float())
-            result =
-                base::invalid_argument(msg("the message has a decimal number; write amounts in minor units, such as 1000 for 10.00 EUR"));
-        return true;
-    };
-    if (nlohmann::json::parse(json, inspect, /*allow_exceptions=*/false).is_discarded())
-        return base::invalid_argument(msg("the message is not standard JSON; check its quotes and commas"));
-    return result;
-}
-
 Result<QueuedPayment> parse_queue_message(const v1::QueueMessage& message, const Caller& caller) {
-    std::string_view json = message.body();
+    const std::string_view json = message.body();
     if (json.size() > base::limits::queue_message_bytes_max)
         return base::invalid_argument(msg("the message is larger than %1 bytes", base::limits::queue_message_bytes_max));
     if (!base::valid_utf8(json)) return base::invalid_argument(msg("the message is not UTF-8 text"));
-    if (constexpr std::string_view byte_order_mark = "\xef\xbb\xbf"; json.starts_with(byte_order_mark))
-        json.remove_prefix(byte_order_mark.size());
     v1::QueueMessageBody body;
-    if (const auto parsed = google::protobuf::util::JsonStringToMessage(std::string(json), &body); !parsed.ok())
-        return base::invalid_argument(
-            msg("the message is not a payment request in JSON: %1", parser_message(std::string(parsed.message()))));
-    if (auto clear = check_unambiguous(json); !clear) return clear.error();
+    if (auto parsed = http::parse_json_request(json, body); !parsed) return parsed.error();
     if (body.payment().idempotency_key().empty()) return base::invalid_argument(msg("the message has no payment.idempotency_key"));
     auto payment = wire::decode_payment(body.payment().SerializeAsString());
     if (!payment) return base::invalid_argument(payment.error().message);
