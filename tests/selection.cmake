@@ -23,7 +23,7 @@ indoubt_label(long
   "console\\.(.*_pictures|console_oracle|payment_states|desk_(approval|found|many|reminders)|feed_(invariants|past)|i18n_window|lab_teaching)_test"
   "console\\.(log_(past|sort)|money_waits|pay_file|securities|watch_history|working_day)_test"
   "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
-  "(model|recovery|intents|statements|workbook|mapping|securities|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(closing|loans|review|sums)" "forced\\.closing" "outbox\\.(stream_test|books\\.daemon)"
+  "(model|recovery|intents|statements|workbook|mapping|securities|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(closing|loans|review|sums)" "forced\\.(closing|settlement|arrears)" "outbox\\.(stream_test|books\\.daemon)"
   "(subscriptions|http.*|caller_context)\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.tls_link_test" "compatibility\\.release" "docs\\.command_reference"
   "packaging\\.(run_script|subproject)_test"
   # These executables take long to compile for the few tests that they have.
@@ -33,7 +33,7 @@ indoubt_label(sources "sources\\..*" "packaging\\.source_checks_test")
 
 # Besides the short tests and the source checks, the gate always runs these. All others are in one of its slices.
 indoubt_label(core
-  "model\\.(service_model_test|controls_model_test|simulated_model_test|forced_keys)" "forced\\.closing" "recovery\\.(known_faults|sample)"
+  "model\\.(service_model_test|controls_model_test|simulated_model_test|forced_keys)" "forced\\.(closing|settlement)" "recovery\\.(known_faults|sample)"
   "compatibility\\..*" "formats\\.older_data_test"
   "cluster\\.kill_test" "simulation\\.seeds_nightly_.*"
   "accounts\\.kills" "xa\\.psycopg\\.postgresql"

@@ -11,7 +11,7 @@
 #include "client/api/type_calls.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/reachability.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::batch {
 
@@ -90,7 +90,7 @@ void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& 
     for (const auto& event : events) alone.fold(event);
     for (std::size_t i = 0; i < alone.size(); ++i) {
         const view::Transaction& payment = alone.at(i);
-        if (!payment.payment || view::standing_outcome(payment) != events::Outcome::commit) continue;
+        if (!payment.payment || !view::is_paid(payment)) continue;
         const auto chain = client::chain_of(client, payment.xid);
         if (!chain) continue;  // an older cluster has no payment types
         std::vector<std::string> keys{payment.payment->idempotency_key};

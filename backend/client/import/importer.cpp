@@ -22,6 +22,7 @@
 #include "client/import/import_plan.h"
 #include "client/api/retrying_session.h"
 #include "payments/files/text.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::workload {
 
@@ -216,7 +217,7 @@ class Import {
                 reached = reached && (transaction.ok() || transaction.error().code != base::ErrorCode::unavailable);
                 if (!transaction.ok() || !*transaction) return false;
                 result->decided_ns = (*transaction)->decided_hlc;
-                return result->booked = view::booked(**transaction);
+                return result->booked = view::ended_paid(**transaction);
             });
             if (open.empty() || Clock::now() >= until) return;
             std::this_thread::sleep_for(std::chrono::milliseconds(50));

@@ -13,7 +13,7 @@
 #include "events/clearing_leg.h"
 #include "payments/files/text.h"
 #include "view/fold/accounts/account_identity.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::securities {
 namespace {
@@ -73,16 +73,20 @@ void add_to_history(MarginHistory& history, const view::AccountId& house, const 
 }
 
 MarginPayment standing_of(const view::Transaction& attempt) {
-    const view::BookedResult result = view::booked_result(attempt);
-    if (result == view::BookedResult::kept_rollback) return {Standing::spent, {}, attempt.begun_hlc};
-    if (result == view::BookedResult::dismissed)
-        return {Standing::paid,
-                msg("the damage of %1 was dismissed, so it counts as settled by hand; check the accounts", attempt.xid.short_text()),
-                attempt.begun_hlc};
-    const events::Outcome outcome = view::booked_outcome(attempt);
-    if (outcome == events::Outcome::none)
-        return {Standing::pending, msg("%1 is not resolved", attempt.xid.short_text()), attempt.begun_hlc};
-    return {outcome == events::Outcome::commit ? Standing::paid : Standing::failed, {}, attempt.begun_hlc};
+    const std::string name = attempt.xid.short_text();
+    switch (view::result_of(attempt)) {
+        case view::PaymentResult::paid:
+            return {Standing::paid, {}, attempt.begun_hlc};
+        case view::PaymentResult::unpaid:
+            return {view::was_kept(attempt) ? Standing::spent : Standing::failed, {}, attempt.begun_hlc};
+        case view::PaymentResult::dismissed:
+            return {Standing::paid, msg("the damage of %1 was dismissed, so it counts as settled by hand; check the accounts", name),
+                    attempt.begun_hlc};
+        case view::PaymentResult::undecided:
+        case view::PaymentResult::pending:
+            break;
+    }
+    return {Standing::pending, msg("%1 is not resolved", name), attempt.begun_hlc};
 }
 
 // The schedule is read first, so that a payment that starts in between is seen at least once.
@@ -162,6 +166,24 @@ Result<> check_cover(client::OperatorClient& client, const MarginHistory& histor
     return base::Ok{};
 }
 
+// The balance that covers the payouts is provisional while a payment of the clearing house is pending.
+Result<> withhold_during_cases(client::OperatorClient& client, MarginRun& run) {
+    const auto is_on_house = [&](const events::Leg& leg) { return view::identity_of(leg) == id_of(run.day.house); };
+    view::TransactionPtr pending;
+    const auto read = client.export_payments({.filter = "is:heuristic"}, [&](const auto& rows) {
+        for (const view::TransactionPtr& row : rows)
+            if (row->payment && view::is_pending(*row) && std::ranges::any_of(row->payment->legs, is_on_house)) pending = row;
+        return true;
+    });
+    if (!read) return read.error();
+    for (MarginLine& line : run.lines) {
+        if (!pending || line.pending_minor || line.open_minor() <= 0) continue;
+        line.is_withheld = true;
+        line.detail = msg("an outcome of payment %1 was forced; close that case first", pending->xid.short_text());
+    }
+    return base::Ok{};
+}
+
 Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day) {
     const auto history = read_margin_history(client, day);
     if (!history) return history.error();
@@ -187,6 +209,7 @@ Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day)
     withhold_from_defaulters(*history, run);
     run.corrects = last && last->figures != figures && !run.is_settled();
     if (const auto checked = check_cover(client, *history, run); !checked) return checked.error();
+    if (const auto checked = withhold_during_cases(client, run); !checked) return checked.error();
     return run;
 }
 

@@ -14,7 +14,8 @@
 #include "events/likeness.h"
 #include "payments/files/plain_table.h"
 #include "payments/files/text.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/causes/why.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::securities {
 namespace {
@@ -77,6 +78,14 @@ Text shortfalls_of(const events::Payment& trade, const view::FindAccount& find) 
     return text;
 }
 
+Text why_id_is_used(client::OperatorClient& client, const std::string& key) {
+    const auto story = client::story_of(client, {.text = key});
+    const events::PaymentPtr holder = story && story->payment ? story->payment->payment : nullptr;
+    if (holder && holder->idempotency_key == key && !holder->trade)
+        return msg("a payment that is not a trade has used the key %1, so this trade has not settled; give it another ID", key);
+    return msg("this ID is already settled or scheduled with other terms or another date; check that trade first");
+}
+
 void submit_trade(client::OperatorClient& client, Trade& trade, const std::string& actor) {
     events::Payment request = trade.payment;
     request.legs.clear();
@@ -88,9 +97,8 @@ void submit_trade(client::OperatorClient& client, Trade& trade, const std::strin
         const base::ErrorCode code = reply.error().code;
         const bool refused = code == invalid_argument || code == not_found || code == permission_denied;
         trade.state = refused ? TradeState::rejected : TradeState::unknown;
-        trade.detail = reply.error().reason == base::ReasonCode::key_reused
-                           ? msg("this ID is already settled or scheduled with other terms or another date; check that trade first")
-                           : reply.error().message;
+        trade.detail =
+            reply.error().reason == base::ReasonCode::key_reused ? why_id_is_used(client, request.idempotency_key) : reply.error().message;
         return;
     }
     trade.xid = reply->xid;
@@ -107,17 +115,19 @@ void submit_trade(client::OperatorClient& client, Trade& trade, const std::strin
 // Returns false while an attempt is under way or about to start. `attempt` is its newest one, or null.
 bool update_trade(Trade& trade, const Schedule& schedule, const view::TransactionPtr& attempt, const view::FindAccount& find) {
     const auto stored = schedule.by_key.find(trade.payment.idempotency_key);
-    const events::Outcome outcome = attempt ? view::booked_outcome(*attempt) : events::Outcome::none;
     trade.xid = attempt ? attempt->xid : base::Xid{};
     trade.detail = {};
-    if (outcome == events::Outcome::commit && !attempt->open()) {
+    if (attempt && view::ended_paid(*attempt)) {
         trade.state = TradeState::settled;
+    } else if (attempt && (view::is_pending(*attempt) || view::is_dismissed(*attempt) || view::was_kept(*attempt))) {
+        trade.state = view::may_have_paid(*attempt) ? TradeState::unknown : TradeState::rejected;
+        trade.detail = msg("%1: %2", attempt->xid.short_text(), view::why(*attempt, {}));
     } else if (trade.payment.execution_date > schedule.today) {
         trade.state = TradeState::scheduled;
     } else if (stored != schedule.by_key.end() && stored->second.state != "waiting" && stored->second.state != "started") {
         trade.state = TradeState::rejected;
         trade.detail = stored->second.reason;
-    } else if (const Text lacking = outcome == events::Outcome::abort && !attempt->open() ? shortfalls_of(trade.payment, find) : Text();
+    } else if (const Text lacking = attempt && view::ended_unpaid(*attempt) ? shortfalls_of(trade.payment, find) : Text();
                !lacking.empty()) {
         trade.detail = msg("%1; it is retried until the end of the day", lacking);
     } else {
@@ -133,6 +143,7 @@ Result<std::size_t> update_trades(client::OperatorClient& client, Trades& trades
     std::map<std::string, view::TransactionPtr> attempts;
     const auto read = client.export_payments({.filter = "type:trade since:1d"}, [&](const auto& rows) {
         for (const view::TransactionPtr& row : rows) {
+            if (!row->payment->trade) continue;  // A client may give any payment this type and key.
             view::TransactionPtr& newest = attempts[row->payment->idempotency_key];
             if (!row->duplicates_another() && (!newest || newest->begun_hlc < row->begun_hlc)) newest = row;
         }

@@ -75,7 +75,7 @@ class CausesStream : public AnswerStream<v1::ListCausesReply> {
             }
             if (!part) describe(view, cause, *m_replies.emplace_back().add_causes());
         }
-        if (m_evidence) (void)hub.catch_up();  // events reach the history after the view
+        if (m_evidence) hub.refresh();  // events reach the history after the view
         if (m_evidence)
             tell_evidence(hub.history(), view, causes,
                           [this](std::string&& batch) { m_replies.emplace_back().mutable_events()->set_packed(std::move(batch)); });

@@ -22,7 +22,7 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
     admission.emplace(host);
     settlement.emplace(host, *admission);
     lag.emplace(host, subscriptions);
-    alerts.emplace(host, &*lag, &admission->risk());
+    alerts.emplace(host, &*lag, &admission->risk(), &*settlement);
     recovery.emplace(host, true, reload_file);
     webhooks.emplace(host, subscriptions);
     intents.start();

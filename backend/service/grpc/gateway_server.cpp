@@ -40,7 +40,7 @@ Result<> GatewayServer::restart() {
         report(m_options.settings->refresh(m_role.primary));  // Without the store, the gateway starts with the files that it has.
         m_options.settings->mark_loaded();
     }
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     Addresses& listen = m_options.listen;
     int port = 0;
     grpc::ServerBuilder builder;

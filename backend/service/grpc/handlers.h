@@ -35,7 +35,8 @@ grpc::Status get_summary(Host& host, const v1::GetSummaryRequest& request, v1::G
                          const std::function<bool()>& cancelled);
 
 grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply);
-grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const v1::SettleRequest& request, v1::SettleReply& reply);
+Result<> order_settlement(Host& host, SettlementScheduler& scheduler, const Users& users, const Caller& caller,
+                          const v1::SettleRequest& request, v1::SettleReply& reply);
 
 grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListTypesRequest& request, v1::ListTypesReply& reply);
 grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply);

@@ -67,7 +67,7 @@ Result<> send_export(Host& host, const grpc::CallbackServerContext& context, con
                      const ExportStream::Send& send) {
     auto query = list_query_of(request);
     if (!query) return query.error();
-    host.hub().catch_up();
+    host.hub().refresh();
     auto list = PaymentList::open(host, std::move(query).value(), [&context] { return context.IsCancelled(); });
     if (!list) return list.error();
     v1::ExportTransactionsReply part;

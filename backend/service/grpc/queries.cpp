@@ -77,7 +77,7 @@ Status get_info(Host& host, v1::ClusterInfo& reply) {
 
 Status get_clock(Host& host, v1::GetClockReply& reply) {
     Hub& hub = host.hub();
-    hub.catch_up();
+    hub.refresh();
     reply.set_told_hlc(hub.watermark());  // read first, so that every event before the watermark is in the view below
     reply.set_newest_hlc(hub.with_view([](const view::View& view) { return view.last_hlc(); }));
     reply.set_now_hlc(host.now_ns());
@@ -111,7 +111,7 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
     auto xid = own_xid(host, request.xid());
     if (!xid) return to_status(xid.error());
     host.keep_trace(*xid);  // whoever looks at a payment wants its messages: what the rings still hold is promoted
-    host.hub().catch_up();
+    host.hub().refresh();
     auto events = host.hub().events_of(*xid);
     if (!tells_beginning(events)) events = merged(host.past_payment(*xid, true).events, std::move(events));
     auto trace = host.journal().trace_of(*xid);

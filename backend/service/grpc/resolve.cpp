@@ -146,7 +146,7 @@ ExactMatches exact_matches(Host& host, const std::string& text, const GivenUp& g
 }
 
 Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
-    host.hub().catch_up();
+    host.hub().refresh();
     const ExactMatches found = exact_matches(host, text, given_up);
     if (found.payments.empty() && found.searched)
         return to_status(base::not_found(msg("no payment has exactly the XID, key or reference '%1'", text)));

@@ -42,8 +42,9 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
         const auto listed = get_recovery(c.host, request.limit(), reply);
         return listed ? grpc::Status::OK : to_status(listed.error());
     });
-    calls.add_change<v1::AcceptRecoveryRequest, v1::Recovery>(
-        c.orders, [&c](const auto& request, auto& reply, const Call&) { return accept_recovery(c.host, *c.recovery, request, reply); });
+    calls.add_change<v1::AcceptRecoveryRequest, v1::Recovery>(c.orders, [&c](const auto& request, auto& reply, const Call&) {
+        return accept_recovery(c.host, *c.recovery, *c.settlement, request, reply);
+    });
     calls.add<v1::ListPeopleRequest, v1::ListPeopleReply>(c.queries, [&c](const auto&, auto& reply, const Call& call) {
         to_message(c.users.seen_by(call.caller), reply);
         return grpc::Status::OK;
@@ -162,7 +163,7 @@ void add_account_routes(UnaryCalls& calls, Components& c) {
     calls.add_query<v1::ListAccountsRequest, v1::ListAccountsReply>(
         c.queries, [&c](const auto& request, auto& reply, const Call&) { return list_accounts(c.host, request, reply); });
     calls.add<v1::GetAccountHistoryRequest, v1::GetAccountHistoryReply>(c.payments, [&c](const auto& request, auto& reply, const Call&) {
-        c.host.hub().catch_up();
+        c.host.hub().refresh();
         grpc::Status status = get_account_history(c.host, request, reply);
         if (const auto node = NodeId::parse(reply.account().node())) cover(c.host, *node, *reply.mutable_coverage());
         return status;
@@ -186,9 +187,9 @@ void add_account_routes(UnaryCalls& calls, Components& c) {
     calls.add_change<v1::ResolveDifferencesRequest, v1::ResolveDifferencesReply>(
         c.differences, [&c](const auto& request, auto& reply, const Call&) { return close_differences(c.host, request, reply); });
     calls.add<v1::GetPositionsRequest, v1::GetPositionsReply>(
-        c.queries, [&c](const auto& request, auto& reply, const Call&) { return get_positions(c.host, request, reply); });
-    calls.add_change<v1::SettleRequest, v1::SettleReply>(c.settling, [&c](const auto& request, auto& reply, const Call&) {
-        return order_settlement(c.host, *c.settlement, request, reply);
+        c.searches, [&c](const auto& request, auto& reply, const Call&) { return get_positions(c.host, request, reply); });
+    calls.add_change<v1::SettleRequest, v1::SettleReply>(c.settling, [&c](const auto& request, auto& reply, const Call& call) {
+        return order_settlement(c.host, *c.settlement, c.users, call.caller, request, reply);
     });
 }
 

@@ -9,6 +9,7 @@
 #include "service/host/act_parts.h"
 #include "service/payments/type_checks.h"
 #include "view/filter/row_filter.h"
+#include "view/fold/outcomes/result.h"
 #include "wire/by_fields.h"
 
 namespace indoubt::operators {
@@ -51,7 +52,7 @@ grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadT
     if (by->reason.empty()) return to_status(base::invalid_argument(msg("reason: required to change payment types")));
     const auto book = types::read_types(request.text(), types::built_in());
     if (!book) return to_status(book.error());
-    host.hub().catch_up();
+    host.hub().refresh();
     const view::View view = host.hub().snapshot();
     if (auto checked = check_type_accounts(*book, host.facts().shape, view); !checked) return to_status(checked.error());
     if (auto loaded = type_registry.load(request.text(), std::move(by).value()); !loaded) return to_status(loaded.error());
@@ -68,7 +69,7 @@ grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::G
     rpcs::Chain listed;
     for (const ChainLink& link : *chain) {
         if (link.transaction->payment->idempotency_key.empty()) continue;  // Another program's XA transaction has no follow-ups.
-        const events::Outcome outcome = view::booked_outcome(*link.transaction);
+        const events::Outcome outcome = view::as_outcome(view::result_of(*link.transaction));
         const std::int64_t left_minor = outcome == events::Outcome::abort ? 0 : link.left.left_minor;
         listed.payments.push_back({link.transaction->xid, link.transaction->payment, outcome, left_minor, link.left.next_key()});
         if (outcome != events::Outcome::commit || left_minor <= 0) continue;

@@ -40,6 +40,15 @@ std::optional<Progress> withdrawn_before(Host& host, const events::Payment& paym
                             withdrawn_words(*row->over)));
 }
 
+// Before 0.6.0, any payment with the key of an early importer was stored under a key with a date. Its retry must not pay again.
+Result<> use_stored_key(Host& host, events::Payment& payment) {
+    events::Payment dated = events::with_date(payment);
+    const auto holder = holder_of_key(host, dated.idempotency_key);
+    if (!holder) return holder.error();
+    if (*holder) payment = std::move(dated);
+    return base::Ok{};
+}
+
 // `named` has the ledger's names for the accounts, but its parties have lost the banks that the client wrote after their numbers.
 Text contradiction_in(Host& host, const events::Payment& written, const events::Payment& named) {
     return types::contradiction_in(named, [&](const events::Party& party, const events::Leg& leg) {
@@ -181,18 +190,31 @@ void PaymentAdmission::stop() {
 // Every branch but the second continues in admit(): after the check for duplicates, the payout, the trade or the expansion of the type.
 Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCallback progress) {
     if (auto valid = validate_and_sign(request); !valid) return valid;
-    if (events::comes_from_file(request.payment))
+    if (events::comes_from_file(request.payment)) {
         m_rows.push_back(file_row(take_payment(request), std::move(request.protocol), request.allow_duplicate, std::move(progress)));
-    else if (const auto withdrawn = withdrawn_before(m_admission.m_host, request.payment))
+        return base::Ok{};
+    }
+    if (!request.payment.follows.empty() || !events::made_before_dates(request.payment.idempotency_key))
+        return m_admission.route(std::move(request), std::move(progress));
+    const bool queued = m_admission.m_worker.run([&admission = m_admission, request = std::move(request), progress]() mutable {
+        Result<> sent = use_stored_key(admission.m_host, request.payment);
+        if (sent) sent = admission.route(std::move(request), progress);
+        if (!sent) progress(rejected_with(sent.error()));
+    });
+    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+}
+
+Result<> PaymentAdmission::route(PaymentRequest&& request, ProgressCallback progress) {
+    if (const auto withdrawn = withdrawn_before(m_host, request.payment))
         progress(*withdrawn);
     else if (request.payment.recurrence && request.payment.recurrence->is_loan())
-        return m_admission.prepare_and_admit(prepare_payout, std::move(request), std::move(progress));
+        return prepare_and_admit(prepare_payout, std::move(request), std::move(progress));
     else if (request.payment.trade)
-        return m_admission.prepare_and_admit(prepare_trade, std::move(request), std::move(progress));
+        return prepare_and_admit(prepare_trade, std::move(request), std::move(progress));
     else if (needs_expansion(request.payment))
-        m_admission.m_types.expand(std::move(request.payment), std::move(request.protocol), progress);
+        m_types.expand(std::move(request.payment), std::move(request.protocol), progress);
     else
-        return m_admission.admit(take_payment(request), std::move(request.protocol), std::move(progress), LegsBy::client);
+        return admit(take_payment(request), std::move(request.protocol), std::move(progress), LegsBy::client);
     return base::Ok{};
 }
 

@@ -60,6 +60,7 @@ class PaymentAdmission {
 
     using Prepare = std::function<Result<events::PaymentPtr>(Host&, const events::Payment&)>;
 
+    Result<> route(PaymentRequest&& request, ProgressCallback progress);  // any valid request but a row of a file
     Result<> prepare_and_admit(Prepare prepare, PaymentRequest&& request, ProgressCallback progress);
     void check_preview(std::vector<PreviewedRow> rows);
     NextStep admission_of(LegsBy by);

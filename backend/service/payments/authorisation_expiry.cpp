@@ -10,6 +10,7 @@
 #include "payments/types/bank_books.h"
 #include "service/history/past.h"
 #include "service/host/barrier.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 
@@ -84,7 +85,7 @@ bool AuthorisationExpiry::load() {
         if (batch.size() == expiry_batch) schedule(batch);
         return true;
     };
-    m_host.hub().catch_up();
+    m_host.hub().refresh();
     const auto stopping = [this] { return m_task.stopping(); };
     const bool searched = search_history(m_host, reserving_filter(), stopping, take).ok();
     for (auto& [banks, batch] : batches) schedule(batch);
@@ -103,8 +104,11 @@ bool AuthorisationExpiry::expire(const Entry& entry) {
     if (!open) return false;
     if (open->empty()) return true;
     const auto follow_ups = follow_ups_of(m_host, authorisation, m_started_ns);
-    if (!follow_ups || view::booked_outcome(authorisation) != events::Outcome::commit) return false;
-    if (const ChainLink link = with_rest(*found, *follow_ups); link.left.left_minor > 0) m_release(link);
+    if (!follow_ups || !view::is_paid(authorisation)) return false;
+    ChainLink link = with_rest(*found, *follow_ups);
+    if (link.left.left_minor <= 0) return false;
+    (void)skip_foreign_keys(m_host, link.left);  // If the key is in use after all, the release is rejected and retried.
+    m_release(link);
     return false;
 }
 

@@ -7,6 +7,7 @@
 #include "service/accounts/client_legs.h"
 #include "service/host/barrier.h"
 #include "view/fold/accounts/account_identity.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/trades.h"
 
 namespace indoubt::operators {
@@ -26,10 +27,10 @@ static Result<view::AccountRow> trade_account(const view::View& view, const even
 static Result<> require_accepted_before(Host& host, const events::Payment& request) {
     if (auto current = await_barrier(host); !current) return current;
     const auto stored = host.hub().with_view([&](const view::View& view) { return view.scheduled(request.idempotency_key); });
-    if (stored && (!stored->over || stored->end() == events::ParkedEnd::started)) return base::Ok{};
+    if (stored && stored->payment()->trade && (!stored->over || stored->end() == events::ParkedEnd::started)) return base::Ok{};
     const auto attempt = payment_with_key(host, request.idempotency_key);
     if (!attempt) return attempt.error();
-    if (*attempt && view::booked_outcome(**attempt) != events::Outcome::abort) return base::Ok{};
+    if (*attempt && (*attempt)->payment->trade && view::may_have_paid(**attempt)) return base::Ok{};
     return base::invalid_argument(
         msg("the settlement date %1 is in the past; to settle the trade now, specify today's date", request.execution_date));
 }
