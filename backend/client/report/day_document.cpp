@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/duration_text.h"
+#include "client/report/day_sections.h"
 #include "client/report/incident.h"
 #include "view/export/csv_tables.h"
 #include "view/queries/payment_status.h"
@@ -201,7 +202,7 @@ std::string day_csv(const DayReport& report) {
         if (one.count == 0) return;
         out += view::csv_row({date, "latency", key, "", std::to_string(one.count), "", "", "", std::to_string(one.p50_us),
                               std::to_string(one.p99_us), std::to_string(one.longest_us), std::to_string(one.slow), complete,
-                              filter + " state:committed"}) +
+                              filter + outcome_terms(report, events::Outcome::commit)}) +
                '\n';
     };
     add_latency("day", report.figures.latency, report.day.filter());

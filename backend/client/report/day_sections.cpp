@@ -37,11 +37,10 @@ DaySection largest_first(DaySection section, const Text& if_empty = msg("No paym
     return section;
 }
 
-// The figures follow a forced outcome that was kept, whereas `state:` follows the decision.
-std::string outcome_terms(const DayReport& report, events::Outcome outcome) {
-    const bool commits = outcome == events::Outcome::commit;
-    if (report.range.forced.kept.count == 0) return commits ? " state:committed" : " state:aborted";
-    return commits ? " (state:committed or is:kept-commit) -is:kept-rollback" : " (state:aborted or is:kept-rollback) -is:kept-commit";
+// Whether the result of any payment of the day can differ from its state.
+bool has_forced_results(const DayReport& report) {
+    const summary::Forced& forced = report.range.forced;
+    return forced.kept.count + forced.damaged.count + forced.undecided.count > 0;
 }
 
 DayRow currency_row(const DayRow& all, base::Currency currency) {
@@ -161,10 +160,12 @@ class DaySections {
         return largest_first(std::move(section), msg("Nothing was paid."));
     }
 
-    DayRow outcome_row(events::Outcome outcome, const std::string& filter) const {
-        if (outcome == events::Outcome::commit) return {"committed", msg("committed"), filter + outcome_terms(m_report, outcome)};
-        if (outcome == events::Outcome::abort) return {"aborted", msg("aborted"), filter + outcome_terms(m_report, outcome)};
-        return {"open", msg("in progress"), filter + " is:open"};
+    DayRow outcome_row(events::Outcome outcome, const std::string& filter, bool dismissed = false) const {
+        if (dismissed) return {"dismissed", view::label(view::PaymentStatus::dismissed), filter + " result:dismissed"};
+        const std::string selected = filter + outcome_terms(m_report, outcome);
+        if (outcome == events::Outcome::commit) return {"committed", msg("committed"), selected};
+        if (outcome == events::Outcome::abort) return {"aborted", msg("aborted"), selected};
+        return {"open", msg("in progress"), selected};
     }
 
     DaySection outcomes() const {
@@ -173,7 +174,7 @@ class DaySections {
         for (const auto outcome : {events::Outcome::commit, events::Outcome::abort, events::Outcome::none})
             section.rows.push_back(outcome_row(outcome, m_all));
         return grouped(std::move(section), [&](const Group& group) {
-            return group.clearing() ? std::nullopt : std::optional(outcome_row(group.outcome, m_all));
+            return group.clearing() ? std::nullopt : std::optional(outcome_row(group.outcome, m_all, group.dismissed));
         });
     }
 
@@ -246,7 +247,8 @@ class DaySections {
         const auto row_of = [&](const Group& group) -> std::optional<DayRow> {
             if (!group.clearing()) return std::nullopt;
             const DayRow row = outcome_row(
-                group.outcome, m_report.day.filter() + (funds_settlement(group) ? "" : " is:clearing") + day_term("type", group.type));
+                group.outcome, m_report.day.filter() + (funds_settlement(group) ? "" : " is:clearing") + day_term("type", group.type),
+                group.dismissed);
             const Text label = funds_settlement(group)             ? msg("%1: %2", types::title(group.type), row.label)
                                : group.type == events::window_type ? msg("closing of a window: %1", row.label)
                                                                    : msg("settlement: %1", row.label);
@@ -339,7 +341,7 @@ class DaySections {
         section.counted = msg("Attempts");
         for (std::size_t hour = 0; hour < CalendarDay::hours; ++hour)
             section.rows.push_back({hour_text(hour), verbatim(hour_text(hour)),
-                                    m_report.day.filter(hour) + m_no_clearing + outcome_terms(m_report, events::Outcome::commit),
+                                    outcome_row(events::Outcome::commit, m_report.day.filter(hour) + m_no_clearing).filter,
                                     m_report.figures.hours[hour].committed, m_report.last_week.hours[hour].committed});
         return section;
     }
@@ -359,6 +361,14 @@ std::string day_term(const std::string& field, const std::string& value) {
         term += c;
     }
     return term + '"';
+}
+
+// Released clients and scripts know only `state:`, so it stays wherever it selects the same payments.
+std::string outcome_terms(const DayReport& report, events::Outcome outcome) {
+    const bool by_result = has_forced_results(report);
+    if (outcome == events::Outcome::commit) return by_result ? " result:paid is:finished" : " state:committed";
+    if (outcome == events::Outcome::abort) return by_result ? " result:unpaid is:finished" : " state:aborted";
+    return by_result ? " (is:open or result:pending)" : " is:open";
 }
 
 std::vector<DaySection> day_sections(const DayReport& report) { return DaySections(report).all(); }

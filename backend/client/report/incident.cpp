@@ -161,17 +161,18 @@ Table payments_table(const RangeSummary& range) {
 // How much was committed, and why the rest was not.
 Table totals_table(const RangeSummary& range) {
     std::map<Text, Figure> refusals;
-    Figure committed, open;
+    Figure committed, dismissed, open;
     for (const summary::Total& total : range.totals) {
         if (total.outcome == events::Outcome::abort)
             refusals[total.refusal == events::Refusal::none ? msg("reason unknown") : view::refusal_text(total.refusal)].add(total.figure);
         else
-            (total.outcome == events::Outcome::commit ? committed : open).add(total.figure);
+            (total.outcome == events::Outcome::commit ? committed : total.dismissed ? dismissed : open).add(total.figure);
     }
     Table table = figures_table(msg("Attempts started in this time range"));
     table.columns.at(1).title = msg("Attempts");
     add_row(table, msg("committed"), committed);
     for (const auto& [why, figure] : refusals) add_row(table, msg("aborted: %1", why), figure);
+    if (dismissed.count > 0) add_row(table, view::label(view::PaymentStatus::dismissed), dismissed);
     add_row(table, msg("in progress"), open);
     if (!range.complete_until.exact()) table.remarks.push_back(msg("These counts and sums are lower bounds."));
     return table;

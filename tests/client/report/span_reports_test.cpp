@@ -117,7 +117,7 @@ class SpanReportsTest : public QObject {
         cluster.pay(noon + at_second, 5'000'000, events::Outcome::commit);
         QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.size(), std::size_t{3});
         auto open = std::make_shared<view::Transaction>(*cluster.payments.back());
-        open->state = view::PaymentState::in_doubt;
+        open->state = view::PaymentState::committing;
         open->ended_hlc = 0;
         cluster.payments.back() = std::move(open);
         QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.at(3),
