@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // recovery show, recovery accept.
+#include <algorithm>
 #include <array>
 
 #include "cli/common/context.h"
@@ -11,12 +12,18 @@ namespace {
 
 struct RecoveryOptions {
     std::vector<std::string> items;
-    std::string reason;
+    std::string reason, as;
     std::uint64_t limit = 100;
 };
 
 Json recovery_json(const rpcs::Recovery& recovery) {
-    constexpr std::array kinds{"unknown", "bank", "schedule", "restore", "payment", "setting"};
+    constexpr std::array kinds{"unknown", "bank", "schedule", "restore", "payment", "setting", "correction"};
+    const auto postings_json = [](const std::vector<rpcs::CorrectionPosting>& postings) {
+        Json all = Json::array();
+        for (const auto& [account, change] : postings)
+            all.push_back({{"account", account}, {"amount_minor", change.minor}, {"currency", change.currency.code()}});
+        return all;
+    };
     Json items = Json::array();
     for (const rpcs::RecoveryItem& item : recovery.items) {
         Json sums = Json::array(), payments = Json::array();
@@ -35,14 +42,29 @@ Json recovery_json(const rpcs::Recovery& recovery) {
                          {"advice", item.advice},
                          {"payment_count", item.payment_count},
                          {"sums", sums},
-                         {"payments", payments}});
+                         {"payments", payments},
+                         {"if_paid", postings_json(item.if_paid)},
+                         {"if_unpaid", postings_json(item.if_unpaid)}});
     }
     return items;
+}
+
+void print_corrections(const rpcs::RecoveryItem& item) {
+    Table table({{"ACCOUNT", Align::left, 0}, {"IF PAID", Align::right}, {"IF UNPAID", Align::right}});
+    for (const auto& [account, change] : item.if_paid) table.row({account, money(change.minor, change.currency), ""});
+    for (const auto& [account, change] : item.if_unpaid) table.row({account, "", money(change.minor, change.currency)});
+    table.print();
+    say("To book it: indoubtctl recovery accept {} --as paid|unpaid --reason TEXT\n", item.id);
+}
+
+bool must_be_named(const rpcs::RecoveryItem& item) {
+    return item.kind == rpcs::RecoveryItem::Kind::payment || item.kind == rpcs::RecoveryItem::Kind::correction;
 }
 
 void print_recovery_item(const rpcs::RecoveryItem& item) {
     say("{}: {}\n  Waiting: {}\n  Before you accept it: {}\n", item.id, item.evidence.english(), item.waits.english(),
         item.advice.english());
+    if (item.kind == rpcs::RecoveryItem::Kind::correction) print_corrections(item);
     if (item.payment_count == 0) return;
     Table table({{"DUE"}, {"REFERENCE", Align::left, 35}, {"AMOUNT", Align::right}, {"KEY", Align::left, 0}});
     for (const rpcs::WaitingPayment& payment : item.payments)
@@ -65,21 +87,29 @@ void show_recovery(Context& context, client::OperatorClient& client, const Recov
         print_recovery_item(item);
         say("\n");
     }
-    say("To continue: indoubtctl recovery accept [ITEM] --reason TEXT\n");
+    if (std::ranges::count(recovery->items, rpcs::RecoveryItem::Kind::correction, &rpcs::RecoveryItem::kind) < std::ssize(recovery->items))
+        say("To continue: indoubtctl recovery accept [ITEM] --reason TEXT\n");
 }
 
 void accept_items(Context& context, client::OperatorClient& client, RecoveryOptions options) {
     auto recovery = client::get_recovery(client, 1);
     if (!context.take(recovery)) return;
+    const auto is_correction = [&](const std::string& id) {
+        const auto item = std::ranges::find(recovery->items, id, &rpcs::RecoveryItem::id);
+        return item != recovery->items.end() && item->kind == rpcs::RecoveryItem::Kind::correction;
+    };
+    if (options.as.empty() && std::ranges::any_of(options.items, is_correction))
+        return context.fail(base::invalid_argument("--as: required for a correction; choose paid or unpaid"));
+    const auto as = options.as.empty() ? events::Outcome::none : options.as == "paid" ? events::Outcome::commit : events::Outcome::abort;
     if (options.items.empty())
         for (const rpcs::RecoveryItem& item : recovery->items)
-            if (item.kind != rpcs::RecoveryItem::Kind::payment) options.items.push_back(item.id);
-    if (!options.items.empty()) recovery = client::accept_recovery(client, {options.items, context.actor, options.reason});
+            if (!must_be_named(item)) options.items.push_back(item.id);
+    if (!options.items.empty()) recovery = client::accept_recovery(client, {options.items, context.actor, options.reason, {}, as});
     if (!context.take(recovery)) return;
     if (context.json) return context.print({{"accepted", options.items}, {"items", recovery_json(*recovery)}});
     if (!options.items.empty()) say("Accepted: {}\n", join(options.items, ", "));
     if (recovery->items.empty()) return say("Nothing waits for a review.\n");
-    say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment must be named to accept it.\n",
+    say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment or a correction must be named to accept it.\n",
         counted(recovery->items.size(), "item"));
 }
 
@@ -87,14 +117,19 @@ void accept_items(Context& context, client::OperatorClient& client, RecoveryOpti
 
 void add_recovery_commands(CLI::App& app, Context& context) {
     const auto options = std::make_shared<RecoveryOptions>();
-    auto* group = add_group(app, "recovery", "review what cannot be proved after a loss or a restore");
+    auto* group = add_group(app, "recovery", "review what cannot be proved after a loss, a restore or a dismissal");
     auto* show = group->add_subcommand("show", "list what is unproved and what waits for it; exits with 1 if there is any");
     show->add_option("--limit", options->limit, "the maximum number of payments for each item")
         ->capture_default_str()
         ->check(CLI::Range(1, 1000));
     show->callback([&context, options] { context.connected(show_recovery, *options); });
     auto* accept = group->add_subcommand("accept", "accept items as they are, so that what waits for them continues");
-    accept->add_option("item", options->items, "an item of `recovery show` (default: all but single payments)")->type_name("ITEM");
+    auto* items =
+        accept->add_option("item", options->items, "an item of `recovery show` (default: all but single payments and corrections)")
+            ->type_name("ITEM");
+    accept->add_option("--as", options->as, "for a correction: whether the banks settle the dismissed payment as paid or as unpaid")
+        ->check(CLI::IsMember({"paid", "unpaid"}))
+        ->needs(items);
     accept->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->required();
     accept->callback([&context, options] { context.connected(accept_items, *options); });
 }

@@ -37,6 +37,7 @@ Json past_cause_json(const summary::CauseTotal& cause) {
 Json outcome_total_json(const summary::Total& total) {
     const char* outcome = total.outcome == events::Outcome::commit  ? "committed"
                           : total.outcome == events::Outcome::abort ? "aborted"
+                          : total.dismissed                         ? "dismissed"
                                                                     : "open";
     const Json reason = total.refusal == events::Refusal::none ? Json() : Json(std::string(events::word(total.refusal)));
     return with_figure({{"outcome", outcome}, {"reason", reason}}, total.figure);

@@ -4,7 +4,7 @@
 #include "cli/common/render.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::cli {
 
@@ -66,7 +66,7 @@ void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
 }
 
 std::string damage_word(const view::Transaction& tx) {
-    if (const auto kept = view::kept_outcome(tx); kept != events::Outcome::none) return kept == events::Outcome::commit ? "  closed as paid" : "  closed as unpaid";
+    if (view::was_kept(tx)) return view::is_paid(tx) ? "  closed as paid" : "  closed as unpaid";
     return view::compensated(tx) ? "  damage compensated" : tx.damage ? "  HEURISTIC DAMAGE" : "";
 }
 

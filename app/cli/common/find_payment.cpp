@@ -9,7 +9,7 @@
 
 #include "cli/common/render.h"
 #include "client/api/payment_calls.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/same_payer.h"
 
 namespace indoubt::cli {
@@ -30,7 +30,7 @@ bool is_short_xid(const std::string& reference, std::size_t digits_min) {
 using Candidates = std::vector<view::TransactionPtr>;  // newest first
 
 bool needs_operator(const view::TransactionPtr& tx) { return tx->open() || tx->forced_open(); }
-bool has_failed(const view::TransactionPtr& tx) { return view::booked_outcome(*tx) == events::Outcome::abort; }
+bool has_failed(const view::TransactionPtr& tx) { return !view::may_have_paid(*tx); }
 
 base::Result<Candidates> named_exactly(client::OperatorClient& client, const std::string& name) {
     const auto matches = client.exact_matches(name);
@@ -71,12 +71,12 @@ void drop_failed_attempts(Candidates& candidates, const std::string& name) {
     for (const auto& tx : candidates) {
         if (!tx->payment || has_failed(tx)) continue;
         live.insert(tx->payment->idempotency_key);
-        if (view::standing_outcome(*tx) == events::Outcome::commit) paid.insert(tx->payment->idempotency_key);
+        if (view::is_paid(*tx)) paid.insert(tx->payment->idempotency_key);
     }
     std::erase_if(candidates, [&](const auto& tx) {
         if (!tx->payment) return has_failed(tx);
         const std::string& key = tx->payment->idempotency_key;
-        return has_failed(tx) ? key != name || live.contains(key) : view::standing_outcome(*tx) != events::Outcome::commit && paid.contains(key);
+        return has_failed(tx) ? key != name || live.contains(key) : !view::is_paid(*tx) && paid.contains(key);
     });
 }
 

@@ -13,6 +13,7 @@
 #include "view/fold/outcomes/damage.h"
 #include "view/export/fields.h"
 #include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/iso_status.h"
 
 namespace indoubt::cli {
@@ -100,6 +101,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["damage"] = tx.damage;
     json["damage_minor"] = tx.damage_minor;
     json["compensated"] = view::compensated(tx);
+    json["result"] = view::word(view::result_of(tx));
     json["booked_result"] = view::word(view::booked_result(tx));
     json["cause"] = view::why(tx, broken);
     json["age_ms"] = tx.begun_hlc == 0 ? Json() : Json(tx.age_ns(now_hlc) / 1'000'000);

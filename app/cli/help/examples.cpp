@@ -143,6 +143,7 @@ const std::map<std::string, std::string>& examples() {
         {"loan list", "loan list --overdue"},
         {"loan show", "loan show CAR-7"},
         {"settle", "settle positions"},
+        {"settle adjust", "settle adjust A/clearing -1.00 --reason 'lost records, see INC-7' --key INC-7"},
         {"settle agent", "settle agent C"},
         {"settle cap", "settle cap A 40000.00"},
         {"settle close", "settle close"},

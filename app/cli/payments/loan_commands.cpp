@@ -90,7 +90,7 @@ Json loan_json(const view::Loan& loan) {
             {"overpaid_minor", if_known(loan.overpaid_minor)},
             {"arrears_minor", if_known(loan.arrears_minor)},
             {"overdue_instalments", if_known(loan.overdue_instalments)},
-            {"overdue_since", loan.state == LoanState::overdue ? Json(loan.next_due()) : Json()},
+            {"overdue_since", loan.state == LoanState::overdue ? Json(loan.overdue_since()) : Json()},
             {"next_due", loan.next != 0 ? Json(loan.next_due()) : Json()}};
 }
 
@@ -135,7 +135,7 @@ void print_loan(const Context& context, const view::Loan& loan, std::uint32_t pa
     say("Payout on {}. Scheduled interest: {}.\n", series.first_date, money(interest, currency));
     if (loan.outstanding_minor != 0 || loan.state == LoanState::repaid)
         say("Outstanding principal: {} (account {}).\n", money(loan.outstanding_minor, currency), loan.account());
-    if (loan.arrears_minor != 0) say("Arrears: {} since {}.\n", money(loan.arrears_minor, currency), loan.next_due());
+    if (loan.arrears_minor != 0) say("Arrears: {} since {}.\n", money(loan.arrears_minor, currency), loan.overdue_since());
     if (loan.overpaid_minor != 0) say("Overpaid by {}, which can be transferred back.\n", money(loan.overpaid_minor, currency));
 }
 
@@ -176,7 +176,10 @@ void list_loans(Context& context, client::OperatorClient& client, const LoanOpti
         };
         table.row({loan.name(), party_name(loan.borrower()), money(loan.series().loan.principal_minor, loan.currency()),
                    books::rate_text(loan), if_known(loan.outstanding_minor), if_known(loan.arrears_minor),
-                   loan.next == 0 ? "-" : loan.next_due(), std::string(view::word(loan.state))});
+                   loan.state == LoanState::overdue ? loan.overdue_since()
+                   : loan.next == 0                 ? "-"
+                                                    : loan.next_due(),
+                   std::string(view::word(loan.state))});
     }
     if (!table.empty())
         table.print();

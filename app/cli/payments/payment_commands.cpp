@@ -360,7 +360,7 @@ Became became_now(client::OperatorClient& client, const std::string& run) {
         now.exact = now.exact && reason == Reason::none && found->matched.has_value();
         return found ? found->matched.value_or(found->transactions.size()) : 0;
     };
-    now.committed = count("state:committed"), now.aborted = count("state:aborted"), now.open = count("is:open");
+    now.committed = count("result:paid is:finished"), now.aborted = count("result:unpaid is:finished"), now.open = count("is:open");
     return now;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <limits>
+#include <set>
 #include <thread>
 
 #include "cli/common/json.h"
@@ -111,8 +112,13 @@ void withdraw(Context& context, client::OperatorClient& client, const ScheduledO
     const auto loan = events::is_instalment(payment) ? books::read_loan(client, payment.refs.reference) : base::not_found({});
     if (events::is_instalment(payment) && !(loan && loan->state == view::LoanState::repaid) && context.use_cluster_time_zone(true)) {
         const std::string day = events::date_text(events::day_of_ns(scheduled->over_ns != 0 ? scheduled->over_ns : now_ns()));
-        document["written_off_minor"] = events::earned_interest(*payment.recurrence, day).total_minor();
-        context.message(events::write_off_text(payment, day));
+        if (!loan)
+            context.message("The interest of any instalment that was closed as unpaid is written off too, but is missing below: " +
+                            loan.error().message);
+        const events::EarnedInterest earned =
+            events::earned_interest(*payment.recurrence, day, loan ? loan->unpaid : std::set<std::uint32_t>());
+        document["written_off_minor"] = earned.total_minor();
+        context.message(events::write_off_text(earned, payment.amount.currency));
     }
     context.json ? context.print(document) : print_scheduled(*scheduled);
 }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// settle agent|fund|credit|cap|stop|guarantee|repay|positions|close|run: what banks owe each other, and paying it.
+// settle agent|fund|credit|cap|stop|guarantee|repay|positions|close|run|adjust: what banks owe each other, and paying it.
 #include <algorithm>
 
+#include "base/written_amount.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "client/api/named_account.h"
 #include "client/api/settlement_calls.h"
 
 namespace indoubt::cli {
@@ -13,7 +15,7 @@ namespace {
 using client::SettleAction;
 
 struct SettleOptions {
-    std::string bank, amount, currency = "EUR", reason, key, filter;
+    std::string bank, account, amount, currency = "EUR", reason, key, filter;
     bool cover = false, stop = false;
 };
 
@@ -41,6 +43,7 @@ Json window_json(const client::ClearingWindow& window) {
 Json currency_json(const client::CurrencyPositions& one) {
     return {{"currency", one.currency.code()},
             {"state", one.state},
+            {"stop", nullable(one.stop.english())},
             {"guarantee_minor", one.guarantee_minor},
             {"banks", list_of(one.banks, bank_json)},
             {"flows", list_of(one.flows,
@@ -81,6 +84,7 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
         if (bank.owes_fund_minor > 0) say("{} owes the guarantee fund {}.\n", who(bank), money(bank.owes_fund_minor, one.currency));
     }
     if (one.guarantee_minor != 0) say("The guarantee fund holds {}.\n", money(one.guarantee_minor, one.currency));
+    if (!one.stop.empty()) say("Warning: {}.\n", one.stop);
 }
 
 void show_positions(Context& context, client::OperatorClient& client, const std::string& filter) {
@@ -100,7 +104,7 @@ void show_positions(Context& context, client::OperatorClient& client, const std:
             return bank.owes_minor == 0 && bank.may_owe_minor == 0 && bank.money_minor.value_or(0) == 0 && bank.due_minor == 0 &&
                    bank.owes_fund_minor == 0 && bank.credit_minor == 0 && bank.cap_minor == 0;
         });
-        if (!quiet || one.guarantee_minor != 0 || list->currencies.size() == 1 || !filter.empty())
+        if (!quiet || !one.stop.empty() || one.guarantee_minor != 0 || list->currencies.size() == 1 || !filter.empty())
             print_currency(one, list->agent.name(), filter.empty());
     }
 }
@@ -155,6 +159,24 @@ Json payment_json(const client::SettlementPayment& payment) {
             {"text", payment.text},
             {"covers", payment.covers},
             {"lacking", list_of(payment.lacking, bank_json)}};
+}
+
+void adjust_account(Context& context, client::OperatorClient& client, const SettleOptions& options) {
+    const auto account = client::one_account(client, options.account, std::nullopt);
+    if (!context.take(account)) return;
+    const auto amount = base::typed_change(options.amount, account->currency);
+    if (!context.take(amount)) return;
+    const auto done =
+        client::settle(client, {SettleAction::adjust, {}, *amount, context.actor, options.reason, options.key, false, account->account});
+    if (!context.take(done)) return;
+    const bool booked = std::ranges::count(done->payments, events::Outcome::commit, &client::SettlementPayment::outcome) > 0;
+    if (!booked) context.fail_expectation();
+    if (context.json) return context.print(with_coverage({{"payments", list_of(done->payments, payment_json)}}, done->coverage));
+    for (const auto& payment : done->payments) tell_payment(SettleAction::adjust, payment);
+    if (!booked) return;
+    say("Booked {} on {} against suspense.\n", money(amount->minor, amount->currency), account->account);
+    if (const auto now = client::positions(client, "currency:" + amount->currency.code()); now && !now->currencies.empty())
+        now->currencies.front().stop.empty() ? say("The banks' books agree.\n") : say("Warning: {}.\n", now->currencies.front().stop);
 }
 
 void order_settlement(Context& context, const SettleOptions& options, SettleAction action) {
@@ -246,6 +268,15 @@ void add_settle_commands(CLI::App& app, Context& context) {
     add("close", "close the open window, so that its positions become due", SettleAction::close_window);
     add("run", "settle all due positions atomically", SettleAction::settle)
         ->add_flag("--cover", options->cover, "cover shortfalls from the guarantee fund first; the banks then owe the fund");
+
+    auto* adjust = add("adjust", "book a remaining difference between the banks against the bank's suspense account", SettleAction::adjust);
+    adjust->add_option("account", options->account, "a clearing, due-, for- or at- account, such as A/clearing")
+        ->required()
+        ->type_name("ACCOUNT");
+    adjust->add_option("amount", options->amount, "what to add to its balance; it may be negative")->required()->type_name("AMOUNT");
+    adjust->add_option("--key", options->key, "the idempotency key; a repeated key never books twice (default: a new key)");
+    adjust->get_option("--reason")->required();
+    adjust->callback([&context, options] { context.connected(adjust_account, *options); });
 }
 
 }  // namespace indoubt::cli

@@ -15,7 +15,7 @@
 #include "view/advice/story_steps.h"
 #include "view/filter/near_search.h"
 #include "view/fold/causes/why.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::cli {
@@ -62,7 +62,7 @@ std::string status_detail(const view::Transaction& row, view::PaymentStatus stat
     if (row.whole && row.whole->captured_minor > 0) return money(row.whole->captured_minor, payment.amount.currency) + " captured";
     if (row.stored && row.stored->ended_by) return row.stored->ended_by->actor + ": " + events::display_text(row.stored->ended_by->reason);
     if (row.stored) return events::display_text(row.reason);
-    if (view::kept_outcome(row) != events::Outcome::none) return view::why(row, {}).english();
+    if (view::was_kept(row)) return view::why(row, {}).english();
     std::string type = payment.follows.empty() ? "" : payment.type;
     if (row.reason.empty()) return type;
     return (type.empty() ? "" : type + ": ") + view::why_aborted(row).english();
