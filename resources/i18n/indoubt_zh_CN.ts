@@ -106,6 +106,22 @@
         <source>Cancel payment</source>
         <translation>取消支付</translation>
     </message>
+    <message>
+        <source>Calculating the interest...</source>
+        <translation>正在计算利息...</translation>
+    </message>
+    <message>
+        <source>Cancelling the loan writes off its interest, whose amount is unknown. %1</source>
+        <translation>取消贷款将核销其利息，但金额未知。%1</translation>
+    </message>
+    <message>
+        <source>Keep loan</source>
+        <translation>保留贷款</translation>
+    </message>
+    <message>
+        <source>Cancel loan</source>
+        <translation>取消贷款</translation>
+    </message>
 </context>
 <context>
     <name>CauseFilter</name>
@@ -10559,6 +10575,22 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Set cap...</source>
         <translation>设置上限...</translation>
     </message>
+    <message>
+        <source>Review corrections...</source>
+        <translation>复核更正...</translation>
+    </message>
+    <message>
+        <source>Book an adjustment...</source>
+        <translation>记入调整...</translation>
+    </message>
+    <message>
+        <source>Alert: %1</source>
+        <translation>告警：%1</translation>
+    </message>
+    <message>
+        <source>The banks&apos; books agree</source>
+        <translation>各银行的账目一致</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::RiskPage</name>
@@ -11133,6 +11165,26 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Interbank settlement is set up.</source>
         <translation>银行间结算已设置。</translation>
+    </message>
+    <message>
+        <source>Book an adjustment</source>
+        <translation>记入调整</translation>
+    </message>
+    <message>
+        <source>The amount is added to the account that is wrong, against that bank&apos;s suspense account. It may be negative. Above the approval threshold, another user must release it.</source>
+        <translation>该金额记入有误的账户，对方账户为该银行的暂记账户。金额可以为负。超过审批阈值时，须由另一名用户放行。</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Book</source>
+        <translation>入账</translation>
+    </message>
+    <message>
+        <source>The adjustment of %1 is booked.</source>
+        <translation>%1 的调整已入账。</translation>
     </message>
 </context>
 <context>
@@ -13008,6 +13060,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Paying...</source>
         <translation>正在支付……</translation>
     </message>
+    <message>
+        <source>Cancel loan...</source>
+        <translation>取消贷款...</translation>
+    </message>
+    <message>
+        <source>Only an active or overdue loan can be cancelled here.</source>
+        <translation>此处只能取消还款中或已逾期的贷款。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::MainWindow</name>
@@ -13995,6 +14055,38 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Accepting the item...</source>
         <translation>正在接受该事项...</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Postings of the correction</source>
+        <translation>更正的分录</translation>
+    </message>
+    <message>
+        <source>How the banks settle the payment</source>
+        <translation>各银行如何结算这笔支付</translation>
+    </message>
+    <message>
+        <source>Choose how the banks settle the payment</source>
+        <translation>请选择各银行如何结算这笔支付</translation>
+    </message>
+    <message>
+        <source>The banks settle it as paid</source>
+        <translation>各银行按已支付结算</translation>
+    </message>
+    <message>
+        <source>The banks settle it as unpaid</source>
+        <translation>各银行按未支付结算</translation>
+    </message>
+    <message>
+        <source>Book the correction</source>
+        <translation>记入更正</translation>
+    </message>
+    <message>
+        <source>Choose paid or unpaid</source>
+        <translation>请选择已支付或未支付</translation>
     </message>
 </context>
 <context>

@@ -724,6 +724,10 @@
         <translation>数据丢失或还原后有事项未经证实</translation>
     </message>
     <message>
+        <source>settlement in a currency is stopped or keeps failing</source>
+        <translation>某一币种的结算已停止或持续失败</translation>
+    </message>
+    <message>
         <source>a notification cannot be delivered</source>
         <translation>通知无法送达</translation>
     </message>
@@ -742,6 +746,10 @@
     <message>
         <source>open the review, or run `indoubtctl recovery show`</source>
         <translation>打开复核窗口，或运行 `indoubtctl recovery show`</translation>
+    </message>
+    <message>
+        <source>open the positions, or run `indoubtctl settle positions`</source>
+        <translation>请打开头寸页面，或运行 `indoubtctl settle positions`</translation>
     </message>
     <message>
         <source>run `indoubtctl cluster renew`</source>
@@ -3616,6 +3624,10 @@
         <translation>该会员仍欠 %1 的保证金；请先重新运行当日结算</translation>
     </message>
     <message>
+        <source>an outcome of payment %1 was forced; close that case first</source>
+        <translation>支付 %1 有被强制的结果；请先结案</translation>
+    </message>
+    <message>
         <source>settled</source>
         <translation>已结束</translation>
     </message>
@@ -3682,6 +3694,10 @@
     <message>
         <source>the buyer lacks %1</source>
         <translation>买方缺少 %1</translation>
+    </message>
+    <message>
+        <source>a payment that is not a trade has used the key %1, so this trade has not settled; give it another ID</source>
+        <translation>一笔非证券交易的支付已使用键 %1，因此这笔交易尚未交收；请改用其他 ID</translation>
     </message>
     <message>
         <source>this ID is already settled or scheduled with other terms or another date; check that trade first</source>
@@ -5396,8 +5412,8 @@
         <translation>已有 %1 笔支付在等待账户 %2</translation>
     </message>
     <message>
-        <source>payment %1 has a forced outcome here and may need compensation on this account; forget it before closing the account</source>
-        <translation>支付 %1 在本节点有强制结果，可能需要在该账户上补偿；请先清除该支付，再销户</translation>
+        <source>payment %1 has a forced outcome here and may need compensation on this account; close that case first</source>
+        <translation>支付 %1 在此有强制结果，可能需要在该账户上补偿；请先结案</translation>
     </message>
     <message>
         <source>the heuristic damage at %1 is still being logged; try again shortly</source>
@@ -9580,6 +9596,10 @@
         <translation>有金额超过 camt.053 允许的 18 位数字；请改用 CSV</translation>
     </message>
     <message>
+        <source>%1 sum to %2 instead of zero</source>
+        <translation>%1 之和为 %2，而不是零</translation>
+    </message>
+    <message>
         <source>not valid %1</source>
         <translation>不是有效的 %1</translation>
     </message>
@@ -10692,6 +10712,22 @@
         <translation>已偿还担保基金</translation>
     </message>
     <message>
+        <source>Settlement correction</source>
+        <translation>结算更正</translation>
+    </message>
+    <message>
+        <source>corrected between banks</source>
+        <translation>已在银行间更正</translation>
+    </message>
+    <message>
+        <source>Settlement adjustment</source>
+        <translation>结算调整</translation>
+    </message>
+    <message>
+        <source>adjusted between banks</source>
+        <translation>已在银行间调整</translation>
+    </message>
+    <message>
         <source>incorrect account number</source>
         <translation>账号有误</translation>
     </message>
@@ -11136,20 +11172,16 @@
         <translation>%1 不能作为 %2 类型支付的后续支付</translation>
     </message>
     <message>
-        <source>an outcome of payment %1 was forced; close that case first</source>
-        <translation>支付 %1 有被强制的结果；请先结案</translation>
-    </message>
-    <message>
-        <source>a branch of payment %1 was forgotten without compensation, so it was not paid in full; make a separate payment instead</source>
-        <translation>支付 %1 的一个分支未经补偿即被清除，因此未全额支付；请另行发起一笔支付</translation>
+        <source>the original payment is not decided yet</source>
+        <translation>原支付尚未决定</translation>
     </message>
     <message>
         <source>the original payment was not committed</source>
         <translation>原支付未提交</translation>
     </message>
     <message>
-        <source>the original payment is not decided yet</source>
-        <translation>原支付尚未决定</translation>
+        <source>a branch of payment %1 was forgotten without compensation, so it was not paid in full; make a separate payment instead</source>
+        <translation>支付 %1 的一个分支未经补偿即被清除，因此未全额支付；请另行发起一笔支付</translation>
     </message>
     <message>
         <source>%1 cannot undo payment %2, because %3; make a separate payment instead</source>
@@ -11708,6 +11740,10 @@
         <translation>token：须为新的随机数，由 64 位小写十六进制数字组成</translation>
     </message>
     <message>
+        <source>the loan was cancelled, and the interest of this instalment is written off</source>
+        <translation>贷款已取消，本期利息已核销</translation>
+    </message>
+    <message>
         <source>no loan "%1" has been paid out; `indoubtctl loan list` shows all loans</source>
         <translation>没有已发放的贷款“%1”；`indoubtctl loan list` 可列出所有贷款</translation>
     </message>
@@ -12072,6 +12108,14 @@
         <translation>其尝试 %1 有被强制的结果；请先结案。若要阻止新的尝试，请在结案或启动协调者之前冻结付款方账户</translation>
     </message>
     <message>
+        <source>it is unknown whether '%1' is also the key of another payment, because %2. Or specify the key %3</source>
+        <translation>无法确定“%1”是否也是另一笔支付的键，因为%2。也可以直接指定键 %3</translation>
+    </message>
+    <message>
+        <source>'%1' is the key of the payment %2, and the reference of the scheduled payment with the key %3; nothing was changed. If you mean the scheduled payment, specify its key</source>
+        <translation>“%1”既是支付 %2 的键，也是键为 %3 的预约支付的参考号；未作任何更改。如指该预约支付，请指定它的键</translation>
+    </message>
+    <message>
         <source>the owner cannot review a payment that was submitted with the owner's token; ask %1</source>
         <translation>所有者不能审核用所有者令牌提交的支付；请联系 %1</translation>
     </message>
@@ -12086,6 +12130,10 @@
     <message>
         <source>reason: required to cancel a scheduled payment</source>
         <translation>reason：取消预约支付必须填写原因</translation>
+    </message>
+    <message>
+        <source>the loan %1 is already repaid</source>
+        <translation>贷款 %1 已还清</translation>
     </message>
     <message>
         <source>the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it</source>
@@ -12528,28 +12576,12 @@
         <translation>expires_at：必须是 RFC 3339 时间，例如 2026-12-31T18:00:00Z</translation>
     </message>
     <message>
-        <source>the message repeats the field "%1"</source>
-        <translation>消息中的字段“%1”重复</translation>
-    </message>
-    <message>
-        <source>the message has a decimal number; write amounts in minor units, such as 1000 for 10.00 EUR</source>
-        <translation>消息中含有小数；金额请以最小货币单位表示，例如 10.00 EUR 写作 1000</translation>
-    </message>
-    <message>
-        <source>the message is not standard JSON; check its quotes and commas</source>
-        <translation>消息不是标准 JSON；请检查引号和逗号</translation>
-    </message>
-    <message>
         <source>the message is larger than %1 bytes</source>
         <translation>消息超过 %1 字节</translation>
     </message>
     <message>
         <source>the message is not UTF-8 text</source>
         <translation>消息不是 UTF-8 文本</translation>
-    </message>
-    <message>
-        <source>the message is not a payment request in JSON: %1</source>
-        <translation>消息不是 JSON 格式的支付请求：%1</translation>
     </message>
     <message>
         <source>the message has no payment.idempotency_key</source>
@@ -12632,6 +12664,14 @@
         <translation>numbers：最多 %1 个</translation>
     </message>
     <message>
+        <source>settle_as: name the corrections that it applies to</source>
+        <translation>settle_as：请指明它适用于哪些更正</translation>
+    </message>
+    <message>
+        <source>settle_as: required for a correction; choose paid or unpaid</source>
+        <translation>settle_as：更正时必填；请选择已支付或未支付</translation>
+    </message>
+    <message>
         <source>%1 (begun %2)</source>
         <translation>%1（开始于 %2）</translation>
     </message>
@@ -12712,8 +12752,8 @@
         <translation>设置结算</translation>
     </message>
     <message>
-        <source>action: must be agent, fund, cap, close window, settle, credit, guarantee or repay</source>
-        <translation>action：应为 agent、fund、cap、close window、settle、credit、guarantee 或 repay</translation>
+        <source>action: must be agent, fund, cap, close window, settle, credit, guarantee, repay or adjust</source>
+        <translation>action：必须是 agent、fund、cap、close window、settle、credit、guarantee、repay 或 adjust</translation>
     </message>
     <message>
         <source>%1 does not contain an address; share the cluster again</source>
@@ -12966,6 +13006,14 @@
     <message>
         <source>%1, and this request depends on its latest records; try again when it is reachable</source>
         <translation>%1，而此请求依赖其最新记录；请在其恢复可达后重试</translation>
+    </message>
+    <message>
+        <source>the cluster is busy and the balances may be out of date; try again</source>
+        <translation>集群繁忙，余额可能不是最新的；请重试</translation>
+    </message>
+    <message>
+        <source>payment %1 is still in progress, and the amount depends on it; try again when it has finished</source>
+        <translation>支付 %1 仍在进行中，而金额取决于它；请在其结束后重试</translation>
     </message>
     <message>
         <source>have 32 digits</source>
@@ -13476,8 +13524,44 @@
         <translation>%1 要从 %2 扣款，但没有在该账户冻结资金的原支付</translation>
     </message>
     <message>
+        <source>%1 has not booked its correction, so the item stays open: %2</source>
+        <translation>%1 未记入更正，因此该事项仍待处理：%2</translation>
+    </message>
+    <message>
+        <source>the correction at %1 is not decided yet; it is safe to try again</source>
+        <translation>%1 的更正尚未决定；可以安全地重试</translation>
+    </message>
+    <message>
+        <source>amount: must not be zero</source>
+        <translation>amount：不能为零</translation>
+    </message>
+    <message>
+        <source>reason: required for an adjustment</source>
+        <translation>reason：调整时必填</translation>
+    </message>
+    <message>
+        <source>account: %1 is not a clearing, due-, for- or at- account</source>
+        <translation>account：%1 不是 clearing、due-、for- 或 at- 账户</translation>
+    </message>
+    <message>
+        <source>amount: the account %1 is in %2</source>
+        <translation>amount：账户 %1 的币种是 %2</translation>
+    </message>
+    <message>
+        <source>the adjustment exceeds the approval threshold and is held for review; another user must release it with `indoubtctl review release %1`</source>
+        <translation>该调整超过审批阈值，正在等待审核；须由另一名用户通过 `indoubtctl review release %1` 放行</translation>
+    </message>
+    <message>
+        <source>settlement in %1 keeps failing: %2</source>
+        <translation>%1 的结算持续失败：%2</translation>
+    </message>
+    <message>
         <source>amount: must be greater than zero</source>
         <translation>amount：必须大于零</translation>
+    </message>
+    <message>
+        <source>its payment is not decided yet</source>
+        <translation>其支付尚未决定</translation>
     </message>
     <message>
         <source>what settlement needs</source>
@@ -13490,6 +13574,10 @@
     <message>
         <source>bank: %1 has no accounts; specify a participant</source>
         <translation>bank：%1 没有账户；请指定一个参与者</translation>
+    </message>
+    <message>
+        <source>payment %1 has changed the balances meanwhile; try again</source>
+        <translation>支付 %1 在此期间改变了余额；请重试</translation>
     </message>
     <message>
         <source>the coordinator did not respond, so it is unknown whether the settlement payment was made</source>
@@ -13532,20 +13620,44 @@
         <translation>推迟关闭 %1 的场次</translation>
     </message>
     <message>
-        <source>the cluster is busy and the positions may be out of date; try again</source>
-        <translation>集群繁忙，头寸可能不是最新的；请重试</translation>
-    </message>
-    <message>
-        <source>closing or settling a window in %1 is still in progress; try again</source>
-        <translation>%1 的场次关闭或结算仍在进行中；请重试</translation>
-    </message>
-    <message>
-        <source>the positions in %1 do not sum to zero: a bank has lost records</source>
-        <translation>%1 的头寸之和不为零：某家银行丢失了记录</translation>
+        <source>settlement in %1 waits: %2</source>
+        <translation>%1 的结算正在等待：%2</translation>
     </message>
     <message>
         <source>%1. The rest was not affected: check the positions</source>
         <translation>%1。其余部分未受影响：请查看头寸</translation>
+    </message>
+    <message>
+        <source>it is unknown whether a dismissed payment needs a correction: %1</source>
+        <translation>无法确定是否有未补偿即清除的支付需要更正：%1</translation>
+    </message>
+    <message>
+        <source>settlement in %1 is stopped: %2</source>
+        <translation>%1 的结算已停止：%2</translation>
+    </message>
+    <message>
+        <source>%1; book its correction, which `indoubtctl recovery show` previews</source>
+        <translation>%1；请记入其更正，可用 `indoubtctl recovery show` 预览</translation>
+    </message>
+    <message>
+        <source>the positions in %1 cannot be checked while %2 is not up</source>
+        <translation>%2 未运行时无法检查 %1 的头寸</translation>
+    </message>
+    <message>
+        <source>%1; find the cause, and book the difference with `indoubtctl settle adjust`</source>
+        <translation>%1；请查明原因，再用 `indoubtctl settle adjust` 记入差额</translation>
+    </message>
+    <message>
+        <source>the payment %1 (%2, %3) was dismissed, and is booked at %4 but not at %5</source>
+        <translation>支付 %1（%2，%3）未补偿即被清除，已在 %4 入账，但未在 %5 入账</translation>
+    </message>
+    <message>
+        <source>find out whether the payee has the money in the end, and choose paid or unpaid accordingly. No customer's balance changes. If a bank has already paid too much or too little, the next window settles the difference</source>
+        <translation>请查明收款方最终是否收到款项，并据此选择已支付或未支付。客户余额不会改变。如果某家银行已多付或少付，下一场次会结清差额</translation>
+    </message>
+    <message>
+        <source>settlement in %1</source>
+        <translation>%1 的结算</translation>
     </message>
     <message>
         <source>%1 is a file; specify a new or empty directory</source>
@@ -16276,6 +16388,10 @@
         <translation>被标记为欺诈还是正常</translation>
     </message>
     <message>
+        <source>whether it was paid, also after a forced outcome</source>
+        <translation>是否已支付，强制结果之后同样适用</translation>
+    </message>
+    <message>
         <source>commit protocol</source>
         <translation>提交协议</translation>
     </message>
@@ -16458,6 +16574,22 @@
     <message>
         <source>marked as good</source>
         <translation>已标记为正常</translation>
+    </message>
+    <message>
+        <source>not decided or not started yet</source>
+        <translation>尚未决定或尚未开始</translation>
+    </message>
+    <message>
+        <source>booked at every bank, or about to be</source>
+        <translation>已在或即将在每家银行入账</translation>
+    </message>
+    <message>
+        <source>no money moved, or it was reversed</source>
+        <translation>资金未转移，或已冲正</translation>
+    </message>
+    <message>
+        <source>an outcome was forced, and the case must be closed</source>
+        <translation>已强制结果，须结案</translation>
     </message>
     <message>
         <source>waiting for its execution date or a retry</source>
@@ -18670,6 +18802,42 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>payment %1 has a forced outcome here and may need compensation on this account; forget it before closing the account</source>
+        <translation type="vanished">支付 %1 在本节点有强制结果，可能需要在该账户上补偿；请先清除该支付，再销户</translation>
+    </message>
+    <message>
+        <source>the message repeats the field "%1"</source>
+        <translation type="vanished">消息中的字段“%1”重复</translation>
+    </message>
+    <message>
+        <source>the message has a decimal number; write amounts in minor units, such as 1000 for 10.00 EUR</source>
+        <translation type="vanished">消息中含有小数；金额请以最小货币单位表示，例如 10.00 EUR 写作 1000</translation>
+    </message>
+    <message>
+        <source>the message is not standard JSON; check its quotes and commas</source>
+        <translation type="vanished">消息不是标准 JSON；请检查引号和逗号</translation>
+    </message>
+    <message>
+        <source>the message is not a payment request in JSON: %1</source>
+        <translation type="vanished">消息不是 JSON 格式的支付请求：%1</translation>
+    </message>
+    <message>
+        <source>action: must be agent, fund, cap, close window, settle, credit, guarantee or repay</source>
+        <translation type="vanished">action：应为 agent、fund、cap、close window、settle、credit、guarantee 或 repay</translation>
+    </message>
+    <message>
+        <source>the cluster is busy and the positions may be out of date; try again</source>
+        <translation type="vanished">集群繁忙，头寸可能不是最新的；请重试</translation>
+    </message>
+    <message>
+        <source>closing or settling a window in %1 is still in progress; try again</source>
+        <translation type="vanished">%1 的场次关闭或结算仍在进行中；请重试</translation>
+    </message>
+    <message>
+        <source>the positions in %1 do not sum to zero: a bank has lost records</source>
+        <translation type="vanished">%1 的头寸之和不为零：某家银行丢失了记录</translation>
     </message>
     <message>
         <source>idempotency_key: "%1" was already used for a different payment, %2; no money was moved. Use a new key, or resend the original payment unchanged</source>

@@ -18,8 +18,8 @@
 #include "feed/text/shown_reference.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
-#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/forced_outcomes.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 
@@ -195,7 +195,7 @@ QString amountsText(const std::map<base::Currency, std::int64_t>& minor) {
 theme::PaymentState stateOf(const view::Transaction& t) {
     using P = theme::PaymentState;
     if (t.contradictory()) return P::Damage;
-    if (const auto kept = view::kept_outcome(t); kept != events::Outcome::none) return kept == events::Outcome::commit ? P::Committed : P::Aborted;
+    if (view::was_kept(t)) return view::is_paid(t) ? P::Committed : P::Aborted;
     if (t.damage && !view::compensated(t)) return P::Damage;
     if (t.heuristic != events::Heuristic::none && !view::compensated(t)) return P::Heuristic;
     switch (t.state) {
@@ -214,8 +214,7 @@ theme::PaymentState stateOf(const view::Transaction& t) {
 QString stateWord(const view::Transaction& t) {
     if (t.stored) return statusWord(t, 0);
     if (t.contradictory()) return Wording::tr("contradictory");
-    if (const auto kept = view::kept_outcome(t); kept != events::Outcome::none)
-        return kept == events::Outcome::commit ? Wording::tr("closed as paid") : Wording::tr("closed as unpaid");
+    if (view::was_kept(t)) return view::is_paid(t) ? Wording::tr("closed as paid") : Wording::tr("closed as unpaid");
     if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
     if (t.damage) return Wording::tr("damage");
     if (view::ended_externally(t)) return Wording::tr("ended externally");

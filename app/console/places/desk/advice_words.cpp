@@ -23,7 +23,7 @@
 #include "view/queries/same_payer.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/causes/reachability.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::console::desk {
@@ -279,8 +279,8 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
     if (t.damage || !against.branches.empty())
         words.rule = tr("The decision and the forced outcome that contradicts it are both logged and final. The branches have different "
                         "outcomes.");
-    if (const auto kept = view::kept_outcome(t); kept != events::Outcome::none) {
-        words.title = kept == events::Outcome::commit ? tr("Closed as paid") : tr("Closed as unpaid");
+    if (view::was_kept(t)) {
+        words.title = view::is_paid(t) ? tr("Closed as paid") : tr("Closed as unpaid");
         words.reason = tr("The forced outcome was kept at every bank, and the payment's state follows it.") + orderedText(t, events::OrderKind::forget);
         words.rule = tr("All banks have the same outcome, so the accounts balance.");
     } else if (view::compensated(t) && against.branches.empty()) {

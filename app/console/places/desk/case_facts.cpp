@@ -20,6 +20,7 @@
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/queries/iso_status.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::console::desk {
 
@@ -150,7 +151,7 @@ bool passedOver(const view::Transaction& t, const events::Leg& leg) {
     const auto* branch = t.branch(leg.node);
     if (branch && view::posted(*branch)) return false;
     const bool over = branch && (branch->vote == events::Vote::no || branch->phase == BranchPhase::aborted || branch->phase == BranchPhase::forgotten);
-    return over || t.decision == Outcome::abort || t.state == view::PaymentState::aborted;
+    return over || !view::may_have_paid(t);
 }
 
 }  // namespace

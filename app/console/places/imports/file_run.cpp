@@ -13,6 +13,7 @@
 #include "client/import/saved_answers.h"
 #include "client/import/status_report.h"
 #include "feed/text/wording.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/iso_status.h"
 
 namespace indoubt::console::imports {
@@ -46,7 +47,7 @@ Read readFile(const std::string& path, workload::Readings readings, const std::o
 bool isOpen(const workload::OrderResult& result) { return result.outcome == workload::OrderOutcome::committed && !result.booked; }
 
 void complete(workload::OrderResult& result, const view::Transaction& transaction) {
-    result.booked = view::booked(transaction);
+    result.booked = view::ended_paid(transaction);
     result.decided_ns = transaction.decided_hlc;
 }
 

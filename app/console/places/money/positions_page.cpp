@@ -8,10 +8,14 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 #include <algorithm>
+#include <utility>
 
+#include "events/alert_names.h"
 #include "events/clearing_leg.h"
+#include "events/notes.h"
 #include "feed/actions/may_order.h"
 #include "feed/filter/row_language.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/clearing/bank_filter.h"
 #include "places/money/list_model.h"
@@ -41,8 +45,12 @@ PositionsShown count(const view::View& view, base::Currency wanted, std::int64_t
     const base::Currency currency = cleared.contains(wanted) ? wanted : cleared.contains(euro) ? euro : *cleared.begin();
     shown.standing = clearing::standing_of(view, currency);
     if (!shown.standing) return shown;
-    shown.windows = clearing::windows_of(view, currency);
+    shown.windows = clearing::windows_of(clearing::clearing_payments(view), *shown.standing);
     shown.flows = clearing::open_flows(view, *shown.standing, shown.windows);
+    shown.alerted = std::ranges::any_of(view.alerts(), [&](const view::AlertRow& row) {
+        const auto alert = events::alert_of(*row.record->order);
+        return alert && alert->rule == events::settlement_alert_rule(currency.code());
+    });
     shown.steps = stepsOf(view, currency, shown.windows, now_hlc);
     for (const auto& bank : shown.standing->banks)
         if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency)))
@@ -92,6 +100,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     auto* left = new widgets::Surface(this);
     auto* column = theme::tight<QVBoxLayout>(left);
     column->addWidget(m_state);
+    column->addWidget(makeStopBar());
     column->addWidget(m_list, 2);
     column->addWidget(makeBankBar());
     column->addWidget(new widgets::PaneHead(tr("Settlement windows"), left));
@@ -142,6 +151,23 @@ void PositionsPage::makeButtons() {
     m_guarantee = add(tr("Add to fund..."), "positions.guarantee", [this] { m_acts->guarantee(*m_shown.standing); });
     m_close = add(tr("Close settlement window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
     m_settle = add(tr("Settle debts..."), "positions.settle", [this] { m_acts->settle(*m_shown.standing); });
+}
+
+QWidget* PositionsPage::makeStopBar() {
+    m_stopBar = new QWidget(this);
+    auto* row = new QHBoxLayout(m_stopBar);
+    row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);
+    row->setSpacing(8);
+    auto* review = widgets::secondaryButton(tr("Review corrections..."), m_stopBar, true);
+    review->setObjectName(QStringLiteral("positions.review"));
+    connect(review, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("recovery.review")); });
+    m_adjust = widgets::secondaryButton(tr("Book an adjustment..."), m_stopBar, true);
+    m_adjust->setObjectName(QStringLiteral("positions.adjust"));
+    connect(m_adjust, &QPushButton::clicked, this, [this] { m_acts->adjust(*m_shown.standing); });
+    row->addWidget(review);
+    row->addWidget(m_adjust);
+    row->addStretch();
+    return m_stopBar;
 }
 
 // What a treasurer can do for one bank, in the order in which it is tried.
@@ -243,6 +269,8 @@ void PositionsPage::show(PositionsShown shown) {
     if (m_shown.standing) {
         showCurrencies();
         showBanks();
+        readStop();
+        showState();
         showWindows();
         NettingScene scene{m_shown.standing->currency, m_shown.standing->agent, m_shown.flows, {}, false};
         for (const auto& bank : m_shown.standing->banks) clearing::add(scene.owes, {{bank.bank, bank.owes_minor}});
@@ -301,8 +329,33 @@ void PositionsPage::showBanks() {
     m_banksTable->setGivingWay({m_banksTable->columnOf("lacks"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
     if (!chosenBank())  // prefer a bank with a shortfall
         m_banksTable->selectRow(lacking.empty() ? 0 : std::max(0, m_banks->rowWith(qs(lacking.front().name()))));
-    m_state->setText(m_acts->stateText(standing));
     m_head->setRight(tr("settlement accounts at %1").arg(feed::nodeTitle(m_context.feed->view(), standing.agent)));
+}
+
+void PositionsPage::showState() {
+    m_state->setText(m_stop.empty() ? m_acts->stateText(*m_shown.standing) : tr("Alert: %1").arg(feed::ended(feed::localized(m_stop))));
+    m_stopBar->setVisible(!m_stop.empty());
+}
+
+// The cluster is asked, because a stop can depend on the payment history, and its cause can change while the alert fires.
+void PositionsPage::readStop() {
+    const clearing::Standing& standing = *m_shown.standing;
+    if (!m_shown.alerted && standing.imbalance.empty()) {
+        m_stop = {};
+        return;
+    }
+    if (std::exchange(m_readingStop, true)) return;
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& client) { return client::positions(client); },
+        [this](const base::Result<client::PositionList>& list) {
+            m_readingStop = false;
+            if (!m_shown.standing) return;
+            m_stop = list ? base::Text() : m_shown.standing->imbalance;
+            if (list)
+                for (const client::CurrencyPositions& one : list->currencies)
+                    if (one.currency == m_shown.standing->currency) m_stop = one.stop;
+            showState();
+        });
 }
 
 void PositionsPage::showWindows() {
@@ -340,6 +393,9 @@ void PositionsPage::showActions() {
                 tr("Allow an overdraft on the selected bank's settlement account, against collateral"));
     feed::allow(m_guarantee, why, tr("The fund covers a bank's shortfall at settlement"));
     if (!there) return;
+    feed::allow(m_adjust, !why.isEmpty()                        ? why
+                          : m_shown.standing->imbalance.empty() ? tr("The banks' books agree")
+                                                                : m_context.session->whyNot(&view::Person::administer));
     const auto* bank = chosenBank() ? m_shown.standing->bank(*chosenBank()) : nullptr;
     m_bankHead->setRemark(bank ? feed::nodeTitle(m_context.feed->view(), bank->bank) : QString());
     m_bankWords->setText(bank ? m_acts->bankText(*m_shown.standing, *bank, m_shown.caps[bank->bank]) : noBank);

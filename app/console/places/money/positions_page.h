@@ -30,6 +30,7 @@ struct PositionsShown {
     std::map<base::NodeId, std::int64_t> caps;
     std::vector<base::Currency> currencies;  // the currencies that are cleared
     DaySteps steps;
+    bool alerted = false;  // the alert about a stop of this currency fires
 };
 
 class PositionsPage : public QWidget {
@@ -44,10 +45,13 @@ class PositionsPage : public QWidget {
   private:
     void makeTables();
     void makeButtons();
+    QWidget* makeStopBar();
     QWidget* makeBankBar();
     void show(PositionsShown shown);
     void showCurrencies();
     void showBanks();
+    void showState();
+    void readStop();
     void showWindows();
     void showActions();
     std::optional<base::NodeId> chosenBank() const;
@@ -68,10 +72,12 @@ class PositionsPage : public QWidget {
     widgets::PaneHead* m_bankHead;
     widgets::TextLabel* m_bankWords;
     QPushButton *m_fund, *m_credit, *m_cap, *m_repay;  // for the chosen bank
-    QPushButton *m_guarantee, *m_close, *m_settle, *m_begin;
+    QPushButton *m_guarantee, *m_close, *m_settle, *m_begin, *m_adjust;
+    QWidget* m_stopBar;
     PositionsShown m_shown;
     base::Currency m_wanted;
-    bool m_counting = false;
+    base::Text m_stop;  // why settlement in the shown currency is stopped; empty if it is not
+    bool m_counting = false, m_readingStop = false;
 };
 
 }  // namespace indoubt::console::money

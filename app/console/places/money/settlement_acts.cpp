@@ -7,7 +7,9 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "base/written_amount.h"
 #include "client/api/operator_client.h"
+#include "events/clearing_leg.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"
@@ -205,6 +207,49 @@ void SettlementActs::cap(const clearing::Standing& standing, base::NodeId bank, 
     askAmount(box, {SettleAction::cap, bank, standing.currency, cap_minor, 0, consequence});
 }
 
+void SettlementActs::adjust(const clearing::Standing& standing) {
+    const base::Currency currency = standing.currency;
+    auto* box = dialog(tr("Book an adjustment"), "settlementAdjust");
+    box->addWords(feed::ended(feed::localized(standing.imbalance)));
+    box->addWords(
+        tr("The amount is added to the account that is wrong, against that bank's suspense account. It may be negative. Above "
+           "the approval threshold, another user must release it."));
+    auto* account = new QComboBox(box);
+    account->setObjectName(QStringLiteral("adjustedAccount"));
+    account->setAccessibleName(tr("Account"));
+    for (const auto& one : standing.banks)
+        for (const std::string& name :
+             {events::clearing_account(one.bank, currency), events::due_account(standing.agent, one.bank, currency),
+              events::money_account(standing.agent, one.bank, currency), events::mirror_account(standing.agent, one.bank, currency)})
+            account->addItem(qs(name));
+    box->body()->addWidget(account);
+    box->beginRow();
+    auto* amount = box->addField(tr("Amount in %1").arg(qs(currency.code())));
+    auto* reason = box->addField(tr("Reason"));
+    box->endRow();
+    amount->setObjectName(QStringLiteral("adjustedAmount"));
+    reason->setObjectName(QStringLiteral("adjustmentReason"));
+    box->setActButton(tr("Book"));
+    connect(amount, &QLineEdit::textChanged, box, [box, amount, currency] {
+        const auto change = base::typed_change(amount->text().toStdString(), currency);
+        box->setBlockedWhy(change ? QString() : feed::localized(change.error().message), amount);
+    });
+    connect(box, &widgets::DialogFrame::acted, this, [this, box, account, amount, reason, currency] {
+        const auto change = base::typed_change(amount->text().toStdString(), currency);
+        if (!change) return;
+        order({SettleAction::adjust,
+               {},
+               *change,
+               {},
+               reason->text().trimmed().toStdString(),
+               {},
+               false,
+               account->currentText().toStdString()});
+        box->accept();
+    });
+    box->open();
+}
+
 void SettlementActs::closeWindow(const clearing::Standing& standing) {
     auto* box = dialog(tr("Close the window"), "settlementClose");
     box->addWords(tr("The current interbank debts of %1 become due. Later payments belong to the next window. This step moves no money.")
@@ -286,6 +331,8 @@ void SettlementActs::tell(const client::SettleOrder& wanted, const client::Settl
                                      true);
         } else if (payment.covers) {
             continue;  // the settlement follows, and the page says who owes the fund
+        } else if (wanted.action == SettleAction::adjust) {
+            m_context.navigator->say(tr("The adjustment of %1 is booked.").arg(amount));
         } else if (wanted.action == SettleAction::repay) {
             m_context.navigator->say(tr("%1 was repaid to the guarantee fund.").arg(amount));
         } else if (wanted.action == SettleAction::close_window) {

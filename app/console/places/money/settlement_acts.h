@@ -27,6 +27,7 @@ class SettlementActs : public QObject {
     void guarantee(const clearing::Standing& standing);  // pays into the guarantee fund
     void repay(const clearing::Standing& standing, base::NodeId bank);
     void cap(const clearing::Standing& standing, base::NodeId bank, std::int64_t cap_minor);
+    void adjust(const clearing::Standing& standing);
     void closeWindow(const clearing::Standing& standing);
     void settle(const clearing::Standing& standing);
 

@@ -17,7 +17,7 @@
 #include "places/timeline/legs_preview.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
-#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::console::timeline {
 
@@ -114,7 +114,7 @@ const client::ChainedPayment* FollowUps::own() const {
 
 void FollowUps::setPayment(const view::TransactionPtr& payment) {
     const base::Xid xid = payment ? payment->xid : base::Xid();
-    const bool paid = payment && view::standing_outcome(*payment) == events::Outcome::commit;
+    const bool paid = payment && view::is_paid(*payment);
     if (xid == m_xid && paid == m_paid) return;
     m_xid = xid;
     m_paid = paid;

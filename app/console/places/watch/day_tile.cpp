@@ -88,7 +88,7 @@ void DayTile::showLatency(const report::DayReport& day) {
     for (std::size_t hour = 0; hour < report::CalendarDay::hours; ++hour) {
         const summary::Latency& now = day.figures.hours[hour].latency;
         const summary::Latency& before = day.last_week.hours[hour].latency;
-        m_targets.push_back({day.day.filter(hour) + " state:committed"});
+        m_targets.push_back({day.day.filter(hour) + " result:paid is:finished"});
         bars.append({feed::qs(report::hour_text(hour)),
                      static_cast<double>(now.p99_us),
                      static_cast<double>(before.p99_us),

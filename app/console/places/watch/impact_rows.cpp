@@ -16,9 +16,9 @@ ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* 
         const char *name, *filter;
     };
     constexpr std::array<Kind, 4> kinds{{{theme::Glyph::Blocked, "stuck", "is:stuck"},
-                                         {theme::Glyph::Aborted, "aborted", "state:aborted"},
+                                         {theme::Glyph::Aborted, "aborted", "result:unpaid"},
                                          {theme::Glyph::Lost, "rejected", "state:rejected"},
-                                         {theme::Glyph::Clock, "delayed", "state:committed age>2s"}}};
+                                         {theme::Glyph::Clock, "delayed", "result:paid took>2s"}}};
     setObjectName(QLatin1String(name));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = theme::tight<QVBoxLayout>(this);

@@ -162,10 +162,12 @@ void SubscriptionsPage::showList() {
 bool openPageOfAlert(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key) {
     const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return feed::keyOf(one) == key; });
     if (cause == causes.end()) return false;
-    const bool isRecovery = cause->rule == "recovery.cluster";
-    if (!isRecovery && !events::is_subscription_alert(cause->rule)) return false;
-    context.navigator->run(isRecovery ? QStringLiteral("recovery.review") : QStringLiteral("watch.subscriptions"));
-    return true;
+    const QString command = cause->rule == "recovery.cluster"                            ? QStringLiteral("recovery.review")
+                            : cause->rule.starts_with(events::settlement_alert_rule({})) ? QStringLiteral("money.positions")
+                            : events::is_subscription_alert(cause->rule)                 ? QStringLiteral("watch.subscriptions")
+                                                                                         : QString();
+    if (!command.isEmpty()) context.navigator->run(command);
+    return !command.isEmpty();
 }
 
 }  // namespace indoubt::console::watch

@@ -2,11 +2,13 @@
 #include "shell/books/loans_dialog.h"
 
 #include <QFormLayout>
+#include <QPushButton>
 
 #include "client/api/closing_calls.h"
 #include "client/books/loans.h"
 #include "events/loan.h"
 #include "events/series.h"
+#include "feed/actions/cancel_scheduled.h"
 #include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
@@ -14,6 +16,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
 
 namespace indoubt::console::shell {
 
@@ -47,6 +50,10 @@ LoansDialog::LoansDialog(const feed::Context& context, client::Connection cluste
                              [this](int row) { return feed::Parties{m_loans.at(static_cast<std::size_t>(row)).borrower()}; });
     setSafeButton(tr("Close"));
     connect(m_loanTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &LoansDialog::readSchedule);
+    auto* cancel = widgets::secondaryButton(tr("Cancel loan..."), this);
+    cancel->setObjectName(QStringLiteral("loans.cancel"));
+    connect(cancel, &QPushButton::clicked, this, &LoansDialog::cancelLoan);
+    addButton(cancel);
     setActButton(tr("Pay off..."), false);
     connect(this, &DialogFrame::acted, this, &LoansDialog::quotePayoff);
     readLoans();
@@ -62,6 +69,16 @@ void LoansDialog::quotePayoff() {
         [this, name](const rpcs::Payoff& quote) {
             quote.total_minor() == 0 ? showResult(tr("This loan is already repaid.")) : confirmPayoff(name, quote);
         });
+}
+
+void LoansDialog::cancelLoan() {
+    const int row = m_loanTable->currentIndex().row();
+    if (row < 0) return showResult(tr("Select a loan."), true);
+    if (const QString why = feed::whyNotNow(context(), &view::Person::submit); !why.isEmpty()) return showResult(why, true);
+    const view::Loan& loan = m_loans.at(static_cast<std::size_t>(m_loanRows->given(row)));
+    if (loan.state != view::LoanState::active && loan.state != view::LoanState::overdue)
+        return showResult(tr("Only an active or overdue loan can be cancelled here."), true);
+    feed::askToCancelLoan(context(), loan.name(), this, [this] { readLoans(); });
 }
 
 void LoansDialog::confirmPayoff(const std::string& name, const rpcs::Payoff& quote) {

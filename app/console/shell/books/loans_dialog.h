@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lists the loans, shows the schedule of the selected one, and pays it off.
+// Lists the loans, shows the schedule of the selected one, and pays it off or cancels it.
 #pragma once
 #include <vector>
 
@@ -22,6 +22,7 @@ class LoansDialog : public feed::JobDialog {
 
   private:
     void quotePayoff();
+    void cancelLoan();
     void confirmPayoff(const std::string& name, const rpcs::Payoff& quote);
     void readLoans();
     void showLoans();

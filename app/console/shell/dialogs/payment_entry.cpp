@@ -8,6 +8,7 @@
 #include "shell/frame/action_notice.h"
 #include "shell/frame/place_stack.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::console::shell {
 
@@ -46,14 +47,14 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
         // A commit decision is not reported as final, because the coordinator may crash before it delivers it. Nor is a participant's
         // inquiry, because another node may be about to answer it.
         const bool stuck = t && t->state == view::PaymentState::blocked && t->stuck(m_context.feed->liveHlc());
-        if (!t || (t->open() && t->decision != events::Outcome::abort && !stuck)) return;
+        if (!t || (t->open() && view::may_have_paid(*t) && !stuck)) return;
         disconnect(m_context.feed, nullptr, waiting, nullptr);
         waiting->deleteLater();
         const QString reference = feed::referenceText(*t), why = feed::localized(view::why_aborted(*t));
-        if (t->decision == events::Outcome::abort || t->state == view::PaymentState::aborted)
+        if (!view::may_have_paid(*t))
             report(why.isEmpty() ? tr("%1 was aborted.").arg(reference) : tr("%1 was aborted: %2.").arg(reference, why),
                    theme::Glyph::Aborted);
-        else if (t->state == view::PaymentState::blocked)
+        else if (!view::ended_paid(*t))
             m_notice->offer(tr("%1 is stuck.").arg(reference), theme::Glyph::Blocked, tr("Resolve"), openIn("desk"));
         else if (m_places->current() != QLatin1String("timeline"))  // the timeline shows it already
             report(tr("%1 was committed.").arg(reference), theme::Glyph::Check);
@@ -62,7 +63,7 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
     QTimer::singleShot(timeout_ms, waiting, [this, xid, waiting, report] {
         waiting->deleteLater();
         const auto t = m_context.feed->newest().find(xid);
-        if (t && t->open() && t->decision == events::Outcome::commit)
+        if (t && t->open() && view::is_paid(*t))
             report(tr("The decision for %1 is COMMIT. Some branches have not acknowledged it yet.").arg(feed::referenceText(*t)),
                    theme::Glyph::Committing);
     });

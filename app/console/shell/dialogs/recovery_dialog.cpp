@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/dialogs/recovery_dialog.h"
 
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScreen>
@@ -34,8 +35,12 @@ RecoveryDialog::RecoveryDialog(const feed::Context& context, QWidget* parent)
                                           {"reference", tr("reference"), -1, Qt::AlignLeft, widgets::Tone::Reference},
                                           {"amount", tr("amount"), 150, Qt::AlignRight}},
                                          this)),
+      m_postings(new widgets::CellsModel(
+          {{"account", tr("account"), -1, Qt::AlignLeft, widgets::Tone::Reference}, {"amount", tr("amount"), 150, Qt::AlignRight}}, this)),
       m_itemTable(new widgets::DataTable("recoveryItems", tr("What is unproved"), m_items, this)),
       m_paymentTable(new widgets::DataTable("recoveryPayments", tr("Scheduled payments that wait"), m_payments, this)),
+      m_postingTable(new widgets::DataTable("recoveryPostings", tr("Postings of the correction"), m_postings, this)),
+      m_settleAs(new QComboBox(this)),
       m_summary(addWords(QString())) {
     setObjectName("recoveryDialog");
     setAttribute(Qt::WA_DeleteOnClose);
@@ -47,6 +52,14 @@ RecoveryDialog::RecoveryDialog(const feed::Context& context, QWidget* parent)
     m_details = addWords(QString());
     m_details->setObjectName("recoveryDetails");
     body()->addWidget(m_paymentTable);
+    m_settleAs->setObjectName("recoverySettleAs");
+    m_settleAs->setAccessibleName(tr("How the banks settle the payment"));
+    m_settleAs->setPlaceholderText(tr("Choose how the banks settle the payment"));
+    m_settleAs->addItems({tr("The banks settle it as paid"), tr("The banks settle it as unpaid")});
+    m_postingTable->setFixedHeight(theme::grid::tableHead + 4 * theme::grid::row + 1);
+    body()->addWidget(m_settleAs);
+    body()->addWidget(m_postingTable);
+    connect(m_settleAs, &QComboBox::currentIndexChanged, this, &RecoveryDialog::showCorrection);
     m_reason = addField(tr("Reason"));
     m_reason->setObjectName("recoveryReason");
     setSafeButton(tr("Close"));
@@ -109,18 +122,41 @@ void RecoveryDialog::showSelected() {
     m_paymentTable->setVisible(!rows.isEmpty());
     m_details->setVisible(item != nullptr);
     m_reason->setEnabled(item != nullptr);
-    setActButton(tr("Accept the selected item"));
+    const bool corrects = item && item->kind == rpcs::RecoveryItem::Kind::correction;
+    m_settleAs->setVisible(corrects);
+    m_postingTable->setVisible(corrects);
+    m_settleAs->setCurrentIndex(-1);
+    setActButton(corrects ? tr("Book the correction") : tr("Accept the selected item"));
     actButton()->setVisible(item != nullptr);
-    setBlockedWhy(item ? m_context.session->whyNot(&view::Person::administer) : QString());
+    showCorrection();
     resize(width(), heightForWidth(width()) > 0 ? heightForWidth(width()) : sizeHint().height());
     if (const int hidden = frameGeometry().bottom() - screen()->availableGeometry().bottom(); isVisible() && hidden > 0)
         move(x(), y() - hidden);
 }
 
+events::Outcome RecoveryDialog::settleAs() const {
+    const int chosen = m_settleAs->currentIndex();
+    return chosen < 0 ? events::Outcome::none : chosen == 0 ? events::Outcome::commit : events::Outcome::abort;
+}
+
+void RecoveryDialog::showCorrection() {
+    const rpcs::RecoveryItem* item = selected();
+    const bool chosen = settleAs() != events::Outcome::none;
+    QList<widgets::CellRow> rows;
+    if (item && chosen)
+        for (const auto& [account, change] : settleAs() == events::Outcome::commit ? item->if_paid : item->if_unpaid)
+            rows << widgets::CellRow{{{feed::qs(account)}, {feed::amountText(change.minor, change.currency)}}};
+    m_postings->setRows(rows);
+    const QString why = item ? m_context.session->whyNot(&view::Person::administer) : QString();
+    const bool undecided = item && item->kind == rpcs::RecoveryItem::Kind::correction && !chosen;
+    setBlockedWhy(why.isEmpty() && undecided ? tr("Choose paid or unpaid") : why);
+}
+
 void RecoveryDialog::acceptSelected() {
     const rpcs::RecoveryItem* item = selected();
     if (!item) return;
-    const rpcs::RecoveryAcceptance acceptance{{item->id}, m_context.session->actor(), m_reason->text().trimmed().toStdString()};
+    const rpcs::RecoveryAcceptance acceptance{
+        {item->id}, m_context.session->actor(), m_reason->text().trimmed().toStdString(), {}, settleAs()};
     setBusy(true, tr("Accepting the item..."));
     m_context.executor->run(
         this, windowTitle(), [acceptance](client::OperatorClient& client) { return client::accept_recovery(client, acceptance); },

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lists what cannot be proved after a loss or a restore, and accepts one item at a time. GUI thread.
+// Lists what cannot be proved after a loss, a restore or a dismissal, and accepts one item at a time. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
 #include "rpcs/recovery.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/fwd.h"
+
+class QComboBox;
 
 namespace indoubt::console::shell {
 
@@ -18,13 +20,16 @@ class RecoveryDialog : public widgets::DialogFrame {
     void load(const QString& problem = {});
     void showItems();
     void showSelected();
+    void showCorrection();
+    events::Outcome settleAs() const;
     void acceptSelected();
     const rpcs::RecoveryItem* selected() const;
 
     feed::Context m_context;
     rpcs::Recovery m_recovery;
-    widgets::CellsModel *m_items, *m_payments;
-    widgets::DataTable *m_itemTable, *m_paymentTable;
+    widgets::CellsModel *m_items, *m_payments, *m_postings;
+    widgets::DataTable *m_itemTable, *m_paymentTable, *m_postingTable;
+    QComboBox* m_settleAs;
     widgets::TextLabel *m_summary, *m_details = nullptr;
     QLineEdit* m_reason = nullptr;
 };

@@ -7,6 +7,7 @@
 #include "shell/books/account_list_dialogs.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/demo_accounts.h"
 
 namespace indoubt::console::shell {
@@ -57,8 +58,8 @@ FirstSteps::Step FirstSteps::currentStep() const {
     if (std::ranges::any_of(view.nodes(), [](const view::NodeRow& node) { return node.state != view::NodeState::up; })) return Step::None;
     for (std::size_t i = 0; i < view.size(); ++i) {
         const view::Transaction& attempt = view.at(i);
-        const bool funds = attempt.state == view::PaymentState::committed && attempt.payment && attempt.payment->type == "deposit";
-        if (!funds && attempt.state != view::PaymentState::aborted) return Step::None;
+        const bool funds = view::ended_paid(attempt) && attempt.payment && attempt.payment->type == "deposit";
+        if (!funds && !view::ended_unpaid(attempt)) return Step::None;
     }
     if (view.scheduled_waiting() > 0) return Step::None;
     int customers = 0;
