@@ -42,7 +42,7 @@ class OneLife {
         return life;
     }
     bool down() {
-        hub.catch_up();
+        hub.refresh();
         return hub.with_view([](const view::View& view) {
             const auto* row = view.node(NodeId::of("A"));
             return row && row->state == view::NodeState::down;
