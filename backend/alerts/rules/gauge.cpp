@@ -84,7 +84,10 @@ void Gauge::over(const view::Transaction& payment) {
         if (!m_begun.contains(payment.xid) && payment.begun_hlc >= (m_judged + 1) * ns_of_second) open(payment);
         over_again(payment);
     }
-    if (payment.duplicates_another() || !m_filter.matches(payment, as_of(payment.ended_hlc))) return;
+    const bool matches = m_filter.matches(payment, as_of(payment.ended_hlc));
+    if (view::is_pending(payment) && (!matches || m_limit.measure == Measure::refused || m_limit.measure == Measure::took))
+        return void(m_pending.insert(payment.xid));
+    if (payment.duplicates_another() || !matches) return;
     if (ended >= m_from) ++m_counted;
     if (ended <= m_judged - m_rule.within_s) return;
     const bool paid = view::is_paid(payment);
@@ -110,6 +113,10 @@ void Gauge::over(const view::Transaction& payment) {
     }
     second(ended).add(one, 1);
     if (ended <= m_judged) m_span.add(one, 1);  // reported late by a slow disk, so it counts from now on
+}
+
+void Gauge::over_if_resolved(const view::Transaction& payment) {
+    if (view::is_final(payment) && m_pending.erase(payment.xid) > 0) over(payment);
 }
 
 void Gauge::turned_away(std::int64_t at_ns, std::uint64_t payments) {

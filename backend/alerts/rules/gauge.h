@@ -29,6 +29,8 @@ class Gauge {
     void open(const view::Transaction& payment);
     // Reports a finished payment. Call it once for each, soon after it ends.
     void over(const view::Transaction& payment);
+    // Reports a change of a finished payment. If it was left out because its result was pending, it is counted once that is final.
+    void over_if_resolved(const view::Transaction& payment);
     // Reports that a reopened payment has finished again. It is not counted a second time.
     void over_again(const view::Transaction& payment);
     // Reports payments that were rejected before they began. They count towards the rejection rate of a rule without a filter.
@@ -89,6 +91,7 @@ class Gauge {
     std::unordered_map<base::Xid, Begun, base::IdHash> m_begun;
     // Entries of m_open that have ended, by the second of their end. They count as open until that second is evaluated.
     std::set<std::pair<std::int64_t, base::Xid>> m_closing;
+    std::set<base::Xid> m_pending;                  // finished payments that are left out until their results are final
     std::int64_t m_since_ns = 0, m_well_since = 0;  // m_well_since: the second since which the condition has been false, or 0
     std::uint64_t m_counted = 0, m_worst = 0;
     Text m_worst_text;

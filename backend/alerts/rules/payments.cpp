@@ -36,9 +36,10 @@ void tell(Gauge& gauge, PaymentEnds::News news, const view::Transaction& payment
         case PaymentEnds::News::over:
             return gauge.over(payment);
         case PaymentEnds::News::again:
-            return gauge.over_again(payment);
+            gauge.over_again(payment);
+            [[fallthrough]];
         case PaymentEnds::News::known:
-            return;
+            return gauge.over_if_resolved(payment);
     }
 }
 

@@ -196,7 +196,6 @@ void AlertEvaluator::judge() {
             m_uncounted.insert(payment->xid);
         else if (view::is_final(*payment) && (m_uncounted.erase(payment->xid) > 0 || has_just_ended))
             m_totals.add(*payment);
-        if (news == rules::PaymentEnds::News::known) continue;
         for (auto& [name, kept] : m_gauges) rules::tell(kept.gauge, news, *payment);
         if (has_just_ended) m_failures.add(*payment);
     }

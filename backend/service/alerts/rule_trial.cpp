@@ -119,6 +119,8 @@ class Trial {
         if (!row.open() && (was_open || !ended))
             m_states.emplace(std::max(row.ended_hlc, past.events.back().hlc),
                              std::pair(ended ? News::again : News::over, std::make_shared<const view::Transaction>(row)));
+        else if (row.heuristic != events::Heuristic::none)  // Its case may have been closed since.
+            m_states.emplace(past.events.back().hlc, std::pair(News::known, std::make_shared<const view::Transaction>(row)));
         return true;
     }
 

@@ -9,6 +9,7 @@
 #include "support/test_main.h"
 #include "support/transfer.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/outcomes/result.h"
 
 using namespace indoubt;
 using rules::Gauge;
@@ -228,6 +229,28 @@ class GaugeTest : public QObject {
         QCOMPARE(turns[1].worst, std::string("100 % of 20 payments were aborted within 5 min"));  // when the first ones were too old
         QVERIFY(gauge.worst().empty());
         QCOMPARE(turns[1].text, std::string("no payments finished within 5 min"));
+    }
+
+    void a_forced_payment_counts_once_and_by_its_result() {
+        view::Transaction closed = life(1, begin, 1, true, 100).payment;
+        closed.decision = events::Outcome::commit;
+        closed.decision_durable = true;
+        closed.heuristic = events::Heuristic::rollback;
+        closed.branches.push_back({.node = base::NodeId::of("A"), .enrolled = true});
+        closed.branches[0].heuristic = events::Heuristic::rollback;
+        view::Transaction pending = closed;
+        closed.branches[0].phase = view::BranchPhase::forgotten;
+        QVERIFY(view::is_pending(pending) && view::ended_unpaid(closed));
+        using Case = std::tuple<const char*, const char*, std::uint64_t>;
+        for (const auto& [when, filter, while_pending] :
+             {Case("refused>20%", "", 0), Case("count>0", "result:unpaid", 0), Case("count>0", "is:heuristic", 1)}) {
+            Gauge gauge(rules::valid({"forced", filter, when, 300, {}}).value(), begin);
+            rules::tell(gauge, rules::PaymentEnds::News::over, pending);
+            rules::tell(gauge, rules::PaymentEnds::News::known, pending);
+            QCOMPARE(gauge.counted(), while_pending);
+            for (int again = 0; again < 2; ++again) rules::tell(gauge, rules::PaymentEnds::News::known, closed);
+            QCOMPARE(gauge.counted(), std::uint64_t{1});
+        }
     }
 
     // A rule with a filter needs the details of each payment, so it ignores a bare count of rejections.
