@@ -47,9 +47,13 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
     });
     if (!complete_until) return complete_until.error();
     std::vector<view::TransactionPtr> forced_rows;
-    const auto forced = client.export_payments({.filter = "type:loan-pay-out,loan-repay is:heuristic"}, [&](const auto& rows) {
-        for (const view::TransactionPtr& row : rows)
-            if (row->payment && events::is_of_loan(*row->payment)) forced_rows.push_back(row);
+    std::set<std::string> pending_payoffs;  // by the account of the loan
+    const auto forced = client.export_payments({.filter = "type:loan-pay-out,loan-repay,loan-pay-off is:heuristic"}, [&](const auto& rows) {
+        for (const view::TransactionPtr& row : rows) {
+            if (!row->payment) continue;
+            if (events::is_of_loan(*row->payment)) forced_rows.push_back(row);
+            if (events::is_payoff(*row->payment) && view::is_pending(*row)) pending_payoffs.insert(row->payment->creditor.account);
+        }
         return true;
     });
     if (!forced) return forced.error();
@@ -81,6 +85,7 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
         book.today = events::date_text(events::day_of_ns(std::chrono::system_clock::now().time_since_epoch().count()));  // an older service
     for (auto& [name, facts] : loans) {
         facts.schedule_known = schedule_known;
+        if (pending_payoffs.contains(view::Loan{facts.latest}.account())) facts.repayment_pending = true;
         if (const auto found = balances.find(view::Loan{facts.latest}.account()); found != balances.end()) facts.account = *found->second;
         book.loans.push_back(view::loan_of(facts, book.today));
     }
@@ -111,6 +116,8 @@ base::Result<view::Loan> read_loan(client::OperatorClient& client, const std::st
     if (!book) return book.error();
     const auto loan = std::ranges::find(book->loans, name, &view::Loan::name);
     if (loan != book->loans.end() && loan->state != view::LoanState::unknown) return *loan;
+    if (loan != book->loans.end() && loan->has_open_case)
+        return base::unavailable(msg("the state of the loan is unknown: %1", loan->reason));
     for (const client::Coverage& one : book->coverage)
         if (!one.reached) return base::unavailable(msg("the state of the loan is unknown, because %1 is unreachable", one.node.name()));
     if (loan != book->loans.end()) return base::unavailable(msg("the balance of the account %1 is unknown", loan->account()));

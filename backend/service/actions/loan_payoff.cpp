@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "base/reason_code.h"
 #include "events/loan.h"
 #include "events/series.h"
 #include "service/accounts/chain.h"
@@ -144,8 +145,11 @@ Result<rpcs::Payoff> pay_off_loan(Host& host, PaymentAdmission& admission, const
         if (!xid) return xid.error();
         quote.xid = *xid;
     }
-    // If this fails, the bank rejects the next instalment, which also ends the collection.
-    if (quoted->instalment) (void)send_decision(host, *quoted->instalment, *note);
+    // Until the bank has booked the payoff, it can be forced to roll back, so the balance decides whether the collection ends. If it is
+    // left running, the bank of a repaid loan rejects the next instalment, which also ends it.
+    const auto after = quoted_loan(host, loan);
+    if (!after && after.error().reason == base::ReasonCode::forced_outcome_pending) return after.error();
+    if (after && after->instalment && after->quote.total_minor() == 0) (void)send_decision(host, *after->instalment, *note);
     return quote;
 }
 

@@ -111,8 +111,11 @@ Result<> check_reviewer(const Users& users, const Caller& caller, const std::str
                        msg("the owner cannot review a payment that was submitted with the owner's token; ask %1", approvers)};
 }
 
-bool is_repaid(const view::View& view, const events::Payment& instalment) {
-    const auto lent = view.account(instalment.legs.at(1).node, instalment.creditor.account);
+Result<bool> is_repaid(Host& host, const events::Payment& instalment) {
+    const NodeId bank = instalment.legs.at(1).node;
+    const auto view = view_for_decision(host, view::on_account(bank, instalment.creditor.account));
+    if (!view) return view.error();
+    const auto lent = view->account(bank, instalment.creditor.account);
     return lent && lent->posted_minor >= lent->held_minor;
 }
 
@@ -194,21 +197,27 @@ Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const 
         if (auto allowed = authorise(users, caller, {.rights = Right::submit, .loan = true}); !allowed) return allowed.error();
     if (!arrears->instalments.empty() && (!row || row->over)) {
         const view::Transaction& missed = *arrears->instalments.front();
-        const auto current = view_for_decision(host, view::on_account(missed.payment->legs.at(1).node, missed.payment->creditor.account));
-        if (!current) return current.error();
-        if (is_repaid(*current, *missed.payment))
-            return base::failed_precondition(msg("the loan %1 is already repaid", missed.payment->refs.reference));
+        const auto repaid = is_repaid(host, *missed.payment);
+        if (!repaid) return repaid.error();
+        if (*repaid) return base::failed_precondition(msg("the loan %1 is already repaid", missed.payment->refs.reference));
+        events::OperatorNote cancellation = *note;
+        cancellation.action = msg("cancel the loan %1", missed.payment->refs.reference);
+        if (const auto recorded = write_down(host, {}, nullptr, std::move(cancellation)); !recorded) return recorded.error();
         if (auto written = write_off_interest(host, *missed.payment, *arrears, *note); !written) return written.error();
         return as_cancelled(host, missed, *note);
     }
+    if (row && !unbooked && unbooked.error().reason == base::ReasonCode::key_spent && events::is_instalment(*row->payment()))
+        return base::failed_precondition(msg("the loan %1 is already cancelled", row->payment()->refs.reference));
     if (!unbooked) return unbooked.error();
-    const view::View payments = host.hub().snapshot();
-    if (const auto begun = begun_as(payments, row->key())) {
+    if (const auto begun = begun_as(host.hub().snapshot(), row->key())) {
         if (view::is_paid(*begun)) return paid_already(begun->xid);
         return base::failed_precondition(msg("the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it"));
     }
+    const bool ends_loan = !row->over && events::is_instalment(*row->payment());
+    const Result<bool> repaid = ends_loan ? is_repaid(host, *row->payment()) : false;
+    if (!repaid) return repaid.error();
     auto cancelled = send_decision(host, *row, *note);
-    if (cancelled && !row->over && events::is_instalment(*row->payment()) && !is_repaid(payments, *row->payment()))
+    if (cancelled && ends_loan && !*repaid)
         if (auto written = write_off_interest(host, *row->payment(), *arrears, *note); !written) return written.error();
     return cancelled;
 }

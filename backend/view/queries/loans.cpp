@@ -51,6 +51,7 @@ bool is_missed_instalment(const Transaction& attempt) {
 void LoanFacts::add_forced(const Transaction& forced) {
     const std::uint32_t number = forced.payment->recurrence->number;
     if (!latest) latest = forced.payment;
+    if (number != 0 && is_pending(forced)) repayment_pending = true;
     if (number == 0 && is_pending(forced))
         payout_pending = true;
     else if (!is_paid(forced) && booked_result(forced) != BookedResult::as_decided)
@@ -63,6 +64,7 @@ Loan loan_of(const LoanFacts& facts, const std::string& today) {
     const std::uint32_t number = loan.series().number;
     if (facts.payout_pending) {
         loan.reason = msg("an outcome of its payout was forced, and the case is not closed yet");
+        loan.has_open_case = true;
         return loan;
     }
     if (facts.unpaid.contains(0)) {
@@ -77,6 +79,11 @@ Loan loan_of(const LoanFacts& facts, const std::string& today) {
     loan.unpaid = facts.unpaid;
     // A payout that has committed is on hold until it is posted. The refund of an overpayment never holds more than is posted.
     const std::int64_t owed = facts.account ? facts.account->held_minor - facts.account->posted_minor : 0;
+    if (facts.account && owed <= 0 && facts.repayment_pending) {
+        loan.reason = msg("an outcome of its last payment was forced, and the case is not closed yet");
+        loan.has_open_case = true;
+        return loan;
+    }
     if (facts.account && owed <= 0) {
         loan.state = LoanState::repaid;
         loan.overpaid_minor = facts.account->posted_minor;

@@ -26,6 +26,7 @@ struct LoanFacts {
     std::set<std::uint32_t> unpaid = {};
     std::set<std::uint32_t> written_off = {};  // those of them after which the loan was cancelled
     bool payout_pending = false;               // the payout was forced, and its case is not closed
+    bool repayment_pending = false;            // the same for an instalment or a payoff
 
     void add_forced(const Transaction& forced);  // any payment of the loan
 };
@@ -34,6 +35,7 @@ struct Loan {
     events::PaymentPtr payment;  // any of its payments, because each carries the terms
     LoanState state = LoanState::quoted;
     Text reason = {};
+    bool has_open_case = false;                              // which makes its state unknown
     std::uint32_t next = 0;                                  // the number of the first unpaid instalment; 0: none is collected
     std::int64_t outstanding_minor = 0, overpaid_minor = 0;  // of the principal
     std::uint32_t overdue_instalments = 0;

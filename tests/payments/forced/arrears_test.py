@@ -86,7 +86,8 @@ def a_loan_is_paid_off_after_its_last_instalment(bank):
 
 def a_loan_is_cancelled_after_the_schedule_has_forgotten_it(bank):
     interest = the_last_instalment_stays_owed(bank, months_after(TODAY, 8))
-    equal(bank("scheduled", "cancel", "CAR", "--reason", "test")["written_off_minor"], interest)
+    equal(bank("scheduled", "cancel", "CAR", "--reason", "insolvent")["written_off_minor"], interest)
+    equal([order["reason"] for order in bank("audit")["orders"] if order["action"] == "cancel the loan CAR"], ["insolvent"])
     for _ in range(2):
         expect_arrears(bank, 0, None)
         equal((bank("loan", "show", "CAR")["state"], states(bank)), ("stopped", ["cancelled"]))
@@ -110,7 +111,35 @@ def nothing_is_collected_while_a_payoff_is_pending(bank):
     bank.expect_balances({"PAYER": OPENING - 100, "A/loan-CAR": 0})
 
 
+def expect_collected(bank):
+    eventually(lambda: equal((bank("loan", "show", "CAR")["state"], states(bank)), ("active", ["planned"] * 3)))
+
+
+def a_payoff_that_its_bank_rolls_back_leaves_the_instalments(bank):
+    open_loan(bank, 3)
+    bank("fault", "add", "drop COMMIT from T to A always")
+    xid = bank("loan", "payoff", "CAR")["xid"]
+    bank("tx", "resolve", xid, "--rollback", "--branch", "A", "--reason", "test")
+    bank("fault", "clear")
+    close(bank, xid, "unpaid")
+    expect_collected(bank)
+
+
+def a_pending_payoff_does_not_make_a_loan_repaid(bank):
+    open_loan(bank, 3)
+    crash_coordinator(bank, "abort")
+    bank("loan", "payoff", "CAR", codes=(1, 2, 3))
+    xid = force(bank, "type:loan-pay-off", "commit", "A")
+    bank("node", "start", "T")
+    eventually(lambda: equal([loan["state"] for loan in bank("loan", "list")["loans"]], ["unknown"]))
+    matches("its last payment was forced", bank.error("loan", "show", "CAR"))
+    equal(bank("scheduled", "cancel", "CAR", "--reason", "test", codes=(1,))["error"]["reason"], "FORCED_OUTCOME_PENDING")
+    close(bank, xid, "unpaid")
+    expect_collected(bank)
+
+
 if __name__ == "__main__":
     run(__doc__, [a_payoff_includes_a_missed_instalment, a_cancellation_writes_off_a_missed_instalment,
                   a_loan_is_paid_off_after_its_last_instalment, a_loan_is_cancelled_after_the_schedule_has_forgotten_it,
-                  nothing_is_collected_while_a_payoff_is_pending], "--memory-payments", 4)
+                  nothing_is_collected_while_a_payoff_is_pending, a_payoff_that_its_bank_rolls_back_leaves_the_instalments,
+                  a_pending_payoff_does_not_make_a_loan_repaid], "--memory-payments", 4)
