@@ -71,6 +71,7 @@ struct CurrencyPositions {
     std::vector<BankFlow> flows = {};          // from and to those banks, before netting; empty if they are not known
     std::vector<ClearingWindow> windows = {};  // the most recent closed ones, newest first
     Text stop = {};                            // why no window can be closed or settled now; empty if one can
+    bool awaits_correction = false;            // a dismissed payment in this currency has a review item
 };
 
 template <class V>
@@ -83,6 +84,7 @@ constexpr void visit_fields(V& v, In<V, CurrencyPositions>& x) {
     v.zigzag(6, "guarantee_minor", x.guarantee_minor);
     v.text(7, "stop", x.stop);
     v.ids(8, "stop_ids", x.stop);
+    v.flag(9, "awaits_correction", x.awaits_correction);
 }
 
 struct PositionList {

@@ -39,9 +39,11 @@ QStringList protocol_code() {
             "app/cli/xa/", "app/cli/tx/show_xa.cpp", "app/console/places/xa/",
             // Operator actions on a transaction, and advice about them.
             "backend/service/actions/orders.cpp", "backend/service/actions/earlier_actions.cpp",
-            "backend/service/history/forgotten_branches.cpp", "backend/view/advice/", "backend/view/audit/order_result.cpp",
-            "backend/client/batch/run.cpp", "backend/client/batch/summary.cpp", "app/cli/common/compensation.cpp", "app/cli/tx/advise.cpp",
-            "app/console/places/desk/advice_", "app/console/places/desk/case_pane.cpp", "app/console/places/desk/compensate_dialog.cpp",
+            "backend/service/history/forgotten_branches.cpp", "backend/view/advice/closing.cpp", "backend/view/advice/customer.cpp",
+            "backend/view/advice/evidence.cpp", "backend/view/advice/remedy.cpp", "backend/view/advice/whole_outcome.cpp",
+            "backend/view/audit/order_result.cpp", "backend/client/batch/run.cpp", "backend/client/batch/summary.cpp",
+            "app/cli/common/compensation.cpp", "app/cli/tx/advise.cpp", "app/console/places/desk/advice_",
+            "app/console/places/desk/case_pane.cpp", "app/console/places/desk/compensate_dialog.cpp",
             "app/console/places/desk/outcome_check.cpp", "app/console/places/desk/what_if.cpp",
             // Displays and filters of votes, decisions, protocol states and waits.
             "backend/view/timeline/", "backend/view/queries/votes.cpp", "backend/view/queries/waited.cpp",

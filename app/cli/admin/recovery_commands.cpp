@@ -49,12 +49,12 @@ Json recovery_json(const rpcs::Recovery& recovery) {
     return items;
 }
 
-void print_corrections(const rpcs::RecoveryItem& item) {
+void print_correction_preview(const rpcs::RecoveryItem& item) {
     Table table({{"ACCOUNT", Align::left, 0}, {"IF PAID", Align::right}, {"IF UNPAID", Align::right}});
     for (const auto& [account, change] : item.if_paid) table.row({account, money(change.minor, change.currency), ""});
     for (const auto& [account, change] : item.if_unpaid) table.row({account, "", money(change.minor, change.currency)});
     table.print();
-    say("To book it: indoubtctl recovery accept {} --as paid|unpaid --reason TEXT\n", item.id);
+    say("To book it: indoubtctl recovery accept {} --settle-as paid|unpaid --reason TEXT\n", item.id);
 }
 
 bool must_be_named(const rpcs::RecoveryItem& item) {
@@ -64,7 +64,7 @@ bool must_be_named(const rpcs::RecoveryItem& item) {
 void print_recovery_item(const rpcs::RecoveryItem& item) {
     say("{}: {}\n  Waiting: {}\n  Before you accept it: {}\n", item.id, item.evidence.english(), item.waits.english(),
         item.advice.english());
-    if (item.kind == rpcs::RecoveryItem::Kind::correction) print_corrections(item);
+    if (!item.if_paid.empty() || !item.if_unpaid.empty()) print_correction_preview(item);
     if (item.payment_count == 0) return;
     Table table({{"DUE"}, {"REFERENCE", Align::left, 35}, {"AMOUNT", Align::right}, {"KEY", Align::left, 0}});
     for (const rpcs::WaitingPayment& payment : item.payments)
@@ -99,7 +99,7 @@ void accept_items(Context& context, client::OperatorClient& client, RecoveryOpti
         return item != recovery->items.end() && item->kind == rpcs::RecoveryItem::Kind::correction;
     };
     if (options.as.empty() && std::ranges::any_of(options.items, is_correction))
-        return context.fail(base::invalid_argument("--as: required for a correction; choose paid or unpaid"));
+        return context.fail(base::invalid_argument("--settle-as: required for a correction; choose paid or unpaid"));
     const auto as = options.as.empty() ? events::Outcome::none : options.as == "paid" ? events::Outcome::commit : events::Outcome::abort;
     if (options.items.empty())
         for (const rpcs::RecoveryItem& item : recovery->items)
@@ -108,6 +108,7 @@ void accept_items(Context& context, client::OperatorClient& client, RecoveryOpti
     if (!context.take(recovery)) return;
     if (context.json) return context.print({{"accepted", options.items}, {"items", recovery_json(*recovery)}});
     if (!options.items.empty()) say("Accepted: {}\n", join(options.items, ", "));
+    if (!options.as.empty()) say("The correction is booked, and the banks settle the payment as {}.\n", options.as);
     if (recovery->items.empty()) return say("Nothing waits for a review.\n");
     say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment or a correction must be named to accept it.\n",
         counted(recovery->items.size(), "item"));
@@ -127,7 +128,7 @@ void add_recovery_commands(CLI::App& app, Context& context) {
     auto* items =
         accept->add_option("item", options->items, "an item of `recovery show` (default: all but single payments and corrections)")
             ->type_name("ITEM");
-    accept->add_option("--as", options->as, "for a correction: whether the banks settle the dismissed payment as paid or as unpaid")
+    accept->add_option("--settle-as", options->as, "for a correction: whether the banks settle the dismissed payment as paid or as unpaid")
         ->check(CLI::IsMember({"paid", "unpaid"}))
         ->needs(items);
     accept->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->required();

@@ -3,6 +3,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
+#include "events/clearing_leg.h"
 #include "events/likeness.h"
 #include "events/series.h"
 #include "view/filter/filter.h"
@@ -78,7 +79,8 @@ void decide_held(Context& context, client::OperatorClient& client, const ReviewO
     if (context.json) return context.print(to_json(payment));
     if (release) say("Released.\n");
     print_scheduled(payment);
-    if (!release) say("The risk rules now count it as fraud.{}\n", payment.payment->recurrence ? " Its standing order has ended." : "");
+    if (!release && payment.payment->type != events::adjustment_type)
+        say("The risk rules now count it as fraud.{}\n", payment.payment->recurrence ? " Its standing order has ended." : "");
 }
 
 }  // namespace

@@ -129,6 +129,7 @@ void print_scheduled(const client::ParkedPayment& scheduled) {
     const events::Payment& payment = *scheduled.payment;
     say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment), party_name(payment.debtor), party_name(payment.creditor));
     if (payment.recurrence) say("{}\n", series_text(*payment.recurrence));
+    if (!payment.remark.empty()) say("remark: {}\n", events::display_text(payment.remark));
     if (is_held(scheduled))
         say("held for review; see `indoubtctl review list`\n");
     else if (scheduled.state == "waiting")

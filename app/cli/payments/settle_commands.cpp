@@ -174,7 +174,7 @@ void adjust_account(Context& context, client::OperatorClient& client, const Sett
     if (context.json) return context.print(with_coverage({{"payments", list_of(done->payments, payment_json)}}, done->coverage));
     for (const auto& payment : done->payments) tell_payment(SettleAction::adjust, payment);
     if (!booked) return;
-    say("Booked {} on {} against suspense.\n", money(amount->minor, amount->currency), account->account);
+    say("The adjustment of {} on {} is booked against suspense.\n", money(amount->minor, amount->currency), account->account);
     if (const auto now = client::positions(client, "currency:" + amount->currency.code()); now && !now->currencies.empty())
         now->currencies.front().stop.empty() ? say("The banks' books agree.\n") : say("Warning: {}.\n", now->currencies.front().stop);
 }

@@ -34,6 +34,7 @@
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/forced_outcomes.h"
+#include "view/fold/outcomes/result.h"
 #include "view/filter/filter.h"
 #include "view/queries/iso_status.h"
 #include "view/queries/payment_status.h"
@@ -138,6 +139,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
                state_colour(std::string(view::word(tx.state))) + damage_word(tx));
     say("{}  {}{}  started {}{}\n", tx.xid.text(), tx.protocol.name, tx.protocol.cooperative ? " (cooperative)" : "",
                local_time(tx.begun_hlc), (tx.open() ? ", " : ", duration ") + base::duration_text(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
+    if (tx.heuristic != events::Heuristic::none && !view::is_xa(tx.xid)) say("result: {}\n", view::word(view::result_of(tx)));
     if (!tx.reason.empty()) say("abort reason: {}  (pain.002: {})\n", view::why_aborted(tx), view::iso_text(tx));
     if (const std::string cause = view::why(tx, broken); !cause.empty()) say("{}\n", cause);
     const bool waits = std::any_of(tx.branches.begin(), tx.branches.end(), [](const auto& branch) { return branch.phase == view::BranchPhase::prepared && branch.booking == events::Outcome::none; });

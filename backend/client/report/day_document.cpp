@@ -135,6 +135,7 @@ std::vector<Text> day_headlines(const DayReport& report) {
     else if (!all.empty() || report.figures.groups.empty())
         sentences.push_back(msg("Payments: %1, of which %2 paid.", payments, count_text(value.count)));
     sentences.push_back(msg("Attempts: %1 committed, %2 aborted, %3 in progress.", count(0), count(1), count(2)));
+    if (report.section("outcomes").rows.size() > 3) sentences.push_back(msg("Dismissed attempts: %1.", count(3)));
     const std::uint64_t rejected = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected}) +
                                    summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected_in_review});
     const std::uint64_t held = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::in_review});

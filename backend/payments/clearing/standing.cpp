@@ -93,8 +93,12 @@ void read(const view::View& view, const UnderWay& under_way, Standing& standing)
         invariants[1].emplace_back(events::due_account(standing.agent, bank, currency), one.due_minor);
         invariants.push_back({{money, decided(standing.agent, money)}, {mirror, decided(bank, mirror)}});
     }
-    for (const Balances& balances : invariants)
-        if (standing.imbalance.empty()) standing.imbalance = imbalance_of(balances, currency);
+    for (const Balances& balances : invariants) {
+        standing.imbalance = imbalance_of(balances, currency);
+        if (standing.imbalance.empty()) continue;
+        for (const auto& [account, minor] : balances) standing.imbalanced_accounts.push_back(account);
+        break;
+    }
 }
 
 }  // namespace

@@ -35,7 +35,8 @@ struct Standing {
     // No window may be closed or settled while either of these is set.
     view::TransactionPtr provisional = nullptr;  // an open or pending payment that settlement_payments_in() selects
     Text imbalance = {};                         // the first invariant that the banks' books violate, with its accounts and amounts
-    std::int64_t guarantee_minor = 0;            // the available balance of the guarantee fund
+    std::vector<std::string> imbalanced_accounts = {};
+    std::int64_t guarantee_minor = 0;  // the available balance of the guarantee fund
     const BankStanding* bank(NodeId id) const;
     Positions due() const;
     Positions not_yet_due() const;               // the positions in the open window

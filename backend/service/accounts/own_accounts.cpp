@@ -19,7 +19,7 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
         return types::own_account(node, purpose);
     }
     const auto known = [&] {
-        return host.hub().with_view([&](const view::View& view) { return view::own_account(view, node, purpose, currency); });
+        return host.hub().with_view([&](const view::View& view) { return view::own_account(view, node, purpose, currency, kind); });
     };
     if (std::string name = known(); !name.empty()) return name;
     if (auto registered = host.hub().with_view([&](const view::View& view) { return view::require_registered(view, currency); });
@@ -32,10 +32,11 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
         line.kind = kind.value_or(line.kind);
         const std::string wanted = line.account;
         host.hub().refresh();
-        if (const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
-            row && !is_of_bank(row->kind)) {
-            refused =
-                base::failed_precondition(msg("the name %1 is reserved for an internal account, but a customer account uses it", wanted));
+        const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
+        if (row && (!is_of_bank(row->kind) || (kind && row->kind != *kind))) {
+            refused = base::failed_precondition(
+                is_of_bank(row->kind) ? msg("the name %1 is reserved for an internal account, but one of another kind uses it", wanted)
+                                      : msg("the name %1 is reserved for an internal account, but a customer account uses it", wanted));
             continue;
         }
         auto first = first_answer();

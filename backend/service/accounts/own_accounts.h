@@ -15,7 +15,7 @@
 
 namespace indoubt::operators {
 
-// Returns the account's name in the participant's ledger. A new account gets `kind`, or else the usual kind for its purpose.
+// Returns the account's name in the participant's ledger. If `kind` is given, the account must have it.
 Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency,
                                 std::optional<events::AccountKind> kind = {});
 

@@ -20,9 +20,14 @@ Result<> get_recovery(Host& host, std::uint64_t limit, v1::Recovery& reply) {
     for (OpenItem& item : recovery_items(host, limit == 0 ? listed_default : std::min<std::uint64_t>(limit, listed_max)))
         if (item.shown.kind != rpcs::RecoveryItem::Kind::payment || ++single_payments <= listed_max)
             recovery.items.push_back(std::move(item.shown));
-    // If the history is incomplete, settlement waits and says so. The other items may be needed to complete it.
     if (const auto open = host.hub().with_view(clearing::agent_of).empty() ? std::vector<clearing::Dismissal>() : open_corrections(host))
         for (const clearing::Dismissal& dismissal : *open) recovery.items.push_back(review_item(dismissal));
+    else  // The call does not fail, because the other items may be needed to complete the history.
+        recovery.items.push_back({.id = std::string(correction_item_prefix) + "unknown",
+                                  .kind = rpcs::RecoveryItem::Kind::correction,
+                                  .evidence = open.error().message,
+                                  .waits = msg("settlement in every currency"),
+                                  .advice = msg("wait until the payment history is complete; this item then ends by itself")});
     wire::to_generated(recovery, reply);
     (void)covered(host, reply);
     return base::Ok{};
@@ -33,16 +38,15 @@ Result<> accept_recovery(Host& host, RecoveryReview& review, SettlementScheduler
     std::vector<std::string> corrections, others;
     for (const std::string& id : request.items()) (id.starts_with(correction_item_prefix) ? corrections : others).push_back(id);
     const bool as_paid = request.settle_as() == v1::OUTCOME_COMMIT, has_result = as_paid || request.settle_as() == v1::OUTCOME_ABORT;
-    if (has_result && corrections.empty()) return base::invalid_argument(msg("settle_as: name the corrections that it applies to"));
-    // Released clients name every item that they see, so corrections without a result are left open if there are others.
-    if (!has_result && !corrections.empty() && others.empty())
-        return base::invalid_argument(msg("settle_as: required for a correction; choose paid or unpaid"));
+    if (has_result && corrections.empty())
+        return base::invalid_argument(
+            msg("only a correction is settled as paid or unpaid; name its item as `indoubtctl recovery show` prints it"));
     if (request.reason().empty()) return base::invalid_argument(msg("reason: required to accept a recovery"));
     const auto note = signed_note_of(requester_of(request), {});
     if (!note) return note.error();
     if (corrections.empty() || !others.empty())
         if (auto accepted = review.accept(others, requester_of(request)); !accepted) return accepted;
-    if (has_result)
+    if (has_result)  // Released clients name every item that they see, so corrections without a result are left open.
         for (const std::string& id : corrections)
             if (auto corrected = settlement.correct(id, as_paid, *note); !corrected) return corrected;
     return get_recovery(host, 0, reply);

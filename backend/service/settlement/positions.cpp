@@ -72,6 +72,7 @@ Result<rpcs::PositionList> current_positions(Host& host, const std::string& filt
             if (clearing::bank_fits(*filter, bank, currency, view)) one.banks.push_back(position_of(view, bank, currency));
         if (one.banks.empty()) continue;
         if (const auto checked = check_settlement(view, *standing, corrections); !checked) one.stop = checked.error().message;
+        one.awaits_correction = corrections && std::ranges::any_of(*corrections, [&](const auto& open) { return open.concerns(currency); });
         const auto closed = closed_windows(host, *standing);
         for (auto window = closed.rbegin(); window != closed.rend() && one.windows.size() < windows_listed; ++window)
             one.windows.push_back({window->number, window->due_minor, window->closed_hlc, window->settled_hlc});

@@ -15,6 +15,7 @@
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
+#include "service/host/operator_notes.h"
 #include "service/settlement/settlement_scheduler.h"
 #include "service/settlement/stops.h"
 
@@ -43,6 +44,13 @@ bool is_adjustable(const view::AccountRow& row, const clearing::Standing& standi
     });
 }
 
+// The audit log gets the reason before anything is booked.
+Result<NodeId> record_reason(Host& host, events::OperatorNote by, Text action) {
+    by.action = std::move(action);
+    by.idempotency_key.clear();
+    return write_down(host, {}, nullptr, std::move(by));
+}
+
 }  // namespace
 
 Result<> SettlementScheduler::correct(const std::string& item, bool as_paid, const events::OperatorNote& by) {
@@ -54,7 +62,11 @@ Result<> SettlementScheduler::correct(const std::string& item, bool as_paid, con
     const auto dismissal = std::ranges::find(*open, item, [](const clearing::Dismissal& one) { return review_item(one).id; });
     if (dismissal == open->end()) return base::not_found(msg("\"%1\" is not an open item; `indoubtctl recovery show` lists them", item));
 
-    for (auto& [bank, postings] : dismissal->corrections(as_paid)) {
+    const std::string dismissed = dismissal->payment->xid.short_text();
+    const Text action =
+        as_paid ? msg("settle the dismissed payment %1 as paid", dismissed) : msg("settle the dismissed payment %1 as unpaid", dismissed);
+    if (const auto recorded = record_reason(m_host, by, action); !recorded) return recorded.error();
+    const auto book = [&](NodeId bank, clearing::Postings& postings) -> Result<> {
         if (auto opened = open_suspense_accounts(m_host, postings); !opened) return opened;
         const auto key = unspent_key(dismissal->key(bank), view->last_hlc());
         if (!key) return key.error();
@@ -67,6 +79,18 @@ Result<> SettlementScheduler::correct(const std::string& item, bool as_paid, con
             return base::failed_precondition(msg("%1 has not booked its correction, so the item stays open: %2", bank.name(), booked.text));
         if (booked.outcome != events::Outcome::commit)
             return base::unavailable(msg("the correction at %1 is not decided yet; it is safe to try again", bank.name()));
+        return base::Ok{};
+    };
+    std::vector<NodeId> finished;
+    for (auto& [bank, postings] : dismissal->corrections(as_paid)) {
+        if (const Result<> booked = book(bank, postings); !booked) {
+            base::Error error = booked.error();
+            if (!finished.empty())
+                error.message =
+                    msg("%1. The correction is already booked at %2, so repeat it with the same choice", error.message, names_of(finished));
+            return error;
+        }
+        finished.push_back(bank);
     }
     m_host.hub().refresh();
     return base::Ok{};
@@ -93,6 +117,8 @@ Result<> SettlementScheduler::adjust(const SettlementOrder& order, SettlementPay
         clearing::Standing balanced = *standing;
         balanced.imbalance.clear();
         if (auto explained = check_settlement(*view, balanced, open_corrections(m_host)); !explained) return explained;
+        const Text action = msg("adjust %1 by %2", row->account, base::text({minor, row->currency}, true));
+        if (const auto recorded = record_reason(m_host, order.note, action); !recorded) return recorded.error();
     }
 
     auto postings = clearing::with_suspense({{row->node, row->account, {minor, row->currency}}});
@@ -114,6 +140,8 @@ Result<> SettlementScheduler::adjust(const SettlementOrder& order, SettlementPay
                                           *key),
                            .reason = base::ReasonCode::approval_pending,
                            .provisional = true};
+    if (booked.refusal == events::Refusal::risk_control)
+        return base::failed_precondition(msg("the adjustment with this key was rejected in review; use a new key to submit it again"));
     if (booked.xid.empty()) return booked.stage == Progress::Stage::failed ? booked.error() : base::failed_precondition(booked.text);
     made.push_back({booked, amount});
     m_host.hub().refresh();

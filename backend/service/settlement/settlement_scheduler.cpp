@@ -278,9 +278,10 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     if (!standing) return base::failed_precondition(msg("there are no accounts in %1", currency.code()));
     const auto key = key_of_order("guarantee/", order);
     if (!key) return key.error();
-    if (!bank.empty()) {
+    if (!bank.empty() && !has_paid(*key)) {  // A retry gets the first answer, although the debt is now smaller.
+        if (auto checked = check_settlement(*view, *standing, open_corrections(m_host)); !checked) return checked;
         const events::Amount owed{standing->bank(bank) ? standing->bank(bank)->owes_fund_minor : 0, currency};
-        if (amount->minor > owed.minor && !has_paid(*key))  // A retry gets the first answer, although the debt is now smaller.
+        if (amount->minor > owed.minor)
             return base::failed_precondition(msg("%1 owes the guarantee fund only %2", bank.name(), base::text(owed, true)));
     }
     const auto accounts = guarantee(standing->agent, currency, bank.empty() ? std::vector<NodeId>() : std::vector{bank});

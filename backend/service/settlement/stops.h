@@ -13,7 +13,7 @@ namespace indoubt::operators {
 // The dismissed payments whose correction is outstanding, oldest first. UNAVAILABLE while the history of a bank is incomplete.
 Result<std::vector<clearing::Dismissal>> open_corrections(Host& host);
 
-// The conditions for computing a window or a settlement from these positions:
+// The conditions for computing a window, a settlement or a repayment from these positions:
 //
 // 1. No settlement payment in the currency is pending.
 // 2. No dismissed payment in it awaits its correction.

@@ -26,10 +26,12 @@ events::AccountLine own_line(NodeId node, std::string_view purpose, Currency cur
     return line;
 }
 
-std::string own_account(const View& view, NodeId node, std::string_view purpose, Currency currency) {
+std::string own_account(const View& view, NodeId node, std::string_view purpose, Currency currency,
+                        std::optional<events::AccountKind> kind) {
     for (const bool further : {false, true}) {
         std::string name = own_line(node, purpose, currency, further).account;
-        if (const auto row = view.account(node, name); row && row->currency == currency && !is_of_customer(row->kind)) return name;
+        const auto row = view.account(node, name);
+        if (row && row->currency == currency && (kind ? row->kind == *kind : !is_of_customer(row->kind))) return name;
     }
     return {};
 }

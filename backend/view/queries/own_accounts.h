@@ -14,7 +14,8 @@ namespace indoubt::view {
 events::AccountKind own_kind(std::string_view purpose);  // "fees", "at-D"...
 // The line that opens the account with a zero balance. `further`: the plain name is already used for another currency.
 events::AccountLine own_line(NodeId node, std::string_view purpose, Currency currency, bool further = false);
-// The name of the existing account; empty if there is none yet.
-std::string own_account(const View& view, NodeId node, std::string_view purpose, Currency currency);
+// The name of the existing account; empty if there is none yet. With `kind`, an account of another kind does not count.
+std::string own_account(const View& view, NodeId node, std::string_view purpose, Currency currency,
+                        std::optional<events::AccountKind> kind = {});
 
 }  // namespace indoubt::view

@@ -174,7 +174,7 @@ def check_corrections(bank, xids):
 
     for name, result in corrections.items():
         assert positions(bank, "EUR")["stop"]
-        bank("recovery", "accept", name, "--as", result, "--reason", "agreed with both banks")
+        bank("recovery", "accept", name, "--settle-as", result, "--reason", "agreed with both banks")
     eventually(lambda: equal((open_items(), positions(bank, "EUR")["stop"]), (set(), None)))
     settle(bank)
     expect_paid_by_a(bank, "EUR", TRADE + MARGIN + 1 + UNSETTLED)

@@ -68,11 +68,15 @@ def stop_alerts(bank):
 
 
 def correct(bank, xid, result, codes=(0,)):
-    return bank("recovery", "accept", f"correction:{xid}", "--as", result, "--reason", "checked", codes=codes)
+    return bank("recovery", "accept", f"correction:{xid}", "--settle-as", result, "--reason", "checked", codes=codes)
 
 
 def adjust(bank, account, amount, *options, codes=(0,)):
     return bank("settle", "adjust", account, amount, "--reason", "test", *options, codes=codes)
+
+
+def reasons(bank, action):
+    return [order["reason"] for order in bank("audit")["orders"] if action in order["action"]]
 
 
 def a_dismissal_stops_its_currency_until_it_is_corrected(bank):
@@ -92,28 +96,44 @@ def a_dismissal_stops_its_currency_until_it_is_corrected(bank):
     (item,) = eventually(lambda: bank("recovery", "show", codes=(0, 1))["items"])
     equal([[(one["account"], one["amount_minor"]) for one in item[side]] for side in ("if_paid", "if_unpaid")],
           [[("B/clearing", -100), ("B/suspense", 100)], [("A/clearing", -100), ("A/suspense", 100)]])
-    equal(bank("recovery", "accept", "--reason", "all of them")["accepted"], [])
-    matches("--as: required", bank.error("recovery", "accept", item["id"], "--reason", "checked"))
+    equal(bank("recovery", "accept", "--reason", "all of them", "--as", "ana")["accepted"], [])
+    matches("--settle-as: required", bank.error("recovery", "accept", item["id"], "--reason", "checked"))
     bank.pay(f"correction/{xid}/B", 2, "--wait", "applied")  # A client's payment with this key corrects nothing.
     expect_stop(bank, "was dismissed")
     equal(correct(bank, xid, "paid")["items"], [])
     matches("not an open item", correct(bank, xid, "unpaid", codes=(1, 2))["error"]["message"])
     equal(bank("payment", "show", xid)["state"], "dismissed")
+    equal(reasons(bank, f"{xid[-4:]} as paid"), ["checked"])
     settle(bank)
     expect_settled(bank, 300)
     bank.expect_balances({"PAYER": 1000000 - 300, "PAYEE": 200, "B/suspense": 100})
     eventually(lambda: equal(stop_alerts(bank), []))
 
 
-def a_cap_does_not_refuse_a_correction(bank):
+def neither_a_cap_nor_a_name_in_use_refuses_a_correction(bank):
     set_up(bank)
+    bank("account", "open", "A/suspense", "--node", "A", "--holder", "Bank", "--kind", "own")
     xid = forced(bank, transfer("capped", 120), "capped", "commit", "rollback", "A")
     forget(bank, xid, "A")
     bank("settle", "stop", "A")
     correct(bank, xid, "paid")
     settle(bank)
     expect_settled(bank, 12000)
-    bank.expect_balances({"A/suspense": -12000})
+    bank.expect_balances({"A/suspense": 0, "A/suspense-EUR": -12000})
+
+
+def an_interrupted_correction_is_completed(bank):
+    set_up(bank)
+    bank.pay("first", 120, "--wait", "applied")
+    bank("settle", "close")
+    xid = forced(bank, ("settle", "run"), "type:settlement", "commit", "rollback", "AB")
+    forget(bank, xid, "AB")
+    bank("node", "stop", "B")
+    matches("already booked at A", correct(bank, xid, "paid", codes=(1, 3))["error"]["message"])
+    bank("node", "start", "B")
+    equal(correct(bank, xid, "paid")["items"], [])
+    settle(bank)
+    expect_settled(bank, 12000)
 
 
 def a_forced_settlement_is_paid_once(bank):
@@ -140,6 +160,21 @@ def a_forced_settlement_is_paid_once(bank):
     expect_settled(bank, 15500)
 
 
+def a_dismissed_repayment_is_not_repeated(bank):
+    bank("settle", "agent", "C")
+    bank("settle", "guarantee", 500)
+    bank.pay("first", 100, "--wait", "applied")
+    bank("settle", "close")
+    bank("settle", "run", "--cover")
+    bank("settle", "fund", "A", 1000)
+    xid = forced(bank, ("settle", "repay", "A", 100), "type:guarantee-repayment", "commit", "rollback", "A")
+    forget(bank, xid, "A")
+    matches("book its correction", bank("settle", "repay", "A", 100, codes=(1,))["error"]["message"])
+    correct(bank, xid, "paid")
+    matches("only 0.00 EUR", bank("settle", "repay", "A", 100, codes=(1,))["error"]["message"])
+    bank.expect_balances({"C/for-A": 90000, "A/at-C": -90000, "A/owes-fund": 0})
+
+
 def a_window_that_was_closed_as_unpaid_is_closed_again(bank):
     set_up(bank)
     bank.pay("first", 120, "--wait", "applied")
@@ -162,6 +197,7 @@ def each_invariant_stops_settlement_until_an_adjustment(bank):
         if account == "B/clearing":
             eventually(lambda: equal(stop_alerts(bank), [("settlement-stopped.EUR", "critical")]))
         adjust(bank, account, "-2.50")
+    equal(reasons(bank, "adjust B/clearing by 2.50 EUR"), ["test"])
     settle(bank)
     expect_settled(bank, 12000)
     bank.expect_balances({"B/suspense": 0, "C/suspense": 0})
@@ -192,6 +228,7 @@ def a_large_adjustment_needs_an_administrator_and_an_approver(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [a_dismissal_stops_its_currency_until_it_is_corrected, a_cap_does_not_refuse_a_correction, a_forced_settlement_is_paid_once,
+    run(__doc__, [a_dismissal_stops_its_currency_until_it_is_corrected, neither_a_cap_nor_a_name_in_use_refuses_a_correction,
+                  a_forced_settlement_is_paid_once, a_dismissed_repayment_is_not_repeated, an_interrupted_correction_is_completed,
                   a_window_that_was_closed_as_unpaid_is_closed_again, each_invariant_stops_settlement_until_an_adjustment,
                   a_large_adjustment_needs_an_administrator_and_an_approver], "--memory-payments", 4)
