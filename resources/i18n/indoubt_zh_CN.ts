@@ -5934,6 +5934,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>A release applies only to this payment of the standing order. A rejection ends the whole order.</source>
         <translation>放行只适用于定期付款中的这一笔。拒绝将终止整个定期付款。</translation>
     </message>
+    <message>
+        <source>Remark of the submitter: %1</source>
+        <translation>提交者的备注：%1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::QueueModel</name>
@@ -9673,7 +9677,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Reason</source>
-        <translation>原因</translation>
+        <translation>理由</translation>
     </message>
     <message>
         <source>Ticket</source>
@@ -9732,7 +9736,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Reason</source>
-        <translation>原因</translation>
+        <translation>理由</translation>
     </message>
     <message>
         <source>Ticket</source>
@@ -10588,8 +10592,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>告警：%1</translation>
     </message>
     <message>
-        <source>The banks&apos; books agree</source>
-        <translation>各银行的账目一致</translation>
+        <source>Settlement is stopped until the correction of a dismissed payment is booked.</source>
+        <translation>结算已停止，须先记入一笔未补偿即清除的支付的更正。</translation>
+    </message>
+    <message>
+        <source>Settlement is stopped, because %1.</source>
+        <translation>结算已停止，因为%1。</translation>
+    </message>
+    <message>
+        <source>Settlement is stopped</source>
+        <translation>结算已停止</translation>
     </message>
 </context>
 <context>
@@ -10916,7 +10928,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Reason</source>
-        <translation>原因</translation>
+        <translation>理由</translation>
     </message>
     <message>
         <source>Amount in %1</source>
@@ -11185,6 +11197,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The adjustment of %1 is booked.</source>
         <translation>%1 的调整已入账。</translation>
+    </message>
+    <message>
+        <source>Choose the account that is wrong</source>
+        <translation>请选择有误的账户</translation>
     </message>
 </context>
 <context>
@@ -14037,10 +14053,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有等待复核的事项。</translation>
     </message>
     <message>
-        <source>No log proves these items. What depends on one waits until you accept it.</source>
-        <translation>没有日志能证实这些事项。在您接受某一事项之前，依赖它的操作将一直等待。</translation>
-    </message>
-    <message>
         <source>Evidence: %1.</source>
         <translation>依据：%1。</translation>
     </message>
@@ -14087,6 +14099,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Choose paid or unpaid</source>
         <translation>请选择已支付或未支付</translation>
+    </message>
+    <message>
+        <source>What depends on one of these items waits until you accept it.</source>
+        <translation>依赖这些事项的操作将等待，直到您接受该事项。</translation>
+    </message>
+    <message>
+        <source>correction</source>
+        <translation>更正</translation>
+    </message>
+    <message>
+        <source>The correction is booked.</source>
+        <translation>更正已入账。</translation>
     </message>
 </context>
 <context>

@@ -1804,6 +1804,10 @@
         <translation>无法统计已结束的支付</translation>
     </message>
     <message>
+        <source>the state of the loan is unknown: %1</source>
+        <translation>贷款状态未知：%1</translation>
+    </message>
+    <message>
         <source>the state of the loan is unknown, because %1 is unreachable</source>
         <translation>%1 不可达，因此贷款状态未知</translation>
     </message>
@@ -2530,6 +2534,10 @@
     <message>
         <source>Attempts: %1 committed, %2 aborted, %3 in progress.</source>
         <translation>尝试：%1 次已提交，%2 次已中止，%3 次进行中。</translation>
+    </message>
+    <message>
+        <source>Dismissed attempts: %1.</source>
+        <translation>未补偿即清除的尝试：%1。</translation>
     </message>
     <message>
         <source>Risk control rejected %1 and holds %2 for review.</source>
@@ -11240,6 +11248,10 @@
         <translation>银行内部账户，首次使用时自动开立</translation>
     </message>
     <message>
+        <source>the name %1 is reserved for an internal account, but one of another kind uses it</source>
+        <translation>名称 %1 保留给内部账户，但已被另一类账户使用</translation>
+    </message>
+    <message>
         <source>the name %1 is reserved for an internal account, but a customer account uses it</source>
         <translation>名称 %1 是为银行内部账户保留的，但已被客户账户占用</translation>
     </message>
@@ -12136,6 +12148,14 @@
         <translation>贷款 %1 已还清</translation>
     </message>
     <message>
+        <source>cancel the loan %1</source>
+        <translation>取消贷款 %1</translation>
+    </message>
+    <message>
+        <source>the loan %1 is already cancelled</source>
+        <translation>贷款 %1 已取消</translation>
+    </message>
+    <message>
         <source>the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it</source>
         <translation>该预约支付正在执行；`indoubtctl tx abort` 或许仍可中止</translation>
     </message>
@@ -12664,12 +12684,16 @@
         <translation>numbers：最多 %1 个</translation>
     </message>
     <message>
-        <source>settle_as: name the corrections that it applies to</source>
-        <translation>settle_as：请指明它适用于哪些更正</translation>
+        <source>settlement in every currency</source>
+        <translation>所有币种的结算</translation>
     </message>
     <message>
-        <source>settle_as: required for a correction; choose paid or unpaid</source>
-        <translation>settle_as：更正时必填；请选择已支付或未支付</translation>
+        <source>wait until the payment history is complete; this item then ends by itself</source>
+        <translation>请等待支付历史完整；届时此事项会自行结束</translation>
+    </message>
+    <message>
+        <source>only a correction is settled as paid or unpaid; name its item as `indoubtctl recovery show` prints it</source>
+        <translation>只有更正才能按已支付或未支付结算；请按 `indoubtctl recovery show` 的显示指定其事项</translation>
     </message>
     <message>
         <source>%1 (begun %2)</source>
@@ -13524,12 +13548,24 @@
         <translation>%1 要从 %2 扣款，但没有在该账户冻结资金的原支付</translation>
     </message>
     <message>
+        <source>settle the dismissed payment %1 as paid</source>
+        <translation>将未补偿即清除的支付 %1 按已支付结算</translation>
+    </message>
+    <message>
+        <source>settle the dismissed payment %1 as unpaid</source>
+        <translation>将未补偿即清除的支付 %1 按未支付结算</translation>
+    </message>
+    <message>
         <source>%1 has not booked its correction, so the item stays open: %2</source>
         <translation>%1 未记入更正，因此该事项仍待处理：%2</translation>
     </message>
     <message>
         <source>the correction at %1 is not decided yet; it is safe to try again</source>
         <translation>%1 的更正尚未决定；可以安全地重试</translation>
+    </message>
+    <message>
+        <source>%1. The correction is already booked at %2, so repeat it with the same choice</source>
+        <translation>%1。更正已在 %2 入账，请以相同的选择重试</translation>
     </message>
     <message>
         <source>amount: must not be zero</source>
@@ -13548,8 +13584,16 @@
         <translation>amount：账户 %1 的币种是 %2</translation>
     </message>
     <message>
+        <source>adjust %1 by %2</source>
+        <translation>将 %1 调整 %2</translation>
+    </message>
+    <message>
         <source>the adjustment exceeds the approval threshold and is held for review; another user must release it with `indoubtctl review release %1`</source>
         <translation>该调整超过审批阈值，正在等待审核；须由另一名用户通过 `indoubtctl review release %1` 放行</translation>
+    </message>
+    <message>
+        <source>the adjustment with this key was rejected in review; use a new key to submit it again</source>
+        <translation>使用此键的调整已在审核中被拒绝；请使用新键重新提交</translation>
     </message>
     <message>
         <source>settlement in %1 keeps failing: %2</source>
@@ -17508,6 +17552,10 @@
         <translation>其放款有被强制的结果，且尚未结案</translation>
     </message>
     <message>
+        <source>an outcome of its last payment was forced, and the case is not closed yet</source>
+        <translation>其最后一笔支付的结果被强制，且尚未结案</translation>
+    </message>
+    <message>
         <source>forced, decision unknown</source>
         <translation>已强制，决定未知</translation>
     </message>
@@ -18802,6 +18850,14 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>settle_as: name the corrections that it applies to</source>
+        <translation type="vanished">settle_as：请指明它适用于哪些更正</translation>
+    </message>
+    <message>
+        <source>settle_as: required for a correction; choose paid or unpaid</source>
+        <translation type="vanished">settle_as：更正时必填；请选择已支付或未支付</translation>
     </message>
     <message>
         <source>payment %1 has a forced outcome here and may need compensation on this account; forget it before closing the account</source>

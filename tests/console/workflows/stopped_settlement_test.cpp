@@ -43,7 +43,8 @@ class StoppedSettlementTest : public QObject {
         QVERIFY(runs("tx resolve INV-1 --rollback --branch B --reason test") && runs("node restart T"));
         QTRY_VERIFY(runs("tx forget INV-1 --branch B --reason test"));
         m_console->context().navigator->run("money.positions");
-        QTRY_VERIFY2(state().contains("settlement in EUR is stopped"), qPrintable(state()));
+        QTRY_VERIFY2(state().contains("stopped until the correction"), qPrintable(state()));
+        QVERIFY(!m_console->find<QAbstractButton>("positions.close")->isEnabled());
         QTRY_COMPARE(cutTexts(m_console->window()), QStringList());
 
         QVERIFY(opens("positions.review", "recoveryDialog"));
@@ -55,13 +56,14 @@ class StoppedSettlementTest : public QObject {
                  QStringList({"A/clearing | −120.00 EUR", "A/suspense | 120.00 EUR", "C/clearing | 0.60 EUR", "C/suspense | −0.60 EUR"}));
         QCOMPARE(cutTexts(*m_console->find<QWidget>("recoveryDialog")), QStringList());
         QVERIFY(m_console->press("dialog.act"));
-        QTRY_COMPARE(m_console->text("recoverySummary"), QString("Nothing waits for a review."));
+        QTRY_COMPARE(m_console->text("recoverySummary"), QString("Nothing waits for a review. The correction is booked."));
         m_console->find<QDialog>("recoveryDialog")->reject();
 
         QTRY_VERIFY2(state().contains("C/due-A (2.50 EUR)"), qPrintable(state()));
-        QVERIFY(opens("positions.adjust", "settlementAdjust") && m_console->choose("adjustedAccount", "C/due-A"));
-        QVERIFY(m_console->type("adjustedAmount", "-2,50") && m_console->type("adjustmentReason", "reversal") &&
-                m_console->press("dialog.act"));
+        QVERIFY(opens("positions.adjust", "settlementAdjust"));
+        QVERIFY(m_console->type("adjustedAmount", "-2,50") && m_console->type("adjustmentReason", "reversal"));
+        QVERIFY(!m_console->find<QAbstractButton>("dialog.act")->isEnabled());  // No account is preselected.
+        QVERIFY(m_console->choose("adjustedAccount", "C/due-A") && m_console->press("dialog.act"));
         QTRY_COMPARE(state(), QString("Everything is settled."));
     }
 

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/actions/cancel_scheduled.h"
 
-#include <algorithm>
-
 #include <QCoreApplication>
+#include <QLayout>
 #include <QLineEdit>
 
 #include "client/api/closing_calls.h"
@@ -63,7 +62,8 @@ void addWriteOff(const Context& context, widgets::DialogFrame& dialog, const std
                 quote ? localized(events::write_off_text({quote->due_interest_minor, quote->accrued_interest_minor}, quote->currency))
                       : CancelScheduled::tr("Cancelling the loan writes off its interest, whose amount is unknown. %1")
                             .arg(errorText(quote.error())));
-            dialog.resize(dialog.width(), std::max(dialog.height(), dialog.heightForWidth(dialog.width())));
+            dialog.layout()->invalidate();  // A minimum holds even if the window manager is still placing the dialog.
+            dialog.setMinimumHeight(dialog.layout()->totalHeightForWidth(dialog.width()));
         });
 }
 

@@ -116,6 +116,7 @@ void PaymentActions::confirm(Action action) {
     };
     dialog->addWords(tr("%1 from %2 to %3.").arg(feed::qs(events::amounts_text(content)), party(content.debtor), party(content.creditor)));
     const bool reviews = action == Release || action == Reject;
+    if (reviews && !content.remark.empty()) dialog->addWords(tr("Remark of the submitter: %1").arg(feed::localized(content.remark)));
     if (reviews && content.recurrence && content.recurrence->number > 1)
         dialog->addWords(tr("A release applies only to this payment of the standing order. A rejection ends the whole order."));
     else if (reviews && content.recurrence)

@@ -158,13 +158,13 @@ QWidget* PositionsPage::makeStopBar() {
     auto* row = new QHBoxLayout(m_stopBar);
     row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);
     row->setSpacing(8);
-    auto* review = widgets::secondaryButton(tr("Review corrections..."), m_stopBar, true);
-    review->setObjectName(QStringLiteral("positions.review"));
-    connect(review, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("recovery.review")); });
+    m_review = widgets::secondaryButton(tr("Review corrections..."), m_stopBar, true);
+    m_review->setObjectName(QStringLiteral("positions.review"));
+    connect(m_review, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("recovery.review")); });
     m_adjust = widgets::secondaryButton(tr("Book an adjustment..."), m_stopBar, true);
     m_adjust->setObjectName(QStringLiteral("positions.adjust"));
     connect(m_adjust, &QPushButton::clicked, this, [this] { m_acts->adjust(*m_shown.standing); });
-    row->addWidget(review);
+    row->addWidget(m_review);
     row->addWidget(m_adjust);
     row->addStretch();
     return m_stopBar;
@@ -333,15 +333,24 @@ void PositionsPage::showBanks() {
 }
 
 void PositionsPage::showState() {
-    m_state->setText(m_stop.empty() ? m_acts->stateText(*m_shown.standing) : tr("Alert: %1").arg(feed::ended(feed::localized(m_stop))));
-    m_stopBar->setVisible(!m_stop.empty());
+    const clearing::Standing& standing = *m_shown.standing;
+    const bool stopped = !m_checked.stop.empty(), corrects = stopped && m_checked.awaits_correction;
+    const bool adjusts = stopped && !corrects && !standing.provisional && !standing.imbalance.empty();
+    m_state->setRole(stopped ? theme::TextRole::Strong : theme::TextRole::Body);
+    m_state->setText(corrects  ? tr("Settlement is stopped until the correction of a dismissed payment is booked.")
+                     : adjusts ? tr("Settlement is stopped, because %1.").arg(feed::localized(standing.imbalance))
+                     : stopped ? tr("Alert: %1").arg(feed::ended(feed::localized(m_checked.stop)))
+                               : m_acts->stateText(standing));
+    m_review->setVisible(corrects);
+    m_adjust->setVisible(adjusts);
+    m_stopBar->setVisible(corrects || adjusts);
 }
 
 // The cluster is asked, because a stop can depend on the payment history, and its cause can change while the alert fires.
 void PositionsPage::readStop() {
     const clearing::Standing& standing = *m_shown.standing;
     if (!m_shown.alerted && standing.imbalance.empty()) {
-        m_stop = {};
+        m_checked = {};
         return;
     }
     if (std::exchange(m_readingStop, true)) return;
@@ -350,11 +359,13 @@ void PositionsPage::readStop() {
         [this](const base::Result<client::PositionList>& list) {
             m_readingStop = false;
             if (!m_shown.standing) return;
-            m_stop = list ? base::Text() : m_shown.standing->imbalance;
+            m_checked = {};
+            if (!list) m_checked.stop = list.error().message;
             if (list)
                 for (const client::CurrencyPositions& one : list->currencies)
-                    if (one.currency == m_shown.standing->currency) m_stop = one.stop;
+                    if (one.currency == m_shown.standing->currency) m_checked = one;
             showState();
+            showActions();
         });
 }
 
@@ -393,18 +404,17 @@ void PositionsPage::showActions() {
                 tr("Allow an overdraft on the selected bank's settlement account, against collateral"));
     feed::allow(m_guarantee, why, tr("The fund covers a bank's shortfall at settlement"));
     if (!there) return;
-    feed::allow(m_adjust, !why.isEmpty()                        ? why
-                          : m_shown.standing->imbalance.empty() ? tr("The banks' books agree")
-                                                                : m_context.session->whyNot(&view::Person::administer));
+    feed::allow(m_adjust, why.isEmpty() ? m_context.session->whyNot(&view::Person::administer) : why);
     const auto* bank = chosenBank() ? m_shown.standing->bank(*chosenBank()) : nullptr;
     m_bankHead->setRemark(bank ? feed::nodeTitle(m_context.feed->view(), bank->bank) : QString());
     m_bankWords->setText(bank ? m_acts->bankText(*m_shown.standing, *bank, m_shown.caps[bank->bank]) : noBank);
     m_steps->setChosen(bank ? bank->bank : base::NodeId(), bank ? m_shown.caps[bank->bank] : 0);
-    feed::allow(m_repay, !why.isEmpty()                      ? why
+    const QString stopped = why.isEmpty() && !m_checked.stop.empty() ? tr("Settlement is stopped") : why;
+    feed::allow(m_repay, !stopped.isEmpty()                  ? stopped
                          : bank && bank->owes_fund_minor > 0 ? QString()
                                                              : tr("This bank owes nothing to the guarantee fund"));
-    feed::allow(m_close, why.isEmpty() && m_shown.standing->not_yet_due().empty() ? tr("The current window has no debts") : why);
-    feed::allow(m_settle, why.isEmpty() && m_shown.standing->due().empty() ? tr("Nothing is due. Close the window first.") : why);
+    feed::allow(m_close, stopped.isEmpty() && m_shown.standing->not_yet_due().empty() ? tr("The current window has no debts") : stopped);
+    feed::allow(m_settle, stopped.isEmpty() && m_shown.standing->due().empty() ? tr("Nothing is due. Close the window first.") : stopped);
 }
 
 QList<QWidget*> PositionsPage::regions() const {

@@ -72,11 +72,11 @@ class PositionsPage : public QWidget {
     widgets::PaneHead* m_bankHead;
     widgets::TextLabel* m_bankWords;
     QPushButton *m_fund, *m_credit, *m_cap, *m_repay;  // for the chosen bank
-    QPushButton *m_guarantee, *m_close, *m_settle, *m_begin, *m_adjust;
+    QPushButton *m_guarantee, *m_close, *m_settle, *m_begin, *m_review, *m_adjust;
     QWidget* m_stopBar;
     PositionsShown m_shown;
     base::Currency m_wanted;
-    base::Text m_stop;  // why settlement in the shown currency is stopped; empty if it is not
+    client::CurrencyPositions m_checked;  // the cluster's answer, if the shown currency may be stopped
     bool m_counting = false, m_readingStop = false;
 };
 

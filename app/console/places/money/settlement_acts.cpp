@@ -217,11 +217,8 @@ void SettlementActs::adjust(const clearing::Standing& standing) {
     auto* account = new QComboBox(box);
     account->setObjectName(QStringLiteral("adjustedAccount"));
     account->setAccessibleName(tr("Account"));
-    for (const auto& one : standing.banks)
-        for (const std::string& name :
-             {events::clearing_account(one.bank, currency), events::due_account(standing.agent, one.bank, currency),
-              events::money_account(standing.agent, one.bank, currency), events::mirror_account(standing.agent, one.bank, currency)})
-            account->addItem(qs(name));
+    account->setPlaceholderText(tr("Choose the account that is wrong"));
+    for (const std::string& name : standing.imbalanced_accounts) account->addItem(qs(name));
     box->body()->addWidget(account);
     box->beginRow();
     auto* amount = box->addField(tr("Amount in %1").arg(qs(currency.code())));
@@ -230,10 +227,14 @@ void SettlementActs::adjust(const clearing::Standing& standing) {
     amount->setObjectName(QStringLiteral("adjustedAmount"));
     reason->setObjectName(QStringLiteral("adjustmentReason"));
     box->setActButton(tr("Book"));
-    connect(amount, &QLineEdit::textChanged, box, [box, amount, currency] {
+    const auto check = [box, account, amount, currency] {
         const auto change = base::typed_change(amount->text().toStdString(), currency);
-        box->setBlockedWhy(change ? QString() : feed::localized(change.error().message), amount);
-    });
+        if (!change && !amount->text().isEmpty()) return box->setBlockedWhy(feed::localized(change.error().message), amount);
+        box->setBlockedWhy(account->currentIndex() < 0 ? account->placeholderText() : QString());
+    };
+    connect(amount, &QLineEdit::textChanged, box, check);
+    connect(account, &QComboBox::currentIndexChanged, box, check);
+    check();
     connect(box, &widgets::DialogFrame::acted, this, [this, box, account, amount, reason, currency] {
         const auto change = base::typed_change(amount->text().toStdString(), currency);
         if (!change) return;

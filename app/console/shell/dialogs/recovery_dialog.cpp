@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/dialogs/recovery_dialog.h"
 
+#include <algorithm>
+
 #include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
@@ -21,6 +23,11 @@ static QString waitingSums(const rpcs::RecoveryItem& item) {
     QStringList sums;
     for (const auto& [minor, currency] : item.sums) sums << feed::amountText(minor, currency);
     return feed::listed(sums);
+}
+
+static int heightOfRows(std::size_t rows) {
+    constexpr std::size_t visibleMax = 5;
+    return theme::grid::tableHead + static_cast<int>(std::min(rows, visibleMax)) * theme::grid::row + 1;
 }
 
 RecoveryDialog::RecoveryDialog(const feed::Context& context, QWidget* parent)
@@ -46,8 +53,7 @@ RecoveryDialog::RecoveryDialog(const feed::Context& context, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(760);
     m_summary->setObjectName("recoverySummary");
-    m_itemTable->setFixedHeight(theme::grid::tableHead + 4 * theme::grid::row + 1);
-    m_paymentTable->setFixedHeight(theme::grid::tableHead + 5 * theme::grid::row + 1);
+    m_paymentTable->setFixedHeight(heightOfRows(5));
     body()->addWidget(m_itemTable);
     m_details = addWords(QString());
     m_details->setObjectName("recoveryDetails");
@@ -56,7 +62,6 @@ RecoveryDialog::RecoveryDialog(const feed::Context& context, QWidget* parent)
     m_settleAs->setAccessibleName(tr("How the banks settle the payment"));
     m_settleAs->setPlaceholderText(tr("Choose how the banks settle the payment"));
     m_settleAs->addItems({tr("The banks settle it as paid"), tr("The banks settle it as unpaid")});
-    m_postingTable->setFixedHeight(theme::grid::tableHead + 4 * theme::grid::row + 1);
     body()->addWidget(m_settleAs);
     body()->addWidget(m_postingTable);
     connect(m_settleAs, &QComboBox::currentIndexChanged, this, &RecoveryDialog::showCorrection);
@@ -69,19 +74,18 @@ RecoveryDialog::RecoveryDialog(const feed::Context& context, QWidget* parent)
     load();
 }
 
-void RecoveryDialog::load(const QString& problem) {
+void RecoveryDialog::load(const QString& result) {
     constexpr std::uint64_t rowsMax = 1000;
     setBusy(true, tr("Reading the open items..."));
     m_context.executor->run(
         this, {}, [](client::OperatorClient& client) { return client::get_recovery(client, rowsMax); },
-        [this, problem](const base::Result<rpcs::Recovery>& recovery) {
+        [this, result](const base::Result<rpcs::Recovery>& recovery) {
             setBusy(false);
             m_recovery = recovery ? *recovery : rpcs::Recovery{};
-            const QString state = !recovery ? feed::errorText(recovery.error())
-                                  : m_recovery.items.empty()
-                                      ? tr("Nothing waits for a review.")
-                                      : tr("No log proves these items. What depends on one waits until you accept it.");
-            m_summary->setText((state + u' ' + problem).trimmed());
+            const QString state = !recovery                  ? feed::errorText(recovery.error())
+                                  : m_recovery.items.empty() ? tr("Nothing waits for a review.")
+                                                             : tr("What depends on one of these items waits until you accept it.");
+            m_summary->setText((state + u' ' + result).trimmed());
             showItems();
         });
 }
@@ -89,13 +93,16 @@ void RecoveryDialog::load(const QString& problem) {
 void RecoveryDialog::showItems() {
     QList<widgets::CellRow> rows;
     for (const rpcs::RecoveryItem& item : m_recovery.items)
-        rows << widgets::CellRow{{{feed::qs(item.id)},
+        rows << widgets::CellRow{{{item.kind == rpcs::RecoveryItem::Kind::correction ? tr("correction") : feed::qs(item.id)},
                                   {feed::localized(item.waits)},
                                   {item.payment_count == 0 ? QString() : feed::countText(item.payment_count)},
                                   {waitingSums(item)}},
                                  {},
                                  feed::qs(item.id)};
     m_items->setRows(rows);
+    m_itemTable->setFixedHeight(heightOfRows(m_recovery.items.size()));
+    const bool hasPayments = std::ranges::any_of(m_recovery.items, [](const rpcs::RecoveryItem& item) { return item.payment_count > 0; });
+    for (const char* column : {"payments", "total"}) m_itemTable->setColumnHidden(m_itemTable->columnOf(column), !hasPayments);
     m_itemTable->setVisible(!rows.isEmpty());
     m_itemTable->setCurrentIndex(m_items->index(0, 0));
     showSelected();
@@ -125,6 +132,7 @@ void RecoveryDialog::showSelected() {
     const bool corrects = item && item->kind == rpcs::RecoveryItem::Kind::correction;
     m_settleAs->setVisible(corrects);
     m_postingTable->setVisible(corrects);
+    if (corrects) m_postingTable->setFixedHeight(heightOfRows(std::max(item->if_paid.size(), item->if_unpaid.size())));
     m_settleAs->setCurrentIndex(-1);
     setActButton(corrects ? tr("Book the correction") : tr("Accept the selected item"));
     actButton()->setVisible(item != nullptr);
@@ -160,7 +168,9 @@ void RecoveryDialog::acceptSelected() {
     setBusy(true, tr("Accepting the item..."));
     m_context.executor->run(
         this, windowTitle(), [acceptance](client::OperatorClient& client) { return client::accept_recovery(client, acceptance); },
-        [this](const base::Result<rpcs::Recovery>& after) { load(after ? QString() : feed::errorText(after.error())); });
+        [this, corrects = settleAs() != events::Outcome::none](const base::Result<rpcs::Recovery>& after) {
+            load(!after ? feed::errorText(after.error()) : corrects ? tr("The correction is booked.") : QString());
+        });
 }
 
 }  // namespace indoubt::console::shell

@@ -17,7 +17,7 @@ class RecoveryDialog : public widgets::DialogFrame {
     RecoveryDialog(const feed::Context& context, QWidget* parent);
 
   private:
-    void load(const QString& problem = {});
+    void load(const QString& result = {});
     void showItems();
     void showSelected();
     void showCorrection();
