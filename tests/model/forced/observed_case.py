@@ -167,7 +167,7 @@ class ObservedCase(Case):
             if is_consistent:  # The banks that have legs on settlement accounts agree with each other.
                 self.row.corrected_as = "paid" if self.entry.banks[0] in self.model.booked else "unpaid"
             return
-        accept = "recovery", "accept", f"correction:{self.xid}", "--as", self.row.corrected_as, "--reason", "test"
+        accept = "recovery", "accept", f"correction:{self.xid}", "--settle-as", self.row.corrected_as, "--reason", "test"
         self.expect(stage, "correction", cluster.outcome_of(*accept), "done")
         cluster.await_idle()
         corrected = cluster.internal_balances()

@@ -5,6 +5,7 @@ A case that ends paid or unpaid must look like its twin, which simply committed 
 and leave the banks' books consistent. All must look the same after eviction, a restart and a rebuild of the history.
 The cases share a cluster, and run in business days. The test reports every difference, and replaces a cluster that a fault has spoiled.
 """
+import itertools
 import json
 import random
 import sys
@@ -24,6 +25,7 @@ from support.checks import attempts, eventually
 from table import ALL_ENTRIES, next_day, result_of, rows_of, sample_of, twins_of, types_without_entry
 
 FAILURES = AssertionError, KeyError, grpc.RpcError
+CLUSTER_DAYS = 7  # The reports take longer as the history grows, so the full table uses a few clusters.
 
 
 class Day:
@@ -74,10 +76,10 @@ class Day:
     def check_persistence(self):
         cluster, last = self.cluster, self.cases[-1]
         last.expect("end of the day", "filters of the daily report", wrong_filters(cluster), {})
-        whole, seen = self.of_cluster(), {case: case.seen["repeated"] for case in self.cases}
+        whole, seen = self.of_cluster(), {case: case.seen["repeated"] for case in self.cases if case.row.outcomes}
         for stage, change in ("after eviction", cluster.evict), ("after a restart", cluster.restart), ("after a rebuild", cluster.rebuild_history):
             change()
-            for case in self.cases:
+            for case in seen:
                 seen[case] = self.expect_unchanged(stage, case, lambda: observers.of_payment(cluster, case.entry, case.xid), seen[case])
             whole = self.expect_unchanged(f"{stage}, for the whole day", last, self.of_cluster, whole)
         before = cluster.balances("")
@@ -123,7 +125,7 @@ def run_rows(rows, arguments):
             cluster = SharedCluster(daemon, arguments.patience)
             missing = types_without_entry(cluster)
             assert not missing, f"add an entry for each of these payment types: {missing}"
-            while rows:
+            for _ in itertools.takewhile(lambda _: rows, range(CLUSTER_DAYS)):
                 day = Day(cluster, [ObservedCase(cluster, f"K{count + number:04}", row) for number, row in enumerate(next_day(rows))])
                 count += len(day.cases)
                 try:

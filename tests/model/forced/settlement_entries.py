@@ -98,7 +98,7 @@ class Correction(BetweenBanks):
         eventually(lambda: self.service.needs_correction(self.dismissed.xid), self.service.patience_s)
 
     def command(self):
-        return "recovery", "accept", f"correction:{self.dismissed.xid}", "--as", "paid", "--reason", "test"
+        return "recovery", "accept", f"correction:{self.dismissed.xid}", "--settle-as", "paid", "--reason", "test"
 
     def send(self):
         answer = super().send()

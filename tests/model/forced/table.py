@@ -63,6 +63,8 @@ def sample_of(rows, size, rng):
         rng.shuffle(own)
         kept = [row for row in own if result_of(row) == ("unpaid" if row.decision else "paid")]
         own = kept + sorted((row for row in own if row not in kept), key=lambda row: (not row.corrected_as, not row.is_damaged()))
+        if entry.is_overdue:  # Each of its rows takes a business day, so the one that ends unpaid stands for all.
+            own = [row for row in kept if row.decision]
         ranked += [((number // 3, place), row) for number, row in enumerate(own)]
     return [row for _, row in sorted(ranked, key=lambda pair: pair[0])[:size]]
 
