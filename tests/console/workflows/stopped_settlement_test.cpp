@@ -75,7 +75,9 @@ class StoppedSettlementTest : public QObject {
         auto* dialog = m_console->find<console::widgets::DialogFrame>("withdrawDialog");
         QTRY_VERIFY(
             std::ranges::any_of(dialog->findChildren<QLabel*>(), [](const QLabel* one) { return one->text().contains("writes off 0."); }));
-        dialog->findChild<QLineEdit*>()->setText("insolvent");
+        auto* reason = dialog->findChild<QLineEdit*>();
+        QTRY_VERIFY(reason->height() >= reason->minimumSizeHint().height());
+        reason->setText("insolvent");
         dialog->actButton()->click();
         QTRY_VERIFY(m_console->row("loans.list", "CAR-7").endsWith("stopped"));
     }

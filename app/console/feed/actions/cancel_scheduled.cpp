@@ -62,7 +62,7 @@ void addWriteOff(const Context& context, widgets::DialogFrame& dialog, const std
                 quote ? localized(events::write_off_text({quote->due_interest_minor, quote->accrued_interest_minor}, quote->currency))
                       : CancelScheduled::tr("Cancelling the loan writes off its interest, whose amount is unknown. %1")
                             .arg(errorText(quote.error())));
-            dialog.layout()->invalidate();  // A minimum holds even if the window manager is still placing the dialog.
+            dialog.layout()->activate();  // The nested layouts have cached the height of the previous text.
             dialog.setMinimumHeight(dialog.layout()->totalHeightForWidth(dialog.width()));
         });
 }
