@@ -57,6 +57,7 @@ def sample_of(rows, size, rng):
     """Takes three rows of each chosen entry, because they share their twins. Most faults need a result that differs from the decision."""
     entries = list(dict.fromkeys(row.entry for row in rows))
     rng.shuffle(entries)
+    entries.insert(0, entries.pop(next((place for place, entry in enumerate(entries) if len(entry.banks) > 1), 0)))  # It can be dismissed.
     ranked = []
     for place, entry in enumerate(entries):
         own = [row for row in rows if row.entry is entry]
