@@ -3604,6 +3604,10 @@
         <translation>清算所需要一个以货币计价的活期账户</translation>
     </message>
     <message>
+        <source>%1 was closed as unpaid</source>
+        <translation>%1 已按未支付结案</translation>
+    </message>
+    <message>
         <source>the damage of %1 was dismissed, so it counts as settled by hand; check the accounts</source>
         <translation>%1 的不一致已被忽略，因此视为已手工结清；请核对账户</translation>
     </message>

@@ -78,7 +78,8 @@ MarginPayment standing_of(const view::Transaction& attempt) {
         case view::PaymentResult::paid:
             return {Standing::paid, {}, attempt.begun_hlc};
         case view::PaymentResult::unpaid:
-            return {view::was_kept(attempt) ? Standing::spent : Standing::failed, {}, attempt.begun_hlc};
+            if (view::was_kept(attempt)) return {Standing::spent, msg("%1 was closed as unpaid", name), attempt.begun_hlc};
+            return {Standing::failed, {}, attempt.begun_hlc};
         case view::PaymentResult::dismissed:
             return {Standing::paid, msg("the damage of %1 was dismissed, so it counts as settled by hand; check the accounts", name),
                     attempt.begun_hlc};

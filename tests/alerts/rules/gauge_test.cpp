@@ -236,7 +236,7 @@ class GaugeTest : public QObject {
         closed.decision = events::Outcome::commit;
         closed.decision_durable = true;
         closed.heuristic = events::Heuristic::rollback;
-        closed.branches.push_back({.node = base::NodeId::of("A"), .enrolled = true});
+        closed.branches.emplace_back().enrolled = true;
         closed.branches[0].heuristic = events::Heuristic::rollback;
         view::Transaction pending = closed;
         closed.branches[0].phase = view::BranchPhase::forgotten;
