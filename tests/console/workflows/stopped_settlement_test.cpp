@@ -7,6 +7,7 @@
 #include <QDialog>
 #include <QProcess>
 
+#include "console/places/imports/pay_files.h"
 #include "console/support/story_support.h"
 #include "support/live_cluster.h"
 #include "support/paths.h"

@@ -12,6 +12,7 @@
 #include "events/loan.h"
 #include "feed/actions/cancel_scheduled.h"
 #include "feed/actions/may_order.h"
+#include "feed/text/localized.h"
 #include "feed/text/series_words.h"
 #include "feed/text/wording.h"
 #include "places/desk/together.h"
