@@ -134,6 +134,15 @@ class OutageSequence(Sequence):
         """A reference is not unique, so the dead bank could have another payment with it."""
         return self.pick(name for name in (payment.xid, payment.key) if name) if self.dead_bank else super().name_of_payment(payment)
 
+    def cancel_command(self, payment):
+        """The dead host could have a payment whose key is this reference."""
+        command = super().cancel_command(payment)
+        if self.dead_bank:
+            rows = self.query("parked", "list", "--limit", "10000")["parked"]
+            named = (row for row in rows if row["refs"]["reference"] == payment.reference)
+            command.arguments[2] = max(named, key=lambda row: row["parked_at"])["key"]
+        return command
+
     def banks_named(self, names):
         return {account.bank for name in names if name and (account := self.model.lookup(name))}
 

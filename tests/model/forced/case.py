@@ -86,7 +86,8 @@ class Case:
         if self.crashes:
             reply_of(client, "", PATIENCE_S) if client else None
             eventually(lambda: self.service.client().nodes()["T"].state == "down", PATIENCE_S)
-            assert self.entry.send() in ("unknown", "stored")
+            answer = self.entry.send()  # An import reads the result, which is paid once the coordinator's log has the COMMIT.
+            assert answer in ("unknown", "stored", *(("duplicate",) if decision else ())), answer
         return None if self.crashes else client
 
     def decide(self, decision):
