@@ -13,6 +13,7 @@
 #include "payments/types/bank_books.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/own_accounts.h"
+#include "service/history/past.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
