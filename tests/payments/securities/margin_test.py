@@ -174,7 +174,7 @@ def a_spent_key_does_not_stop_the_day(bank):
     for branch in "AB":
         bank("tx", "resolve", xid, "--rollback", "--branch", branch, "--reason", "test")
     bank("node", "restart", "T")
-    equal(states(bank(*RUN, codes=(1,))), {"X": "pending", "Y": "to pay"})
+    equal(states(bank(*RUN, codes=(1,))), {"X": "pending", "Y": "withheld"})
     eventually(lambda: bank("tx", "close", xid, "--as", "unpaid", "--reason", "test"), retrying=DECISION_PENDING)
     for _ in range(2):
         bank(*RUN)
