@@ -8,7 +8,7 @@ indoubt_console_library(ui/widgets PART_OF theme ARROWS theme BACKEND base)
 indoubt_console_library(ui/plots   PART_OF theme ARROWS theme widgets PRIVATE_LIBRARIES QCustomPlotQt6::QCustomPlotQt6)
 
 indoubt_console_library(feed LAYERS session text stream queries filter invariants actions
-                        ARROWS widgets theme BACKEND client batch report view commit advice checks)
+                        ARROWS widgets theme BACKEND client batch load report view commit advice checks)
 
 # Ninja starts targets in this order. The shell takes longest to compile, so it stands before the places that it uses.
 indoubt_console_library(shell LAYERS startup frame dialogs clusters books help notifications reports tour xa

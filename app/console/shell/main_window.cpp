@@ -25,7 +25,6 @@
 #include "shell/startup/gui_stats.h"
 #include "shell/tour/drill.h"
 #include "shell/tour/first_steps.h"
-#include "shell/tour/traffic.h"
 #include "shell/view_snapshot.h"
 #include "shell/window_commands.h"
 #include "shell/xa/databases_window.h"
@@ -51,6 +50,7 @@ MainWindow::MainWindow(const Options& options, QWidget* parent)
     };
     connect(m_cluster, &ClusterConnection::databasesReached, this, showDatabases, Qt::QueuedConnection);
     connect(m_cluster, &ClusterConnection::started, this, &MainWindow::onStarted);
+    connect(m_cluster, &ClusterConnection::clientChanged, &m_parts->traffic, &feed::Traffic::setClient);
     m_closeGuard = new CloseGuard(*m_parts, *m_cluster, this);
     m_lasting = children();
     build({});
@@ -64,7 +64,7 @@ MainWindow::MainWindow(const Options& options, QWidget* parent)
 MainWindow::~MainWindow() {
     m_workspace.reset();
     m_parts->feed.detach();
-    m_traffic->setClient(nullptr);
+    m_parts->traffic.setClient(nullptr);
     // Places look at the parts until their very end.
     delete takeCentralWidget();
     m_parts->executor.setClient(nullptr);
@@ -74,8 +74,7 @@ MainWindow::~MainWindow() {
 void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
     m_workspace = std::make_unique<Workspace>(*m_parts, *m_cluster, this);
     Workspace& workspace = *m_workspace;
-    m_traffic = new Traffic(context(), this);
-    connect(m_cluster, &ClusterConnection::clientChanged, m_traffic, &Traffic::setClient);
+    m_parts->traffic.addCommands(&workspace);
     new ClusterCommands(context(), this);
     new Drill(context(), this);
     // The restart waits until the dialog has returned, because it deletes the dialog.
@@ -134,6 +133,7 @@ void MainWindow::replaceCluster(const std::function<void()>& replace) {
     m_workspace->saveLayout();
     places()->bringAllBack();
     m_tornOffRestored = false;
+    m_parts->traffic.setClient(nullptr);
     m_parts->selection.clear();
     m_parts->selection.selectAccount({}, {});
     m_parts->selection.setStory(nullptr, false);
@@ -175,13 +175,9 @@ void MainWindow::speak(Language language) {
     shell::speak(language);
     const ViewSnapshot snapshot(*m_workspace);
     const auto lastPaid = m_paymentEntry->lastAccounts();
-    std::unique_ptr<Traffic> traffic(m_traffic);
-    traffic->setParent(nullptr);
 
     removeWorkspace(false);
     build(lastPaid);
-    m_traffic->takeOver(*traffic);
-    traffic.reset();
     snapshot.restore(*m_workspace, *m_cluster, context());
 }
 

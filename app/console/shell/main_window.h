@@ -13,7 +13,6 @@ namespace indoubt::console::shell {
 class CloseGuard;
 class GuiStats;
 class PaymentEntry;
-class Traffic;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -56,7 +55,6 @@ class MainWindow : public QMainWindow {
     CloseGuard* m_closeGuard;
     QObjectList m_lasting;  // the children that a change of language keeps
     std::unique_ptr<Workspace> m_workspace;
-    Traffic* m_traffic = nullptr;
     PaymentEntry* m_paymentEntry = nullptr;
     bool m_tornOffRestored = false;
 };

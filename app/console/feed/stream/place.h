@@ -13,6 +13,8 @@
 
 namespace indoubt::console::feed {
 
+class Traffic;
+
 // Asks the window to show something. `place` is an id: "watch", "desk", "timeline", "log", "money", "lab".
 class Navigator : public QObject {
     Q_OBJECT
@@ -42,7 +44,7 @@ class Navigator : public QObject {
     void causeRequested(const QString& cause);
 };
 
-// All live as long as the window; never null.
+// All live as long as the window; never null, except that a pane under test may have no `traffic`.
 struct Context {
     Feed* feed = nullptr;
     Selection* selection = nullptr;
@@ -50,6 +52,7 @@ struct Context {
     CommandRegistry* commands = nullptr;
     Session* session = nullptr;
     Navigator* navigator = nullptr;
+    Traffic* traffic = nullptr;
 };
 
 class Place : public QWidget {

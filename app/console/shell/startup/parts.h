@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What all places share, made once, in an order in which it can also go.
 #pragma once
+#include "feed/actions/traffic.h"
 #include "feed/queries/users_reader.h"
 #include "feed/stream/place.h"
 #include "places/imports/file_run.h"
@@ -14,7 +15,8 @@ struct Parts {
     feed::Navigator navigator;
     feed::Feed feed;
     feed::Executor executor;
-    feed::Context context{&feed, &selection, &executor, &commands, &session, &navigator};
+    feed::Context context{&feed, &selection, &executor, &commands, &session, &navigator, &traffic};
+    feed::Traffic traffic{context};
     feed::UsersReader people{context};
     imports::FileRun file{context};
 };
