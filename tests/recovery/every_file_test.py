@@ -215,6 +215,7 @@ class Case(Bank):
         self.check_balances()
         assert self.starts()
         equal((self.nodes_down(), self.open_items()), ([], {}))
+        eventually(lambda: equal(self.attempt("recovery", "show").json["items"], []), self.patience_s)
         self.check_balances()
         equal(self.attempt("log", "verify").exit_code, 0)
         return bool(damage.files_in(self.data))

@@ -124,10 +124,10 @@ class Bank(Daemon):
         self.has_late_controls = True
 
     def open_items(self):
-        """Released versions have no review, so nothing waits there."""
+        """The items that need an operator. Released versions have no review, and one item ends by itself when the history is complete."""
         if not read(self.client, "GetRecovery", "items", only="UNIMPLEMENTED"):
             return {}
-        return {item["id"]: item for item in self.attempt("recovery", "show").json["items"]}
+        return {item["id"]: item for item in self.attempt("recovery", "show").json["items"] if item["id"] != "correction:unknown"}
 
     def probe(self, *payment, bookings=None):
         self.probes += 1

@@ -93,7 +93,7 @@ def a_dismissal_stops_its_currency_until_it_is_corrected(bank):
     matches("book its correction", adjust(bank, "A/clearing", "-1.00", codes=(1,))["error"]["message"])
 
     bank.restart()
-    (item,) = eventually(lambda: bank("recovery", "show", codes=(0, 1))["items"])
+    (item,) = eventually(lambda: [one for one in bank("recovery", "show", codes=(0, 1))["items"] if one["id"] == f"correction:{xid}"])
     equal([[(one["account"], one["amount_minor"]) for one in item[side]] for side in ("if_paid", "if_unpaid")],
           [[("B/clearing", -100), ("B/suspense", 100)], [("A/clearing", -100), ("A/suspense", 100)]])
     equal(bank("recovery", "accept", "--reason", "all of them", "--as", "ana")["accepted"], [])
@@ -108,6 +108,26 @@ def a_dismissal_stops_its_currency_until_it_is_corrected(bank):
     expect_settled(bank, 300)
     bank.expect_balances({"PAYER": 1000000 - 300, "PAYEE": 200, "B/suspense": 100})
     eventually(lambda: equal(stop_alerts(bank), []))
+
+
+def settlement_waits_while_the_history_could_hide_a_dismissal(bank):
+    def items():
+        return [item["id"] for item in bank("recovery", "show", codes=(0, 1))["items"]]
+
+    set_up(bank)
+    bank.pay("owed", 3, "--wait", "applied")
+    bank.stop()
+    (bank.data / "payments.sqlite").unlink()
+    (bank.data / "payments.sqlite").mkdir()
+    bank.restart()
+    equal(items(), ["correction:unknown"])
+    matches("unknown whether a dismissed payment", bank("settle", "close", codes=(1, 2, 3))["error"]["message"])
+    bank("recovery", "accept", "--reason", "all of them", "--as", "ana", codes=(0, 1))
+    equal(items(), ["correction:unknown"])
+    (bank.data / "payments.sqlite").rmdir()
+    eventually(lambda: equal(items(), []))
+    settle(bank)
+    expect_settled(bank, 300)
 
 
 def neither_a_cap_nor_a_name_in_use_refuses_a_correction(bank):
@@ -231,4 +251,4 @@ if __name__ == "__main__":
     run(__doc__, [a_dismissal_stops_its_currency_until_it_is_corrected, neither_a_cap_nor_a_name_in_use_refuses_a_correction,
                   a_forced_settlement_is_paid_once, a_dismissed_repayment_is_not_repeated, an_interrupted_correction_is_completed,
                   a_window_that_was_closed_as_unpaid_is_closed_again, each_invariant_stops_settlement_until_an_adjustment,
-                  a_large_adjustment_needs_an_administrator_and_an_approver], "--memory-payments", 4)
+                  a_large_adjustment_needs_an_administrator_and_an_approver, settlement_waits_while_the_history_could_hide_a_dismissal], "--memory-payments", 4)
