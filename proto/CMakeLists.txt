@@ -9,7 +9,7 @@ list(REMOVE_ITEM message_protos ${service_protos} ${lesson_proto} ${accounts_pro
 
 # These files describe settings and small replies. Their messages are encoded by reflection, which takes far less code to compile. It is an
 # option of protoc, not of the files, so that it does not affect the clients that users generate.
-set(small_code backup causes closing lesson people recovery risk rules scenario settlement store summary types operator_service)
+set(small_code backup causes closing lesson people recovery request_health risk rules scenario settlement store summary types operator_service)
 
 function(indoubt_messages target)
   set(sources "")

@@ -2,6 +2,8 @@
 // The worker and the handler of each unary RPC.
 #include "events/fields.h"
 #include "indoubt/v1/closing.pb.h"
+#include "indoubt/v1/request_health.pb.h"
+#include "rpcs/request_health.h"
 #include "service/actions/account_closing.h"
 #include "service/actions/invitations.h"
 #include "service/actions/loan_payoff.h"
@@ -230,6 +232,10 @@ void add_risk_routes(UnaryCalls& calls, Components& c) {
 }
 
 void add_alert_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::GetRequestHealthRequest, v1::RequestHealth>(c.queries, [&c](const auto&, auto& reply, const Call&) {
+        wire::to_generated(rpcs::RequestHealth{.until_ns = c.host.now_ns(), .seconds = std::vector<rpcs::RequestSecond>(60)}, reply);
+        return grpc::Status::OK;
+    });
     calls.add<v1::ListRulesRequest, v1::ListRulesReply>(
         c.queries, [&c](const auto&, auto& reply, const Call& call) { return list_rules(c.host, *c.alerts, call.caller, reply); });
     calls.add_change<v1::SetRuleRequest, v1::SetRuleReply>(c.rule_calls, [&c](const auto& request, auto& reply, const Call& call) {
