@@ -155,7 +155,7 @@ void MainWindow::restartSandbox(const std::string& protocol) {
     const auto problem = std::make_shared<QString>();
     connect(m_cluster, &ClusterConnection::restartFailed, m_workspace.get(), [problem](const base::Error& error) { *problem = feed::errorText(error); });
     connect(this, &MainWindow::becameLive, m_workspace.get(), [this, problem] {
-        m_parts->navigator.run(QStringLiteral("open.lab.faults"));
+        m_parts->navigator.open(QStringLiteral("watch"));
         const QString running = tr("The sandbox runs %1.").arg(feed::qs(host()->info().shape.protocol.name));
         m_parts->navigator.say(problem->isEmpty() ? running : *problem + u' ' + running, !problem->isEmpty());
     }, Qt::SingleShotConnection);

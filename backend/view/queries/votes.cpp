@@ -2,9 +2,9 @@
 #include "view/queries/votes.h"
 
 #include <algorithm>
-#include <set>
 
 #include "engine/commit/declared.h"
+#include "events/legacy_notes.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/view.h"
 
@@ -75,23 +75,16 @@ Text text(const BranchVote& vote) {
     return vote.vote == Vote::none ? text(vote.stage) : msg("%1, %2", events::word(vote.vote), text(vote.stage));
 }
 
-std::map<NodeId, std::size_t> missing_votes(const View& view, std::int64_t now_hlc) {
-    std::map<NodeId, std::size_t> counts;
-    std::set<NodeId> late;
-    for (const Xid& xid : view.open_transactions()) {
-        const TransactionPtr payment = view.find(xid);
-        const NodeRow* coordinator = view.node(xid.coordinator);
-        const bool collects = coordinator != nullptr && coordinator->state == NodeState::up && coordinator->incarnation == xid.incarnation;
-        if (!collects || payment->decision != Outcome::none) continue;
-        for (const Branch& branch : payment->branches) {
-            const BranchVote vote = vote_of(view, *payment, branch);
-            if (!vote.missing() && vote.stage != VoteStage::unknown) continue;
-            ++counts[branch.node];
-            if (payment->age_ns(now_hlc) > slow_ns) late.insert(branch.node);
-        }
+VoteWait vote_wait(const View& view, const Transaction& payment, const Branch& branch, std::int64_t now_hlc) {
+    if (payment.refusal == events::Refusal::timeout) {
+        const auto absent = events::missing_voters(payment.refusal, payment.reason.english());
+        return std::ranges::count(absent, branch.node.name()) > 0 ? VoteWait::late : VoteWait::none;
     }
-    std::erase_if(counts, [&late](const auto& one) { return !late.contains(one.first); });
-    return counts;
+    const NodeRow* coordinator = view.node(payment.xid.coordinator);
+    const bool collects =
+        coordinator != nullptr && coordinator->state == NodeState::up && coordinator->incarnation == payment.xid.incarnation;
+    if (!collects || payment.decision != Outcome::none || !vote_of(view, payment, branch).missing()) return VoteWait::none;
+    return payment.age_ns(now_hlc) > slow_ns ? VoteWait::late : VoteWait::awaited;
 }
 
 }  // namespace indoubt::view

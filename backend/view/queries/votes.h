@@ -2,7 +2,7 @@
 // How far the votes of a payment have got. Traces are sampled, so most of this follows from log records, and what neither proves is
 // reported as unknown. Pure; any thread.
 #pragma once
-#include <map>
+#include <cstdint>
 
 #include "view/fold/rows.h"
 
@@ -31,7 +31,8 @@ BranchVote vote_of(const View& view, const Transaction& payment, const Branch& b
 Text text(VoteStage stage);         // "not arrived"
 Text text(const BranchVote& vote);  // "YES, not arrived"
 
-// The number of undecided payments that lack each participant's vote. A participant is listed only if one of them has waited for long.
-std::map<NodeId, std::size_t> missing_votes(const View& view, std::int64_t now_hlc);
+// A vote is late if the coordinator has been waiting for it for long, or has timed out without it.
+enum class VoteWait : std::uint8_t { none, awaited, late };
+VoteWait vote_wait(const View& view, const Transaction& payment, const Branch& branch, std::int64_t now_hlc);
 
 }  // namespace indoubt::view

@@ -138,6 +138,7 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const View& cluste
         lane.vote = vote.vote;
         lane.vote_received = vote.stage == VoteStage::received;
         lane.vote_stage = vote.stage;
+        lane.vote_wait = vote_wait(cluster, tx, branch, std::max(options.now_hlc, tx.last_hlc));
         lane.outcome = branch.phase == BranchPhase::committed ? Outcome::commit : branch.phase == BranchPhase::aborted ? Outcome::abort : Outcome::none;
         lane.heuristic = branch.heuristic;
         lane.damage = branch.damage && !compensated(tx, branch);

@@ -30,6 +30,7 @@ struct TimelineLane {
     Vote vote = Vote::none;
     bool vote_received = false;
     VoteStage vote_stage = VoteStage::waiting;
+    VoteWait vote_wait = VoteWait::none;
     Outcome outcome = Outcome::none;       // durable here
     Heuristic heuristic = Heuristic::none;
     bool damage = false;

@@ -11,7 +11,6 @@
 #include "console/support/pictures.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/desk_place.h"
-#include "places/lab/faults_pane.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/watch_place.h"
@@ -184,12 +183,6 @@ class FeedReadingTest : public QObject {
         (*cluster->sink).whole(true);
         QTRY_VERIFY(!feed.reading());
         QVERIFY2(feed.lagNs() < 5'000'000'000, qPrintable(QString::number(feed.lagNs())));
-    }
-
-    void faults_are_not_known_before_the_cluster_has_named_them() {
-        console::shell::Parts parts;
-        const console::lab::FaultsPane pane(parts.context, nullptr);
-        QCOMPARE(claim(pane), QString());
     }
 };
 

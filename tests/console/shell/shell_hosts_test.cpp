@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-#include <QPushButton>
+#include <QMenu>
 #include <atomic>
 
 #include "client/fake_cluster.h"
 #include "console/places/timeline/timeline_scenes.h"
-#include "places/lab/nodes_pane.h"
+#include "places/watch/fault_menu.h"
 #include "shell/cluster_commands.h"
 #include "shell/frame/hosts_bar.h"
 #include "support/test_main.h"
@@ -49,10 +49,13 @@ class ShellHostsTest : public QObject {
         tests::Surroundings all;
         QWidget window;
         const auto* bar = new console::shell::HostsBar(*all.feed, *all.session, &window);
-        auto* nodes = new console::lab::NodesPane(all.context(), &window);
         new console::shell::ClusterCommands(all.context(), &window);
-        const auto* kill = nodes->findChild<QPushButton*>(QStringLiteral("lab.kill-host"));
-        QVERIFY(bar->isHidden() && kill->isHidden());
+        const auto offersKill = [&all] {
+            QMenu menu;
+            console::watch::addNodeActions(menu, all.context(), base::NodeId::of("B"), {});
+            return std::ranges::any_of(menu.actions(), [](const QAction* entry) { return entry->data() == "node.kill-host.B"; });
+        };
+        QVERIFY(bar->isHidden() && !offersKill());
 
         all.executor->setClient(gateway);
         all.feed->attach(gateway);
@@ -61,8 +64,7 @@ class ShellHostsTest : public QObject {
                  qPrintable(bar->text()));
         QTRY_COMPARE_WITH_TIMEOUT(all.commands->find(QStringLiteral("node.restart.B"))->whyNot(), QStringLiteral("its host is unreachable"),
                                   timeout_ms);
-        nodes->refresh();
-        QVERIFY(!kill->isHidden());
+        QVERIFY(offersKill());
 
         gateway->reachable = true;
         QVERIFY(gateway->sink.load()->start_over());

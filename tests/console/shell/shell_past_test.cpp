@@ -48,18 +48,15 @@ class ShellPastTest : public QObject {
         QVERIFY2(map.contains(QStringLiteral("A Hafenbank: down")) && map.contains(QStringLiteral("T → B cut")), qPrintable(map));
         const auto* badge = console.find<console::widgets::Chip>(QStringLiteral("invariantsBadge"));
         QVERIFY2(!badge || badge->text().startsWith(QStringLiteral("Now: ")), qPrintable(badge ? badge->text() : QString()));
-        // A view that is opened for the first time also shows the past time.
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
-        QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A")).contains(QStringLiteral("down")),
-                     qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A"))));
-        QTRY_COMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));
+        QTRY_COMPARE(console.faultTags(), QStringList{"T → B cut"});
         QVERIFY(tests::passSeconds(console.context(), 2));  // the live cluster's replies have arrived
-        QCOMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));
+        QCOMPARE(console.faultTags(), QStringList{"T → B cut"});
+        QVERIFY(!console.find<QWidget>("fault.1")->isEnabled() && !console.find<QWidget>("injectFault")->isEnabled());
 
         feed.setLive();
         QTRY_COMPARE(band->accessibleDescription(), QStringLiteral("all 4 nodes up"));
         QCOMPARE(console.window().windowTitle(), title);
-        QCOMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("up"));
+        QCOMPARE(console.faultTags(), QStringList());
     }
 };
 

@@ -25,25 +25,19 @@ class ShellPermissionsTest : public QObject {
         {"desk", "deskStep.node.restart.T", &view::Person::act},
         {"desk", "note", &view::Person::resolve},
         {"money", "account.change", &view::Person::accounts},
-        {"lab", "lab.restart", &view::Person::act},
-        {"lab", "recipe.2", &view::Person::act},
-        {"lab", "addFault", &view::Person::act},
-        {"lab", "healAll", &view::Person::act},
-        {"lab", "lab.traffic", &view::Person::act},
-        {"lab", "lab.pay", &view::Person::submit},
-        {"lab", "link.A to T", &view::Person::act},
+        {"watch", "injectFault", &view::Person::act},
+        {"watch", "trafficRate", &view::Person::act},
     };
 
     // The controls that are in the wrong state.
     static QStringList wrong(tests::ConsoleUnderTest& console, bool mayAct, view::Permission granted = nullptr) {
         QStringList all;
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         for (const auto& [place, name, permission] : controls) {
             const bool may = mayAct || permission == granted;
             console.context().navigator->open(QLatin1String(place));
-            QAbstractButton* button = nullptr;
+            QWidget* button = nullptr;
             const auto asWanted = [&] {
-                button = console.find<QAbstractButton>(QLatin1String(name));
+                button = console.find<QWidget>(QLatin1String(name));
                 if (!button || button->isEnabled() != may) return false;
                 QString why;
                 for (const QWidget* at = button; at && why.isEmpty(); at = at->parentWidget()) why = at->toolTip();  // as Qt looks for it
@@ -56,6 +50,15 @@ class ShellPermissionsTest : public QObject {
                                 : button->isEnabled() ? QStringLiteral("on")
                                                       : QStringLiteral("off, '%1'").arg(button->toolTip()));
         }
+        console.context().navigator->open(QStringLiteral("watch"));
+        auto* menu = console.press("nodeMenu.A") ? console.find<QMenu>("nodeMenu") : nullptr;
+        if (!menu) return all << QStringLiteral("the menu of A is not there");
+        for (const QAction* entry : menu->findChildren<QAction*>()) {
+            const QString data = entry->data().toString();
+            if ((data == "node.crash.A" || data.startsWith("cut ")) && entry->isEnabled() != (mayAct || granted == &view::Person::act))
+                all << data;
+        }
+        menu->close();
         return all;
     }
 

@@ -39,10 +39,9 @@ class ShellRoleTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(window.live(), 15'000);
         const auto front = [&] { return window.findChild<console::shell::PlaceStack*>()->current(); };
         QTRY_COMPARE(front(), place);
-        window.context().navigator->run(QStringLiteral("open.lab.faults"));
         // Every view is available to them and offers its actions.
         for (const auto& [other, button] :
-             {std::pair("watch", "watch.pay"), std::pair("lab", "lab.traffic"), std::pair("lab", "lab.pay")}) {
+             {std::pair("watch", "watch.pay"), std::pair("watch", "injectFault"), std::pair("lab", "lessons.classroom")}) {
             window.context().navigator->open(QLatin1String(other));
             QCOMPARE(front(), QLatin1String(other));
             QAbstractButton* found = nullptr;

@@ -158,7 +158,7 @@ class ShellRoomTest : public QObject {
                     console.context().navigator->openPayment(QLatin1String(place), *stuck);
                     wrong << look(console, at + QLatin1String(place));
                 }
-                for (const int page : {1, 2, 3}) {
+                for (const int page : {1, 2}) {
                     openPage(console, "labPages", page);
                     wrong << look(console, at + QStringLiteral("lab page %1").arg(page));
                 }

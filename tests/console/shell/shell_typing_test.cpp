@@ -103,15 +103,16 @@ class ShellTypingTest : public QObject {
         QVERIFY(run("person.ana"));
     }
 
-    void typing_after_a_crash_presses_no_other_button() {
-        QVERIFY(run("open.lab.faults"));
-        auto* crash = focused<QPushButton>("lab.crash");
-        QVERIFY(crash);
-        QTRY_VERIFY(crash->isEnabled());
-        QTest::keyClick(crash, Qt::Key_Space);
-        QTRY_VERIFY(!crash->isEnabled());
+    void typing_after_removing_a_fault_presses_no_other_button() {
+        QVERIFY(run("open.watch"));
+        for (const char* rule : {"cut A and B", "cut A and C"}) QVERIFY(m_console->client().add_fault(rule, "test").ok());
+        QTRY_COMPARE(m_console->faultTags().size(), 2);
+        auto* tag = m_console->window().findChild<console::widgets::FaultTag*>();
+        tag->setFocus();
+        QTest::keyClick(tag, Qt::Key_Space);
+        QTRY_COMPARE(m_console->faultTags().size(), 1);
         QVERIFY(QApplication::focusWidget());
-        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("labNodesTable"));
+        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("clusterMap"));
     }
 
   private:
@@ -121,3 +122,4 @@ class ShellTypingTest : public QObject {
 
 INDOUBT_TEST(ShellTypingTest);
 #include "shell_typing_test.moc"
+#include "ui/widgets/chip.h"

@@ -75,11 +75,8 @@ class ShellUsualKeysTest : public QObject {
         QVERIFY(!plain.empty());  // "Back to live"
         QStringList taken;
         int asked = 0;
-        for (int place = 1; place <= 7; ++place) {
-            if (place <= 6)
-                m_console->go(place);
-            else
-                m_console->context().navigator->run(QStringLiteral("open.lab.faults"));
+        for (int place = 1; place <= 6; ++place) {
+            m_console->go(place);
             for (auto* widget : m_console->window().findChildren<QWidget*>()) {
                 if (!widget->isVisible() || !(widget->focusPolicy() & Qt::TabFocus) || !steps_or_scrolls(widget)) continue;
                 ++asked;

@@ -13,6 +13,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include "console/support/menu_click.h"
 #include "console/support/pictures.h"
 #include "shell/main_window.h"
 #include "shell/startup/options.h"
@@ -117,9 +118,31 @@ class ConsoleUnderTest {
         for (int i = 0; i < combo->count() && !combo->currentText().contains(wanted); ++i) QTest::keyClick(combo, Qt::Key_Down);
         return combo->currentText().contains(wanted);
     }
-    // The Lab's own button and the form behind it.
+    // Opens the menu of a button in Watch, and clicks the entry for this fault rule or command.
+    bool chooseOnMap(const QString& button, const QString& data) {
+        context().navigator->open(QStringLiteral("watch"));
+        auto* menu = press(button) ? qobject_cast<QMenu*>(QApplication::activePopupWidget()) : nullptr;
+        if (!menu) return false;
+        for (QAction* entry : menu->findChildren<QAction*>())
+            if (entry->data() == data && entry->isEnabled()) {
+                if (menu->actions().contains(entry)) clickMenuEntry(menu, entry);
+                else entry->trigger();
+                return menu->close();
+            }
+        menu->close();
+        return false;
+    }
+    QStringList faultTags() {
+        QStringList texts;
+        for (const auto* tag : m_window->findChildren<QAbstractButton*>(QRegularExpression(QStringLiteral("^fault\\.\\d+$"))))
+            if (tag->isVisible()) texts << tag->text();
+        return texts;
+    }
+    QString map() { return m_window->findChild<QWidget*>(QStringLiteral("clusterMap"))->accessibleDescription(); }
+    // Watch's button and the form behind it.
     bool pay(const QString& reference) {
-        if (!press(QStringLiteral("lab.pay")) || !QTest::qWaitFor([this] { return find<QWidget>(QStringLiteral("newPayment")) != nullptr; }, tests::wait_limit_ms)) return false;
+        context().navigator->open(QStringLiteral("watch"));
+        if (!press(QStringLiteral("watch.pay")) || !QTest::qWaitFor([this] { return find<QWidget>(QStringLiteral("newPayment")) != nullptr; }, tests::wait_limit_ms)) return false;
         const bool filled = choose(QStringLiteral("newPayment.from"), QStringLiteral("Mara")) && choose(QStringLiteral("newPayment.to"), QStringLiteral("Velo")) &&
                             choose(QStringLiteral("newPayment.feeTo"), QStringLiteral("Kestrel")) && type(QStringLiteral("newPayment.amount"), QStringLiteral("120.00")) &&
                             type(QStringLiteral("newPayment.fee"), QStringLiteral("0.60")) && type(QStringLiteral("newPayment.reference"), reference);

@@ -72,7 +72,7 @@ class System {
 // A filter, a rule and the fields of a record are languages of their own.
 bool machineWords(const QWidget& widget) {
     for (const QWidget* at = &widget; at; at = at->parentWidget())
-        if (QStringList{QStringLiteral("recordTextView"), QStringLiteral("hexView"), QStringLiteral("faultRule")}.contains(at->objectName())) return true;
+        if (QStringList{QStringLiteral("recordTextView"), QStringLiteral("hexView")}.contains(at->objectName())) return true;
     return qobject_cast<const QLineEdit*>(&widget) || qobject_cast<const QComboBox*>(&widget);
 }
 
@@ -168,8 +168,7 @@ class I18nWindowTest : public QObject {
         QVERIFY(named("watch", "paymentsFilter", "筛选支付"));
         QVERIFY(named("money", "accountsTable", "账户"));
         QVERIFY(named("lab", "lessons.list", "课程"));
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
-        QVERIFY(named("lab", "labNodesTable", "集群节点"));
+        QVERIFY(named("watch", "nodeMenu.B", "B 的操作"));
         QVERIFY(named("log", "logFilter", "日志筛选条件"));
     }
 

@@ -205,7 +205,9 @@ class StoryTest : public QObject {
         QVERIFY(console.untilLive());
         QVERIFY(console::shell::storyProtocolRemark(console.feed().view()).contains(QStringLiteral("Paxos Commit")));
         console.context().navigator->run(QStringLiteral("open.lab.faults"));
-        QTRY_VERIFY2(console.text(QStringLiteral("recipe.otherwise")).contains(QStringLiteral("two-phase commit")), qPrintable(console.text(QStringLiteral("recipe.otherwise"))));
+        auto* presets = console.find<QMenu>(QStringLiteral("faultMenu"));
+        QVERIFY2(presets->actions().at(1)->toolTip().contains(QStringLiteral("two-phase commit")), qPrintable(presets->actions().at(1)->toolTip()));
+        presets->close();
         QVERIFY(console.context().commands->run(QStringLiteral("drill.stuck")));
         const auto stuck = [&] {
             const auto tx = console.feed().newest().find(console.context().selection->xid());
@@ -218,11 +220,12 @@ class StoryTest : public QObject {
     void a_vote_held_back_lets_the_operator_abort_at_the_coordinator() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
-        QVERIFY(console.press(QStringLiteral("recipe.2")));
-        QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList{QStringLiteral("1 | armed | hold YES from B to T | 0 | ")});
+        QVERIFY(console.chooseOnMap("injectFault", "hold YES from B to T"));
+        QTRY_COMPARE(console.faultTags(), QStringList{"YES held"});
         QVERIFY(console.pay(QStringLiteral("INV-2043")));
-        QTRY_COMPARE(console.row(QStringLiteral("faultsTable"), QStringLiteral("1 |")), QStringLiteral("1 | triggered | hold YES from B to T | 1 | 1"));
+        QTRY_COMPARE(console.client().faults()->front().held, 1U);
+        QVERIFY(tests::passSeconds(console.context(), 2));
+        QCOMPARE(console.faultTags(), QStringList{"YES held"});  // It has triggered, but still holds the vote.
         console.go(2);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTRY_COMPARE(console.text(QStringLiteral("caseReference")), QStringLiteral("INV-2043"));
@@ -242,19 +245,19 @@ class StoryTest : public QObject {
         console.shoot(QStringLiteral("abort-2-aborted"));
         console.go(5);
         QVERIFY(nothingHeld(console));
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
+        console.go(1);
         console.keys(Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_COMPARE(console.said(), QStringLiteral("1 fault removed."));
-        QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList());
+        QTRY_COMPARE(console.faultTags(), QStringList());
         QCOMPARE(console.feed().newest().find(xid)->heuristic, events::Heuristic::none);
 
         // A participant is crashed and brought back by hand: it goes on with its second life.
-        QVERIFY(console.click(QStringLiteral("labNodesTable"), QStringLiteral("B |")));
-        QVERIFY(console.press(QStringLiteral("lab.crash")));
+        QVERIFY(console.chooseOnMap("nodeMenu.B", "node.crash.B"));
         QTRY_COMPARE(console.said(), QStringLiteral("B crashed. Writes that were not on disk are lost."));
-        QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |")).startsWith(QStringLiteral("B | Banque du Lac | down | 1 |")), qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |"))));
-        QVERIFY(console.press(QStringLiteral("lab.restart")));
-        QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |")).startsWith(QStringLiteral("B | Banque du Lac | up | 2 |")), qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |"))));
+        QTRY_VERIFY2(console.map().contains("B Banque du Lac: down"), qPrintable(console.map()));
+        QVERIFY(console.chooseOnMap("nodeMenu.B", "node.restart.B"));
+        QTRY_VERIFY2(!console.map().contains("down"), qPrintable(console.map()));
+        QCOMPARE(console.feed().newest().node(base::NodeId::of("B"))->incarnation, 2U);
     }
 
     // No decision on disk when T dies: abort is refused with its reason, each branch is rolled back by hand, T presumes abort, no
@@ -262,11 +265,10 @@ class StoryTest : public QObject {
     void heuristic_rollback_agrees_with_presumed_abort_and_is_forgotten() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
-        QVERIFY(console.press(QStringLiteral("recipe.1")));
-        QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList{QStringLiteral("1 | armed | crash before force COMMIT at T | 0 | ")});
+        QVERIFY(console.chooseOnMap("injectFault", "crash before force COMMIT at T"));
+        QTRY_COMPARE(console.faultTags(), QStringList{"crash before COMMIT"});
         QVERIFY(console.pay(QStringLiteral("INV-2044")));
-        QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("T |")).contains(QStringLiteral("| down | 1 |")), qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("T |"))));
+        QTRY_VERIFY2(console.map().startsWith("T Coordinator: down"), qPrintable(console.map()));
         console.go(2);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTRY_COMPARE(console.text(QStringLiteral("caseReference")), QStringLiteral("INV-2044"));
@@ -333,11 +335,9 @@ class StoryTest : public QObject {
         console.go(5);
         QVERIFY(nothingHeld(console));
 
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
-        QVERIFY(console.click(QStringLiteral("labNodesTable"), QStringLiteral("T |")));
-        QVERIFY(console.press(QStringLiteral("lab.restart")));
+        QVERIFY(console.chooseOnMap("nodeMenu.T", "node.restart.T"));
         QTRY_COMPARE(console.said(), QStringLiteral("T restarted and recovered from its log."));
-        QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("T |")).contains(QStringLiteral("| up | 2 |")), qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("T |"))));
+        QTRY_VERIFY2(!console.map().contains("down"), qPrintable(console.map()));
         console.go(2);
         QTRY_VERIFY2(says(console, {{"T", "ABORT"}, {"A", "forced ROLLBACK"}, {"B", "forced ROLLBACK"}, {"C", "forced ROLLBACK"}}), qPrintable(evidence(console)));
         // Presumed, or written down: that hangs on whether the lazy BEGIN was on disk when T died.

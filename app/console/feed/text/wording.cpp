@@ -238,20 +238,6 @@ theme::Glyph statusGlyph(const view::Transaction& row) {
 
 std::int64_t shownDue(const view::Transaction& row) { return row.open() || row.stored ? row.next_due_ns() : row.look_again_ns; }
 
-theme::Glyph voteGlyph(events::Vote vote, view::VoteStage stage) {
-    using enum theme::Glyph;
-    const auto byVote = [vote](theme::Glyph yes, theme::Glyph no, theme::Glyph readOnly) { return vote == events::Vote::yes ? yes : vote == events::Vote::no ? no : readOnly; };
-    switch (stage) {
-        case view::VoteStage::waiting: return VotePending;
-        case view::VoteStage::not_cast: return VoteNotCast;
-        case view::VoteStage::unknown: return VoteUnknown;
-        case view::VoteStage::cast: return byVote(VoteYesCast, VoteNoCast, VoteReadOnlyCast);
-        case view::VoteStage::not_arrived: return byVote(VoteYesMissing, VoteNoMissing, VoteReadOnlyMissing);
-        case view::VoteStage::received: break;
-    }
-    return byVote(VoteYes, VoteNo, VoteReadOnly);
-}
-
 QString accountText(std::string_view account, const Session& session) {
     return session.unmasked() ? qs(account) : qs(events::mask_account(account));
 }

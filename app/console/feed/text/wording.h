@@ -9,7 +9,6 @@
 #include "ui/widgets/amount.h"
 #include "view/fold/rows.h"
 #include "view/fold/written_time.h"
-#include "view/queries/votes.h"
 
 namespace indoubt::console::feed {
 
@@ -56,7 +55,6 @@ QString statusWord(const view::Transaction& row, std::int64_t nowHlc);
 theme::Glyph statusGlyph(const view::Transaction& row);
 // When it next needs attention. A finished payment is not due, but may have a reminder. 0: never.
 std::int64_t shownDue(const view::Transaction& row);
-theme::Glyph voteGlyph(events::Vote vote, view::VoteStage stage);
 
 QString accountText(std::string_view account, const Session& session);            // masked unless unmasked
 QString partiesText(const view::Transaction& transaction);                        // "Mara Lindholm → Velo Atelier"

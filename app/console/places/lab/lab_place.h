@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Lab has four pages. Faults acts on the live cluster: it crashes nodes, cuts links and injects faults. Lessons, Protocols and Explore
-// run the same state machines in simulations and touch no payment. The Lab is absent in production, and it is the trainer's start page.
+// The Lab has three pages. Lessons, Protocols and Explore run the cluster's state machines in simulations and touch no payment. The Lab is
+// absent in production, and it is the trainer's start page.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
@@ -10,9 +10,7 @@ class QStackedWidget;
 namespace indoubt::console::lab {
 
 class ExplorePage;
-class FaultsPane;
 class LessonsPage;
-class NodesPane;
 class ProtocolPage;
 
 class LabPlace : public feed::Place {
@@ -24,7 +22,7 @@ class LabPlace : public feed::Place {
     void activate() override;
     QList<QWidget*> regions() const override;
 
-    enum Page { Lessons, Faults, Protocols, Explore };
+    enum Page { Lessons, Protocols, Explore };
     void openPage(Page page);
 
   private:
@@ -32,12 +30,9 @@ class LabPlace : public feed::Place {
     void pageChanged();
     widgets::SegmentedControl* m_pages;
     QStackedWidget* m_stack;
-    QWidget* m_changeProtocol;
     LessonsPage* m_lessons;
     ProtocolPage* m_protocols;
     ExplorePage* m_explore;
-    NodesPane* m_nodes;
-    FaultsPane* m_faults;
 };
 
 }  // namespace indoubt::console::lab

@@ -315,7 +315,9 @@ void paintLaneHead(QPainter& p, const SceneLane& lane, double y, double right, c
         theme::paintGlyph(p, lane.sign, QRectF(signX, at - 8, 16, 16), t);
         put(TextRole::Small, t.text, wordX, at, lane.word);
     }
-    const double nameRoom = (hasSign && !verdictBelow ? signX - 3 : right) - left;
+    const double voteWidth = theme::voteMarkWidth(lane.vote);
+    theme::paintVoteMark(p, lane.vote, {right - voteWidth / 2, y}, t);
+    const double nameRoom = (hasSign && !verdictBelow ? signX : right - voteWidth) - 3 - left;
     p.setFont(theme::font(TextRole::Strong));
     p.setPen(t.text);
     p.drawText(QRectF(left, y - 10, nameRoom, 20), Qt::AlignLeft | Qt::AlignVCenter, name.elidedText(lane.name, Qt::ElideRight, nameRoom));

@@ -13,6 +13,7 @@
 #include "ui/theme/glyphs.h"
 #include "ui/theme/strokes.h"
 #include "ui/theme/theme.h"
+#include "ui/theme/vote_marks.h"
 #include "ui/widgets/labels.h"
 
 namespace indoubt::console::timeline {
@@ -25,8 +26,8 @@ class LegendSample : public QWidget {
     enum class Kind {
         Message,
         Inferred,
-        Missing,
-        Cast,
+        Late,
+        ReadOnly,
         Retry,
         Lost,
         Forced,
@@ -53,8 +54,8 @@ class LegendSample : public QWidget {
                 {Kind::Lazy, tr("Lazy write (not forced)")},
                 {Kind::Lock, tr("Lock held")},
                 {Kind::Fold, tr("Fold: a long wait, not to scale")},
-                {Kind::Missing, tr("Vote that was cast, and has not arrived")},
-                {Kind::Cast, tr("Vote whose arrival is unknown")},
+                {Kind::Late, tr("Vote that has not reached the coordinator in time")},
+                {Kind::ReadOnly, tr("Read-only vote: the bank changes nothing")},
                 {Kind::InDoubt, tr("In doubt: voted YES, awaiting the decision")},
                 {Kind::Blocked, tr("Blocked: no reachable node knows the decision")},
                 {Kind::Heuristic, tr("Heuristic outcome")},
@@ -75,10 +76,9 @@ class LegendSample : public QWidget {
                 return theme::drawMessage(p, t, theme::MessageKind::Prepare, {left, 6}, {right, 24}, m_kind == Kind::Retry);
             case Kind::Inferred:
                 return theme::drawInferredMessage(p, t, theme::MessageKind::Prepare, {left, 6}, {right, 24});
-            case Kind::Missing:
-            case Kind::Cast:
-                return theme::paintGlyph(p, m_kind == Kind::Cast ? theme::Glyph::VoteYesCast : theme::Glyph::VoteYesMissing,
-                                         QRectF(middle - 8, y - 8, 16, 16), t);
+            case Kind::Late:
+            case Kind::ReadOnly:
+                return theme::paintVoteMark(p, m_kind == Kind::Late ? theme::VoteMark::Late : theme::VoteMark::ReadOnly, {middle, y}, t);
             case Kind::Lost:
                 return theme::drawLostMessage(p, t, theme::MessageKind::Prepare, {left + 12, 3}, {right + 24, 57}, 57);
             case Kind::Forced:

@@ -7,6 +7,7 @@
 
 #include "ui/theme/glyphs.h"
 #include "ui/theme/strokes.h"
+#include "ui/theme/vote_marks.h"
 #include "places/timeline/axis.h"
 
 namespace indoubt::console::timeline {
@@ -21,8 +22,9 @@ struct SceneLane {
     QString name;                            // "Coordinator", "Hafenbank"
     QString role;                            // "presumed abort", "debit", "credit", "fee"
     QString amount;                          // "120.00"; empty at the coordinator
-    theme::Glyph sign = theme::Glyph::None;  // vote, or the coordinator's verdict
-    QString word;                            // "YES", "COMMIT"
+    theme::VoteMark vote = theme::VoteMark::None;
+    theme::Glyph sign = theme::Glyph::None;  // the coordinator's verdict
+    QString word;                            // "COMMIT"
     LaneState state;
     bool muted = false;                      // does not answer
     QString behind;                          // "B's clock is 120 ms behind"; empty when it agrees. Shown in Clock

@@ -8,6 +8,7 @@
 #include "engine/commit/declared.h"
 #include "events/clearing_leg.h"
 #include "feed/text/localized.h"
+#include "feed/text/vote_mark.h"
 #include "feed/text/wording.h"
 #include "places/log/facts.h"
 #include "places/timeline/folding.h"
@@ -72,9 +73,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         if (!lane.amount.currency.empty())
             out.amount = needsUnit ? feed::amountText(lane.amount.minor, lane.amount.currency)
                                    : qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
-        out.sign = feed::voteGlyph(lane.vote, lane.vote_stage);
-        if (lane.vote != events::Vote::none)
-            out.word = lane.vote == events::Vote::yes ? Words::tr("YES") : lane.vote == events::Vote::no ? Words::tr("NO") : Words::tr("READ");
+        out.vote = feed::voteMark(lane.vote, lane.vote_stage, lane.vote_wait);
     }
     if (std::abs(lane.skew_ns) >= 1'000'000)
         out.behind = lane.skew_ns < 0 ? Words::tr("clock %1 behind").arg(feed::ageText(-lane.skew_ns))

@@ -135,8 +135,12 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         made->setFixedWidth(width);
         m_head->addLeft(made);
     };
-    gap(5);
-    m_head->addLeft(m_axis);
+    if (style == PanelStyle::Preview) {
+        m_head->addRight(m_axis);
+    } else {
+        gap(5);
+        m_head->addLeft(m_axis);
+    }
     if (style == PanelStyle::Embedded) gap(4);
     m_counts = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);  // gives way before the title and the buttons
     m_counts->setObjectName(QStringLiteral("timelineCounts"));
@@ -191,8 +195,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         connect(button(tr("Fit"), tr("Zoom to fit")), &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
     }
     auto* save = button(tr("Export"), tr("Export the timeline"));
-    if (style == PanelStyle::Preview)
-        for (QWidget* control : std::initializer_list<QWidget*>{save, m_axis}) control->hide();
+    if (style == PanelStyle::Preview) save->hide();
     connect(save, &QPushButton::clicked, this, [this, save] {
         QMenu menu(this);
         menu.addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
@@ -379,7 +382,8 @@ void TimelinePanel::resizeEvent(QResizeEvent* event) {
     for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
     m_legend->setVisible(m_style == PanelStyle::Preview || width() >= (m_style == PanelStyle::Large ? 660 : 560));
     // In a narrow panel, the title and the legend take precedence over the event count.
-    m_counts->setVisible(width() >= (m_style == PanelStyle::Large ? 740 : m_style == PanelStyle::Embedded ? 700 : 480));
+    m_counts->setVisible(m_style != PanelStyle::Preview && width() >= (m_style == PanelStyle::Large ? 740 : 700));
+    m_axis->setVisible(m_style != PanelStyle::Preview || width() >= 640);
 }
 
 }  // namespace indoubt::console::timeline

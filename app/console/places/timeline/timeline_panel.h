@@ -19,7 +19,7 @@ namespace indoubt::console::timeline {
 
 class EventsModel;
 
-enum class PanelStyle { Large, Embedded, Preview };  // the last is compact, and its head has only the legend
+enum class PanelStyle { Large, Embedded, Preview };  // the last is compact, and its head has only the axis and the legend
 
 class TimelinePanel : public QWidget {
     Q_OBJECT

@@ -12,6 +12,7 @@
 
 #include "feed/filter/cause_filter.h"
 #include "feed/actions/cause_steps.h"
+#include "places/watch/cluster_pane.h"
 #include "places/watch/firing_alerts.h"
 #include "places/watch/subscriptions_page.h"
 #include "ui/theme/metrics.h"
@@ -22,19 +23,19 @@
 #include "ui/widgets/cards.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
+#include "ui/widgets/wrapping_row.h"
 
 namespace indoubt::console::watch {
 
 CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("causesPane"));
-    m_head = new widgets::PaneHead(tr("Stuck"), this);
-    m_head->setRemark(tr("by cause"));
+    m_head = new widgets::PaneHead(tr("Problems"), this);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
 
     m_body = new widgets::Surface(this);
     m_body->setObjectName(QStringLiteral("causesList"));
-    m_body->setAccessibleName(tr("Stuck"));
+    m_body->setAccessibleName(tr("Problems"));
     widgets::letFocusRest(m_body);
     new widgets::AimGuard(m_body, [this](const QString& why) { m_context.navigator->say(why, true); });
     auto* bodyLayout = theme::tight<QVBoxLayout>(m_body);
@@ -69,7 +70,9 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     m_counters = new widgets::Surface(this);
     m_counters->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    theme::tight<QVBoxLayout>(m_counters)->setContentsMargins(4, 0, 0, 0);
+    m_counters->setLayout(new widgets::WrappingRow);
+    m_counters->layout()->setContentsMargins(4, 0, 0, 0);
+    m_counters->layout()->setSpacing(0);
     outer->addWidget(m_counters);
     auto* rest = new widgets::Surface(this);
     rest->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
@@ -119,13 +122,13 @@ void CausesPane::refresh() {
     setCounter(m_waiting, counters.waiting, all && !m_context.feed->isFar());  // no log tells of waits
     setCounter(m_undelivered, counters.not_delivered, all);
     setCounter(m_pastDue, counters.past_due, all);
-    m_head->setRemark(!m_context.feed->actable() ? tr("by cause, as of %1").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : tr("by cause"));
+    m_head->setRemark(!m_context.feed->actable() ? tr("as of %1").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : tr("worst first"));
     std::vector<view::Cause> causes, alerts;
     std::ranges::partition_copy(m_context.feed->causes(), std::back_inserter(alerts), std::back_inserter(causes),
                                 [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::rule; });
     m_alerts->setAlerts(alerts);
     const auto isForced = [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage; };
-    m_head->setTitle(!causes.empty() && counters.stuck == 0 && std::ranges::all_of(causes, isForced) ? tr("To review") : tr("Stuck"));
+    m_head->setTitle(!causes.empty() && counters.stuck == 0 && std::ranges::all_of(causes, isForced) ? tr("To review") : tr("Problems"));
     showCards(causes, now);
     if (causes.empty()) showNothing(now);
     arrange();
@@ -142,8 +145,9 @@ void CausesPane::resizeEvent(QResizeEvent* event) {
 
 // The list scrolls only as a last resort. The counters and the alerts never do.
 void CausesPane::arrange() {
+    m_counters->setFixedHeight(std::max(0, m_counters->layout()->heightForWidth(width())));
     m_counters->layout()->activate();
-    const int fixed = m_head->height() + m_counters->sizeHint().height() + (m_alerts->isHidden() ? 0 : m_alerts->sizeHint().height());
+    const int fixed = m_head->height() + m_counters->height() + (m_alerts->isHidden() ? 0 : m_alerts->sizeHint().height());
     const int room = std::max(0, height() - fixed);
     int needed = 0;
     if (!m_entries.empty()) {
@@ -263,6 +267,7 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
     m_empty->setVisible(causes.empty() && !aimed);
     m_head->setRight(causes.empty() ? QString() : feed::countedText(causes, view.counters(now).stuck));
     std::map<QString, Entry> kept;
+    auto failures = m_failures;  // Each is shown with the worst cause at its node.
     for (const auto& cause : causes) {
         const auto words = feed::wordsOf(view, cause, now, *m_context.session);
         const auto existing = m_entries.extract(words.key);
@@ -284,8 +289,10 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
         // What would be best next is asked of now: of then, only what was wrong is told.
         // Muted figures share what lines they need: each on its own would push the last one out of sight.
         const QString figures = words.due.isEmpty() || words.detail.isEmpty() ? words.due + words.detail : words.due + u'\n' + words.detail;
-        entry.text = {words.glyph, words.title, words.age, words.size, figures, {}, past ? QString() : words.best, past ? QString() : words.remark, words.spare, {}};
-        QStringList lines{entry.text.bestStep, entry.text.remark, words.size, figures};
+        const std::uint64_t failed = past || cause.kind == view::Cause::Kind::damage ? 0 : std::exchange(failures[troubledNode(view, cause)], 0);
+        const QString size = failed == 0 ? words.size : feed::counted(failed, tr("1 request failed in the last minute"), tr("%1 requests failed in the last minute")) + u'\n' + words.size;
+        entry.text = {words.glyph, words.title, words.age, size, figures, {}, past ? QString() : words.best, past ? QString() : words.remark, words.spare, {}};
+        QStringList lines{entry.text.bestStep, entry.text.remark, size, figures};
         lines.removeAll(QString());
         card->setToolTip(lines.join(u'\n'));
         entry.row->setEnabled(true);
@@ -352,6 +359,14 @@ void CausesPane::leaveStanding(Entry& entry, bool last) {
     }
 }
 
+void CausesPane::setRequests(const rpcs::RequestHealth* requests) {
+    std::map<base::NodeId, std::uint64_t> failures;
+    if (requests != nullptr)
+        for (const rpcs::FailureReason& reason : requests->reasons)
+            if (!reason.node.empty()) failures[reason.node] += reason.requests;
+    if (std::exchange(m_failures, failures) != failures && !m_entries.empty()) m_context.feed->countAnew();
+}
+
 void CausesPane::setLastIncident(const QString& sentence, std::int64_t untilHlc) {
     m_lastIncidentEndHlc = untilHlc;
     if (std::exchange(m_lastIncident, sentence) != sentence) refresh();
@@ -359,11 +374,9 @@ void CausesPane::setLastIncident(const QString& sentence, std::int64_t untilHlc)
 
 void CausesPane::showNothing(std::int64_t now) {
     const auto& view = m_context.feed->view();
-    const std::int64_t oldest = view.oldest_in_doubt_ns(now);
     const bool past = m_context.feed->isPast();
-    QString words = oldest > 0 ? tr("Oldest in doubt: %1.").arg(feed::ageText(oldest)) : past ? tr("No payments were in doubt.") : tr("No payments are in doubt.");
     const bool opens = !m_lastIncident.isEmpty() && m_lastIncidentEndHlc <= now;
-    if (opens) words += u'\n' + m_lastIncident;
+    const QString words = opens ? m_lastIncident : QString();
     if (!opens) widgets::restFocus(m_open);
     m_open->setVisible(opens);
     if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty()) {

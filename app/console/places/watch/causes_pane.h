@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "feed/stream/place.h"
+#include "rpcs/request_health.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/fwd.h"
 
@@ -29,6 +30,7 @@ class CausesPane : public QWidget {
     int causes() const { return static_cast<int>(m_entries.size()); }
     // The height that shows every cause. It does not shrink during an incident, so the panes below do not move back and forth.
     int neededHeight() const { return m_neededHeight; }
+    void setRequests(const rpcs::RequestHealth* requests);  // A card shows the failures that name its node.
     void setLastIncident(const QString& sentence, std::int64_t untilHlc);  // It is shown while nothing is stuck.
 
   signals:
@@ -66,6 +68,7 @@ class CausesPane : public QWidget {
     QVBoxLayout *m_list, *m_rows;
     FiringAlerts* m_alerts;
     std::map<QString, Entry> m_entries;
+    std::map<base::NodeId, std::uint64_t> m_failures;
     int m_neededHeight = 0;
     QString m_selected, m_alerted;
     QString m_lastIncident;

@@ -16,13 +16,16 @@
 #include "ui/theme/strokes.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/chip.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/rest_focus.h"
 
 namespace indoubt::console::watch {
 
 namespace {
-constexpr int full_max = 3;  // cards with two lines of figures; more participants get small ones
+constexpr int full_max = 3;  // cards with a figure; more participants get small ones
 constexpr int named_max = 9;  // participants whose cards have room for a name
-constexpr int design_width = 328, low_height = 200;
+constexpr int design_width = 328, card_height = 48, menu_size = theme::grid::minimumTarget;
 constexpr int stacked_height = 54;  // of a narrow card, which has its name below the plate
 }  // namespace
 
@@ -71,29 +74,102 @@ static void paintHalfCut(QPainter& painter, const theme::Tokens& tokens, const Q
     }
 }
 
-// A message that has not arrived ends halfway, and a lost one at a bar.
-static void paintMessage(QPainter& painter, const theme::Tokens& tokens, const MapNode& node, const QPointF& hub, const QPointF& end) {
-    const QPointF from = node.inbound ? hub : end, whole = (node.inbound ? end : hub) - from;
-    const bool arrived = node.message == MapNode::Message::Received, lost = node.message == MapNode::Message::Lost;
-    const QPointF on = whole / std::hypot(whole.x(), whole.y()), across(-on.y(), on.x()), to = from + (arrived ? whole - on * 2 : whole * 0.7);
-    painter.setPen(QPen(lost ? tokens.blocked : arrived ? tokens.active : tokens.inDoubt, 2));
-    painter.drawLine(from, to);
-    for (const int side : {-1, 1}) painter.drawLine(to, lost ? to + across * 5 * side : to - on * 6 + across * 4 * side);
-}
-
-ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent) {
+ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), m_more(widgets::linkButton({}, this)) {
     setObjectName(QStringLiteral("clusterMap"));
     setAccessibleName(tr("Cluster map"));
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
+    widgets::letFocusRest(this);
+    m_more->setObjectName(QStringLiteral("moreFaults"));
+    m_more->hide();
+    connect(m_more, &QAbstractButton::clicked, this, &ClusterMap::allFaultsRequested);
 }
 
 void ClusterMap::setNodes(const QList<MapNode>& nodes) {
     m_nodes = nodes;
+    while (m_menus.size() > nodes.size()) delete m_menus.takeLast();
+    while (m_menus.size() < nodes.size()) {
+        auto* button = widgets::iconButton(theme::Glyph::More, {}, this);
+        button->setFocusPolicy(Qt::NoFocus);  // Enter on the map opens the same menu.
+        connect(button, &QAbstractButton::clicked, this, [this, button, i = m_menus.size()] { emit menuRequested(m_nodes[i].node, button->mapToGlobal(button->rect().bottomLeft())); });
+        button->show();
+        m_menus << button;
+    }
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        m_menus[i]->setObjectName(QStringLiteral("nodeMenu.") + nodes[i].id);
+        m_menus[i]->setAccessibleName(tr("Actions for %1").arg(nodes[i].id));
+        m_menus[i]->setToolTip(m_menus[i]->accessibleName());
+    }
     setAccessibleDescription(asText());
     layOut();
     update();
 }
+
+void ClusterMap::setFaults(const QList<MapFault>& faults) {
+    if (faults == m_faults) return;
+    QList<QAbstractButton*> tags;
+    for (const MapFault& fault : faults) {
+        if (const qsizetype known = m_faults.indexOf(fault); known >= 0) {
+            tags << std::exchange(m_tags[known], nullptr);
+            continue;
+        }
+        auto* tag = new widgets::FaultTag(fault.text, this);
+        tag->setObjectName(QStringLiteral("fault.%1").arg(fault.id));
+        tag->setToolTip(fault.description);
+        tag->setEnabled(fault.removable);
+        connect(tag, &QAbstractButton::clicked, this, [this, id = fault.id] { emit removalRequested(id); });
+        tags << tag;
+    }
+    for (QAbstractButton* gone : std::exchange(m_tags, tags)) {
+        if (gone == nullptr) continue;
+        widgets::restFocus(gone);
+        gone->hide();
+        gone->deleteLater();
+    }
+    m_faults = faults;
+    placeFaults();
+}
+
+// A tag stands as near to its target's card as the other tags and the votes allow.
+void ClusterMap::placeFaults() {
+    constexpr int line = theme::grid::minimumTarget;
+    if (m_boxes.size() <= m_managers) return;
+    QList<int> rows;
+    const int top = static_cast<int>(m_boxes[m_leader].bottom()) + 1, votes = static_cast<int>(votePlace(m_managers).y());
+    for (int y = static_cast<int>(m_boxes[m_managers].top()) - line - 1; y >= (inOneRow() ? votes + 8 : top + line); y -= line) rows << y;
+    if (!inOneRow() || top + line <= votes - 8) rows << top;
+    QList<QRect> taken;
+    int hidden = 0;
+    for (qsizetype i = 0; i < m_faults.size(); ++i) {
+        const auto found = std::ranges::find(m_nodes, m_faults[i].target, &MapNode::node);
+        const qsizetype target = found == m_nodes.end() ? m_leader : found - m_nodes.begin();
+        QList<int> order = rows;
+        if (target < m_managers) std::ranges::reverse(order);
+        QRect place({}, m_tags[i]->sizeHint());
+        place.moveLeft(std::max(2, std::min(static_cast<int>(m_boxes[target].center().x()) - place.width() / 2, width() - place.width() - 2)));
+        const bool fits = std::ranges::any_of(order, [&](int y) {
+            place.moveTop(y);
+            return std::ranges::none_of(taken, [&](const QRect& other) { return other.intersects(place); });
+        });
+        if (fits) taken << place;
+        hidden += fits ? 0 : 1;
+        m_tags[i]->setGeometry(place);
+        m_tags[i]->setVisible(fits);
+    }
+    m_more->setText(hidden == 1 ? tr("1 more fault") : tr("%1 more faults").arg(hidden));
+    m_more->setGeometry(QRect({4, 2}, m_more->sizeHint()));
+    m_more->setVisible(hidden > 0);
+}
+
+// On the link, or on the card's edge where other cards cover the link.
+QPointF ClusterMap::votePlace(int node) const {
+    const QRectF& box = m_boxes[node];
+    if (!inOneRow()) return {box.right() - 18, box.top() - 1};
+    const QLineF link(m_boxes[m_leader].center().x(), m_boxes[m_leader].bottom(), box.center().x(), box.top());
+    return link.pointAt(link.dy() < 70 ? 0.3 : 0.42);
+}
+
+void ClusterMap::resizeEvent(QResizeEvent*) { layOut(); }
 
 void ClusterMap::setSelected(base::NodeId node) {
     m_selected = node;
@@ -104,7 +180,7 @@ QString ClusterMap::asText() const {
     QStringList lines;
     for (const auto& node : m_nodes) {
         QString line = QStringLiteral("%1 %2: %3, %4").arg(node.id, node.name, node.first, node.second);
-        if (!node.link.isEmpty()) line += tr(", link to the coordinator: %1").arg(node.link);
+        if (node.vote != theme::VoteMark::None) line += QStringLiteral(", ") + tr("vote: %1").arg(theme::voteWord(node.vote));
         for (const QString& cut : {cutText(node), node.apart})
             if (!cut.isEmpty()) line += QStringLiteral(", ") + cut;
         lines << line;
@@ -132,32 +208,31 @@ void ClusterMap::layOut() {
     m_leader = leader == m_nodes.begin() + m_managers ? 0 : static_cast<int>(leader - m_nodes.begin());
     const int participants = static_cast<int>(m_nodes.size()) - m_managers;
     // Below the design's width the names need what the margins have.
-    const qreal left = width() < design_width ? 6 : 12, gap = width() < design_width ? 5 : 8, w = width() - 2 * left, cardHeight = 60;
+    const qreal left = width() < design_width ? 6 : 8, gap = width() < design_width ? 5 : 8, w = width() - 2 * left;
     // The managers share their row by what the plate and the longest word of each name need.
-    const qreal managersRoom = std::min(116.0 * m_managers, w - gap * (m_managers - 1));
+    const qreal managersRoom = std::min(132.0 * m_managers, w - gap * (m_managers - 1));
     QList<qreal> needs;
     for (int i = 0; i < m_managers; ++i) needs << longestWord(m_nodes[i].name) + 34;
     const qreal needed = std::accumulate(needs.begin(), needs.end(), 0.0);
     qreal managerX = left + (w - managersRoom - (m_managers - 1) * gap) / 2;
     for (const qreal need : std::as_const(needs)) {
-        m_boxes << QRectF(std::floor(managerX), height() < low_height ? 6 : 18, std::floor(managersRoom * need / needed), m_managers <= full_max ? cardHeight : 32);
+        m_boxes << QRectF(std::floor(managerX), 6, std::floor(managersRoom * need / needed), m_managers <= full_max ? card_height : 32);
         managerX += managersRoom * need / needed + gap;
     }
-    if (participants == 0) return;
     const bool full = participants <= full_max;
-    const int columns = participants <= 4 ? participants : participants <= named_max ? 3 : 6;
+    const int columns = participants <= 4 ? std::max(participants, 1) : participants <= named_max ? 3 : 6;
     const int rows = (participants + columns - 1) / columns;
     const bool stacked = participants == 4;
-    const qreal cardH = full ? cardHeight : stacked ? stacked_height : 32;
+    const qreal cardH = full ? card_height : stacked ? stacked_height : 32;
     const qreal total = rows * cardH + (rows - 1) * gap;
-    const qreal top = std::max(m_boxes[0].bottom() + (height() < low_height ? 28 : 40), std::min<qreal>(height() - 28 - total, 182.0 + (full ? 0 : -20)));
+    const qreal top = std::max(m_boxes[0].bottom() + 26, std::min<qreal>(height() - 6 - total, 200));
     for (int row = 0; row < rows; ++row) {
         const int inRow = std::min(columns, participants - row * columns);
-        const qreal room = std::min(112.0 * inRow, w - gap * (inRow - 1));
+        const qreal room = std::min(132.0 * inRow, w - gap * (inRow - 1));
         // Small cards share the row by the longest word of each name.
         QList<qreal> shares;
         for (const MapNode& node : m_nodes.mid(m_managers + row * columns, inRow))
-            shares << (full || participants > named_max ? 1 : longestWord(node.name) + (stacked ? 12 : 30));
+            shares << (full || participants > named_max ? 1 : longestWord(node.name) + (stacked ? 12 : 30 + menu_size));
         const qreal all = std::accumulate(shares.begin(), shares.end(), 0.0);
         qreal x = left + (w - room - (inRow - 1) * gap) / 2;
         for (const qreal share : std::as_const(shares)) {
@@ -165,6 +240,11 @@ void ClusterMap::layOut() {
             x += room * share / all + gap;
         }
     }
+    for (qsizetype i = 0; i < m_boxes.size(); ++i) {
+        const QRect box = m_boxes[i].toRect();
+        m_menus[i]->setGeometry(box.right() - menu_size, box.height() == card_height ? box.bottom() - menu_size : box.top() + 3, menu_size, menu_size);
+    }
+    placeFaults();
 }
 
 int ClusterMap::at(QPoint pos) const {
@@ -193,18 +273,6 @@ void ClusterMap::paintLink(QPainter& painter, const theme::Tokens& tokens, const
     const QPointF a(from.center().x(), from.bottom()), b(to.center().x(), to.top());
     if (half) paintHalfCut(painter, tokens, a, b, node.cut == MapNode::Cut::NotHeard);
     else painter.drawLine(a, b);
-    if (node.message != MapNode::Message::None) {
-        paintMessage(painter, tokens, node, a, b);
-        const bool room = painter.fontMetrics().horizontalAdvance(node.link) + 4 <= 0.64 * width() / static_cast<qreal>(m_nodes.size() - m_managers);
-        if (room) theme::drawCutOut(painter, tokens, a + (b - a) * 0.62, node.link, theme::font(theme::TextRole::Axis), tokens.text);
-        return;
-    }
-    // Words need more room than a number: they stand where the links are further apart.
-    const bool words = painter.fontMetrics().horizontalAdvance(node.link) > 30;
-    const qsizetype links = m_nodes.size() - m_managers;
-    if (words && painter.fontMetrics().horizontalAdvance(node.link) + 4 > 0.64 * width() / static_cast<qreal>(links)) return;  // they would overlap
-    const qreal place = half ? (node.cut == MapNode::Cut::NotHeard ? 0.25 : 0.75) : words ? 0.64 : 0.5;
-    if (!node.link.isEmpty()) theme::drawCutOut(painter, tokens, a + (b - a) * place + (half ? link_apart : QPointF()), node.link, theme::font(theme::TextRole::Axis), tokens.muted);
 }
 
 void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const MapNode& node, const QRectF& box) const {
@@ -226,7 +294,7 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     painter.setPen(tokens.text);
     const bool stacked = static_cast<int>(box.height()) == stacked_height;
     const qreal nameLeft = stacked ? box.left() + 5 : plate.right() + 4, lineHeight = 13;
-    const qreal nameWidth = box.right() - nameLeft - (node.coordinator ? 5 : 2);
+    const qreal nameWidth = box.right() - nameLeft - (box.height() < card_height ? menu_size : 2);
     // When a status icon replaces the plate, the node's letter precedes the name.
     const QString prefix = down || suspended || node.accountsFail ? node.id + u' ' : QString();
     if (stacked) painter.drawText(plate.translated(plate.width() + 4, 0), Qt::AlignLeft | Qt::AlignVCenter, prefix);
@@ -237,23 +305,14 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
         painter.drawText(QRectF(nameLeft, top, nameWidth, lineHeight), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, line);
         top += lineHeight;
     }
-    const bool small = box.height() <= stacked_height;
-    if (node.sign != theme::Glyph::None) {
-        const QRectF sign(box.right() - 19, small ? box.top() - 7 : box.top() + 28, 16, 16);
-        if (small) painter.fillRect(sign, tokens.surface);
-        theme::paintGlyph(painter, node.sign, sign, tokens);
-    }
-    if (small) return;
-    painter.setFont(theme::font(theme::TextRole::Axis));
+    if (static_cast<int>(box.height()) != card_height) return;
+    painter.setFont(theme::font(node.troubled ? theme::TextRole::AxisStrong : theme::TextRole::Axis));
     painter.setPen(down || node.troubled ? tokens.text : tokens.muted);
-    const int width = static_cast<int>(box.width()) - 12;
-    const QString& second = !node.apart.isEmpty() ? node.apart : node.age.isEmpty() ? node.second : node.age;
-    theme::drawTabular(painter, QRectF(box.left() + 6, box.top() + 29, width, 14), Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(node.word.isEmpty() ? node.first : node.word, Qt::ElideRight, width));
-    theme::drawTabular(painter, QRectF(box.left() + 6, box.top() + 43, width, 14), Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(second, Qt::ElideRight, width));
+    const QRectF figure(box.left() + 6, box.top() + 29, box.width() - 6 - menu_size, 14);
+    theme::drawTabular(painter, figure, Qt::AlignLeft | Qt::AlignVCenter, theme::elidedTabular(painter.font(), node.first, figure.width()));
 }
 
 void ClusterMap::paintEvent(QPaintEvent*) {
-    layOut();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const theme::Tokens& tokens = theme::tokensOf(this);
@@ -263,6 +322,13 @@ void ClusterMap::paintEvent(QPaintEvent*) {
     for (int i = 0; i < m_nodes.size(); ++i) {
         paintNode(painter, tokens, m_nodes[i], m_boxes[i]);
         if (hasFocus() && m_nodes[i].node == m_selected) theme::drawFocusRing(painter, m_boxes[i], tokens);
+    }
+    for (int i = m_managers; i < m_nodes.size(); ++i) {
+        if (m_nodes[i].vote == theme::VoteMark::None) continue;
+        QRectF ground(0, 0, theme::voteMarkWidth(m_nodes[i].vote) + 4, 16);
+        ground.moveCenter(votePlace(i));
+        painter.fillRect(ground, tokens.surface);
+        theme::paintVoteMark(painter, m_nodes[i].vote, ground.center(), tokens);
     }
 }
 
@@ -314,8 +380,8 @@ bool ClusterMap::event(QEvent* event) {
     const int i = at(help->pos());
     if (i < 0) QToolTip::hideText();
     else {
-        QStringList lines{m_nodes[i].id + u' ' + m_nodes[i].name, m_nodes[i].first, m_nodes[i].second, cutText(m_nodes[i]), m_nodes[i].apart,
-                          m_nodes[i].problem, m_nodes[i].disk};
+        QStringList lines{m_nodes[i].id + u' ' + m_nodes[i].name, m_nodes[i].first, m_nodes[i].second, cutText(m_nodes[i]), m_nodes[i].apart};
+        lines << m_nodes[i].details;
         lines.removeAll(QString());
         QToolTip::showText(help->globalPos(), lines.join(u'\n'), this);
     }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// CLUSTER: the coordinator above its participants, or the managers of a replicated one side by side, what they do, and what passes
-// between them. A node that is down stands in a dashed frame with a cross. A link that is cut in one direction shows which: there the arrow
-// ends at a bar. Arrow keys choose a node; its menu (right click, menu key,
-// Enter) crashes, restarts, suspends, resumes.
+// The coordinator above its participants, or the managers of a replicated one side by side. The links carry the votes of one payment and
+// the armed faults. A node that is down has a dashed frame, and a link that is cut in one direction ends at a bar. Arrow keys choose a
+// node, and Enter or its button opens its menu.
 #pragma once
 #include <QWidget>
 #include <optional>
@@ -10,7 +9,10 @@
 #include "base/ids.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/tokens.h"
+#include "ui/theme/vote_marks.h"
 #include "view/fold/rows.h"
+
+class QAbstractButton;
 
 namespace indoubt::console::watch {
 
@@ -20,18 +22,21 @@ struct MapNode {
     bool coordinator = false;  // it manages payments: above, the others below
     bool leads = false;        // among several that manage: links begin here
     view::NodeState state = view::NodeState::unknown;
-    QString first, second;     // "57 begin/s", "fsync 0.9 ms"; down: "no answer 41 s", "last 12:04:31.2"
-    QString word, age;         // "no answer", "1 min 12 s": on the card in their place, where both would not stand beside each other
-    QString link;              // "168": messages a second with the coordinator; "asks 2/s" when it does not answer
+    QString first, second;     // "57 started/s" on the card, and "fsync 0.9 ms" in its tooltip
     enum class Cut { None, NotHeard, Deaf, Both } cut = Cut::None;  // of the link: what it sends is lost, what is sent to it, or either
     QString apart;             // "B → C cut": what else a fault cuts here, between nodes that no line joins; may be empty
-    QString disk, problem;     // for the tooltip: the free space, and the failure that stopped the node
+    QStringList details;       // for the tooltip: the log, the free space, and the failure that stopped the node
     bool troubled = false;      // it is up, but a cause names it
     bool accountsFail = false;  // it is up, but cannot use its external accounts
-    theme::Glyph sign = theme::Glyph::None;  // while one payment is shown: its vote or its decision
-    // And that payment's last message on the link, which `link` names.
-    enum class Message { None, Received, UnderWay, Lost } message = Message::None;
-    bool inbound = false;  // the message goes to this node
+    theme::VoteMark vote = theme::VoteMark::None;  // in the payment that the timeline shows
+};
+
+struct MapFault {
+    quint64 id = 0;
+    base::NodeId target;
+    QString text, description;  // on the tag, and in its tooltip
+    bool removable = true;
+    friend bool operator==(const MapFault&, const MapFault&) = default;
 };
 
 // "T → B cut": what T sends does not reach B; "T - B cut": neither way.
@@ -42,18 +47,22 @@ class ClusterMap : public QWidget {
   public:
     explicit ClusterMap(QWidget* parent = nullptr);
     void setNodes(const QList<MapNode>& nodes);   // those that manage first
+    void setFaults(const QList<MapFault>& faults);
     void setSelected(base::NodeId node);
     QRect nodeRect(base::NodeId node) const;      // for tests
     QString asText() const;                       // the table twin
-    QSize sizeHint() const override { return {328, 268}; }
+    QSize sizeHint() const override { return {400, 212}; }
     QSize minimumSizeHint() const override { return {200, 160}; }
 
   signals:
     void chosen(base::NodeId node);
     void menuRequested(base::NodeId node, QPoint globalPos);
+    void removalRequested(quint64 fault);
+    void allFaultsRequested();  // Some have no room for a tag.
 
   protected:
     void paintEvent(QPaintEvent*) override;
+    void resizeEvent(QResizeEvent*) override;
     void mousePressEvent(QMouseEvent*) override;
     void contextMenuEvent(QContextMenuEvent*) override;
     void keyPressEvent(QKeyEvent*) override;
@@ -61,6 +70,9 @@ class ClusterMap : public QWidget {
 
   private:
     void layOut();
+    void placeFaults();
+    bool inOneRow() const { return m_nodes.size() - m_managers <= 4; }
+    QPointF votePlace(int node) const;
     int at(QPoint pos) const;
     int linkAt(QPoint pos) const;  // the participant at its end; -1: none
     QString cutText(const MapNode& node) const;
@@ -69,6 +81,9 @@ class ClusterMap : public QWidget {
     void move(int by);
     QList<MapNode> m_nodes;
     QList<QRectF> m_boxes;
+    QList<MapFault> m_faults;
+    QList<QAbstractButton*> m_menus, m_tags;      // one for each node, and for each fault
+    QAbstractButton* m_more;
     int m_managers = 1, m_leader = 0;             // how many of m_nodes, and which of them the links begin at
     base::NodeId m_selected;
 };

@@ -1,31 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/cluster_pane.h"
 
+#include <QHBoxLayout>
 #include <QMenu>
+#include <QPushButton>
+#include <QSignalBlocker>
 #include <QVBoxLayout>
 #include <algorithm>
-#include <chrono>
+#include <array>
 #include <cmath>
 
 #include "alerts/rules/findings.h"
-#include "client/api/operator_client.h"
 #include "engine/commit/declared.h"
+#include "feed/actions/may_order.h"
+#include "feed/actions/traffic.h"
 #include "feed/invariants/invariants_badge.h"
+#include "feed/queries/armed_faults.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/localized.h"
-#include "feed/session/steady.h"
+#include "feed/text/vote_mark.h"
 #include "feed/text/wording.h"
 #include "places/watch/fault_menu.h"
-#include "places/watch/map_payment.h"
 #include "ui/theme/metrics.h"
 #include "places/watch/cluster_map.h"
+#include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
-#include "ui/widgets/typed_text.h"
+#include "ui/widgets/segmented_control.h"
+#include "view/timeline/timeline_model.h"
 
 namespace indoubt::console::watch {
 
 using feed::qs;
-using feed::steadyNs;
 
 namespace {
 
@@ -43,23 +48,7 @@ double begunPerSecond(const view::View& view, std::int64_t nowHlc) {
     return begun;
 }
 
-// Where the links to the participants begin: the elected leader, the first acceptor that is there, else the coordinator, there or not.
-base::NodeId leaderOf(const view::View& view, const commit::Declared& declared) {
-    base::NodeId up;
-    for (const auto& row : view.nodes()) {
-        if (!row.coordinator) continue;
-        if (row.leads_term > 0) return row.node;
-        if (up.empty() && (declared.acceptors || declared.uses_store) && row.state != view::NodeState::down) up = row.node;
-    }
-    return up.empty() && view.shape() ? view.shape()->coordinator : up;
-}
-
-// The node at which an operator should look. Of a cut link, that is the end that is not a coordinator.
-base::NodeId troubledNode(const view::View& view, const view::Cause& cause) {
-    if (cause.kind == view::Cause::Kind::not_known || cause.kind == view::Cause::Kind::heuristic) return {};
-    const view::NodeRow* row = view.node(cause.node);
-    return !cause.peer.empty() && row && row->coordinator ? cause.peer : cause.node;
-}
+constexpr std::array traffic_rates{0, 1, 5, 20, 100};
 
 // On the line that joins it with where the links begin, or in words where no line is drawn.
 void showCuts(MapNode& node, const std::vector<view::CutLink>& cuts, base::NodeId leader) {
@@ -76,26 +65,20 @@ void showCuts(MapNode& node, const std::vector<view::CutLink>& cuts, base::NodeI
 
 }  // namespace
 
-void fillNodeMenu(QMenu* menu, const feed::Context& context, base::NodeId node) {
-    const QString id = qs(node.name());
-    menu->setToolTipsVisible(true);
-    for (const auto& command : context.commands->list()) {
-        if (!command.id.startsWith(QLatin1String("node.")) || !command.id.endsWith(u'.' + id)) continue;
-        auto* action = menu->addAction(theme::glyphIcon(command.glyph), widgets::buttonText(command.text));
-        const QString why = command.whyNot ? command.whyNot() : QString();
-        action->setEnabled(why.isEmpty());
-        action->setToolTip(why);
-        QObject::connect(action, &QAction::triggered, context.commands, [commands = context.commands, name = command.id] { commands->run(name); });
-    }
+// Of a cut link, that is the end that is not a coordinator.
+base::NodeId troubledNode(const view::View& view, const view::Cause& cause) {
+    if (cause.kind == view::Cause::Kind::not_known || cause.kind == view::Cause::Kind::heuristic) return {};
+    const view::NodeRow* row = view.node(cause.node);
+    return !cause.peer.empty() && row && row->coordinator ? cause.peer : cause.node;
 }
 
 ClusterPane::ClusterPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("clusterPane"));
     m_head = new widgets::PaneHead(tr("Cluster"), this);
-    m_head->setToolTip(tr("Links show messages per second. Nodes show the time until their vote arrives, and their median fsync."));
     m_map = new ClusterMap(this);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
+    outer->addWidget(m_controls = makeControls());
     outer->addWidget(m_map, 1);
     m_invariants = new feed::ClusterInvariants(context, this);
     m_badge = new feed::InvariantsBadge(context, m_invariants, this);
@@ -106,19 +89,66 @@ ClusterPane::ClusterPane(const feed::Context& context, QWidget* parent) : QWidge
         tellBroken();
     });
     connect(m_map, &ClusterMap::chosen, context.selection, &feed::Selection::selectNode);
-    connect(m_map, &ClusterMap::menuRequested, this, [this](base::NodeId node, QPoint pos) {
-        QMenu menu(this);
-        fillNodeMenu(&menu, m_context, node);
-        const view::View& view = m_context.feed->newest();
-        if (view.shape()) addFaultEntries(menu, m_context, node, leaderOf(view, commit::declared_of(view.shape()->protocol.name)));
-        menu.exec(pos);
-    });
+    connect(m_map, &ClusterMap::menuRequested, this, &ClusterPane::showNodeMenu);
+    connect(m_map, &ClusterMap::removalRequested, this, [this](quint64 fault) { removeFault(m_context, fault); });
+    connect(m_map, &ClusterMap::allFaultsRequested, this, &ClusterPane::showFaultMenu);
+    m_faults = new feed::ArmedFaults(context, this);
+    connect(m_faults, &feed::ArmedFaults::changed, this, &ClusterPane::refresh);
     connect(context.selection, &feed::Selection::nodeChanged, this, [this] { m_map->setSelected(m_context.selection->node()); });
-    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
-        ask();
-        refresh();
-    });
+    connect(context.feed, &feed::Feed::secondPassed, this, &ClusterPane::refresh);
     connect(context.feed, &feed::Feed::timeChanged, this, &ClusterPane::refresh);
+    connect(context.session, &feed::Session::personChanged, this, &ClusterPane::refresh);
+    if (context.traffic) connect(context.traffic, &feed::Traffic::changed, this, &ClusterPane::showControls);
+}
+
+QWidget* ClusterPane::makeControls() {
+    auto* controls = new widgets::Surface(this);
+    auto* row = theme::padded<QHBoxLayout>(controls, {theme::grid::pad, 4, theme::grid::cellPad, 4}, 6);
+    QStringList labels;
+    for (const int rate : traffic_rates) labels << (rate == 0 ? tr("Off") : tr("%1/s").arg(rate));
+    m_traffic = new widgets::SegmentedControl(labels << QString(), controls);  // The last one shows a rate that a command has set.
+    m_traffic->setObjectName(QStringLiteral("trafficRate"));
+    m_traffic->setAccessibleName(tr("Traffic"));
+    connect(m_traffic, &widgets::SegmentedControl::currentChanged, this, [this](int index) {
+        if (m_context.traffic && index >= 0 && index < std::ssize(traffic_rates)) m_context.traffic->setRate(traffic_rates.at(static_cast<std::size_t>(index)));
+    });
+    m_inject = widgets::secondaryButton(tr("Inject fault"), controls, true);
+    m_inject->setObjectName(QStringLiteral("injectFault"));
+    connect(m_inject, &QPushButton::clicked, this, &ClusterPane::showFaultMenu);
+    row->addWidget(new widgets::ElidedLabel(tr("Traffic"), theme::TextRole::Small, widgets::Ink::Text, controls));
+    row->addWidget(m_traffic);
+    row->addStretch();
+    row->addWidget(m_inject);
+    return controls;
+}
+
+void ClusterPane::showControls() {
+    const bool production = m_context.session->environment() == theme::Environment::Production;
+    m_controls->setVisible(!production);
+    m_inject->setVisible(m_context.session->faultsAllowed());
+    feed::allow(m_inject, feed::whyNoOrder(m_context));
+    const int rate = m_context.traffic ? m_context.traffic->rate() : 0;
+    const auto index = static_cast<int>(std::ranges::find(traffic_rates, rate) - traffic_rates.begin()), other = static_cast<int>(traffic_rates.size());
+    const QSignalBlocker quiet(m_traffic);
+    m_traffic->setLabel(other, index == other ? tr("%1/s").arg(rate) : QString());
+    m_traffic->setCurrentIndex(index);
+    feed::allow(m_traffic, rate > 0 ? QString() : feed::whyNoOrder(m_context), tr("Sample payments per second that this window generates"));
+}
+
+void ClusterPane::showFaultMenu() {
+    auto* menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("faultMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    addClusterFaults(*menu, m_context, m_faults->list());
+    menu->popup(m_inject->mapToGlobal(m_inject->rect().bottomLeft()));
+}
+
+void ClusterPane::showNodeMenu(base::NodeId node, QPoint pos) {
+    auto* menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("nodeMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    addNodeActions(*menu, m_context, node, m_faults->list());
+    menu->popup(pos);
 }
 
 // Whatever place is open.
@@ -127,33 +157,6 @@ void ClusterPane::tellBroken() {
     if (first.name == m_toldBroken) return;
     m_toldBroken = first.name;
     if (!first.name.empty()) m_context.navigator->say(tr("Invariant violated: %1. %2").arg(feed::invariantName(first.name), feed::localized(first.why)), true);
-}
-
-void ClusterPane::ask() {
-    if (m_asking || !isVisible() || !m_context.executor->hasClient()) return;
-    m_asking = true;
-    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.info(); }, [this](const base::Result<client::ClusterInfo>& info) {
-        m_asking = false;
-        if (!info.ok()) return;
-        const std::int64_t at = steadyNs();
-        const double seconds = static_cast<double>(at - m_askedAtNs) / 1e9;
-        const bool recent = m_askedAtNs != 0 && seconds < 3;  // since this was last in front much may have happened: that is no rate of now
-        // Each node counts what it sends; what the coordinator sends is shared out by who answers how much.
-        double participants = 0, coordinator = 0;
-        for (const auto& node : info->nodes) {
-            auto& counted = m_counted[node.node];
-            // A restart begins again at zero: no rate until the next answer.
-            const bool known = recent ? node.messages >= counted.messages : m_askedAtNs != 0 && node.messages == counted.messages;
-            counted.rate = known ? static_cast<double>(node.messages - counted.messages) / seconds : -1;
-            counted.messages = node.messages;
-            (node.coordinator ? coordinator : participants) += std::max(counted.rate, 0.0);
-        }
-        if (participants > 0)
-            for (const auto& node : info->nodes)
-                if (auto& counted = m_counted[node.node]; !node.coordinator && counted.rate > 0) counted.rate += coordinator * counted.rate / participants;
-        m_askedAtNs = at;
-        refresh();
-    });
 }
 
 void ClusterPane::showPayment(std::shared_ptr<const view::TimelineModel> payment) {
@@ -174,11 +177,11 @@ void ClusterPane::refresh() {
     const auto managers = std::count_if(rows.begin(), rows.end(), [](const view::NodeRow& row) { return row.coordinator; });
     const commit::Declared declared = view.shape() ? commit::declared_of(view.shape()->protocol.name) : commit::Declared{};
     const bool replicates = managers > 1 && declared.replicates;
-    const base::NodeId leader = leaderOf(view, declared);
-    const bool coordinatorDown = view.node(leader) && view.node(leader)->state == view::NodeState::down;
+    const base::NodeId leader = leaderOf(view);
     const auto causes = lost || partly ? std::vector<view::Cause>() : m_context.feed->causes();
     QList<MapNode> nodes;
     for (const auto& row : rows) {
+        const QString age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
         MapNode node;
         node.node = row.node;
         node.id = qs(row.node.name());
@@ -197,18 +200,13 @@ void ClusterPane::refresh() {
             node.first = tr("unknown");  // its log tells what it wrote, and not whether it answered
             node.second = row.coordinator ? QString() : feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
         } else if (row.state == view::NodeState::unreachable) {
-            node.first = node.word = tr("unreachable");
-            node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
+            node.first = tr("unreachable");
             node.second = tr("seen %1").arg(feed::timeText(row.since_hlc, zone, feed::Precision::Seconds));
         } else if (row.state == view::NodeState::down) {
-            node.word = tr("down");
-            node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
-            node.first = tr("down %1").arg(node.age);
+            node.first = tr("down %1").arg(age);
             node.second = tr("seen %1").arg(feed::timeText(row.last_hlc, zone).chopped(2));
         } else if (row.state == view::NodeState::suspended) {
-            node.word = tr("suspended");
-            node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
-            node.first = tr("suspended %1").arg(node.age);
+            node.first = tr("suspended %1").arg(age);
             node.second = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
         } else {
             if (!row.coordinator) node.first = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
@@ -227,24 +225,22 @@ void ClusterPane::refresh() {
                 node.second = feed::localized(row.accounts_problem);
             }
         }
-        if (!row.coordinator && row.state != view::NodeState::unreachable) {
-            const auto counted = m_counted.find(row.node);
-            if (counted != m_counted.end() && counted->second.rate >= 0 && m_context.feed->actable()) {
-                const double rate = counted->second.rate;
-                const QString text = rate > 0 && rate < 9.95 ? QString::number(rate, 'f', 1) : feed::countText(static_cast<std::uint64_t>(std::lround(rate)));
-                node.link = !coordinatorDown ? text : rate > 0 ? tr("%1 queries/s").arg(text) : QString();
-            }
-        }
+        if (row.state != view::NodeState::unknown)
+            node.details << tr("Incarnation %1, %2 log records, %3 in doubt").arg(row.incarnation).arg(feed::countText(row.last_lsn), feed::countText(row.in_doubt));
         for (const view::NodeFacts& facts : m_context.feed->hostedNodes()) {
             if (facts.node != row.node || past || lost || facts.unreachable_since_ns != 0) continue;
-            node.disk = tr("Disk: %1").arg(feed::localized(rules::disk_text(facts.disk)));
-            node.problem = feed::localized(facts.problem);
+            node.details << qs(facts.host) << feed::localized(facts.problem) << tr("Disk: %1").arg(feed::localized(rules::disk_text(facts.disk)));
         }
         showCuts(node, view.cuts(), leader);
-        if (m_payment) showPaymentAt(node, *m_payment);
+        if (const int index = m_payment && !row.coordinator ? m_payment->lane_index(row.node) : -1; index >= 0) {
+            const view::TimelineLane& lane = m_payment->lanes.at(static_cast<std::size_t>(index));
+            node.vote = feed::voteMark(lane.vote, lane.vote_stage, lane.vote_wait);
+        }
         nodes << node;
     }
     m_map->setNodes(nodes);
+    m_map->setFaults(faultTags(m_context, m_faults->list()));
+    showControls();
 }
 
 }  // namespace indoubt::console::watch

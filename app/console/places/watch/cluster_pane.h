@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The map with its figures: what the view knows, and once a second the nodes' own counters (messages, which a sampled stream
-// of events cannot count).
+// The cluster map with its figures, and the controls for traffic and faults.
 #pragma once
 #include <QWidget>
-#include <unordered_map>
 
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
-class QMenu;
+class QPushButton;
 
 namespace indoubt::view {
 struct TimelineModel;
 }
 
 namespace indoubt::console::feed {
+class ArmedFaults;
 class ClusterInvariants;
 class InvariantsBadge;
 }  // namespace indoubt::console::feed
@@ -23,34 +22,34 @@ namespace indoubt::console::watch {
 
 class ClusterMap;
 
-// Crash, restart, suspend, resume of one node, from the registry; used by the map and by the list's menu.
-void fillNodeMenu(QMenu* menu, const feed::Context& context, base::NodeId node);
+// The node at which an operator should look; empty if the cause names none.
+base::NodeId troubledNode(const view::View& view, const view::Cause& cause);
 
 class ClusterPane : public QWidget {
     Q_OBJECT
   public:
     explicit ClusterPane(const feed::Context& context, QWidget* parent = nullptr);
     void refresh();
-    void showPayment(std::shared_ptr<const view::TimelineModel> payment);  // its votes and messages replace the figures; null: none
+    void showPayment(std::shared_ptr<const view::TimelineModel> payment);  // its votes; null: none
+    void showFaultMenu();
     ClusterMap* map() const { return m_map; }
 
   private:
-    void ask();
+    QWidget* makeControls();
+    void showControls();
+    void showNodeMenu(base::NodeId node, QPoint pos);
     void tellBroken();
-    struct Counted {
-        std::uint64_t messages = 0;
-        double rate = -1;   // per second; below 0: not known yet
-    };
     feed::Context m_context;
     widgets::PaneHead* m_head;
+    QWidget* m_controls;
+    widgets::SegmentedControl* m_traffic;
+    QPushButton* m_inject;
     ClusterMap* m_map;
+    feed::ArmedFaults* m_faults;
     std::shared_ptr<const view::TimelineModel> m_payment;
     feed::ClusterInvariants* m_invariants;
     feed::InvariantsBadge* m_badge;
     std::string m_toldBroken;   // said once
-    std::unordered_map<base::NodeId, Counted, base::IdHash> m_counted;
-    std::int64_t m_askedAtNs = 0;
-    bool m_asking = false;
 };
 
 }  // namespace indoubt::console::watch

@@ -59,9 +59,11 @@ PaymentsModel::Columns PaymentsModel::describe() {
     using P = events::Payment;
     constexpr auto left = Qt::AlignLeft, right = Qt::AlignRight;
     const auto time = [](const Cell& cell) {
-        return cell.payment.begun_hlc ? feed::timeText(cell.payment.begun_hlc, cell.context.session->zone()) : QString();
+        return cell.payment.begun_hlc ? feed::timeText(cell.payment.begun_hlc, cell.context.session->zone(), feed::Precision::Seconds)
+                                      : QString();
     };
-    const auto state = [](const Cell& cell) { return feed::stateWord(cell.payment); };
+    const auto state = [](const Cell& cell) { return feed::statusWord(cell.payment, cell.now); };
+    const auto decision = [](const Cell& cell) { return decisionWord(cell.payment); };
     const auto age = [](const Cell& cell) {
         return cell.payment.begun_hlc && !cell.payment.stored ? feed::ageText(cell.payment.age_ns(cell.now)) : QString();
     };
@@ -97,14 +99,15 @@ PaymentsModel::Columns PaymentsModel::describe() {
     const auto xid = [](const Cell& cell) { return cell.payment.stored ? QString() : qs(cell.payment.xid.short_text()); };
     const auto protocol = [](const Cell& cell) { return qs(cell.payment.protocol.name); };
     const auto claimed = [](const Cell& cell) { return qs(cell.payment.claimed_by); };
-    return Columns{{{"started", tr("started"), 104, left, Tone::MonoMuted}, time},
-                   {{"state", tr("state"), 108}, state},
+    return Columns{{{"started", tr("started"), 76, left, Tone::MonoMuted}, time},
+                   {{"state", tr("status"), 132}, state},
                    {{"votes", tr("votes"), 0}, votesText},  // as wide as there are participants
-                   {{"age", tr("duration"), 100, right}, age},
-                   {{"reference", tr("reference"), 132, left, Tone::Reference}, reference},
+                   {{"decision", tr("decision"), 72, left, Tone::Small}, decision},
+                   {{"age", tr("duration"), 68, right}, age},
+                   {{"reference", tr("reference"), 112, left, Tone::Reference}, reference},
                    {{"xid", tr("XID"), 92, left, Tone::MonoMuted}, xid},
-                   {{"parties", tr("debtor → creditor"), -1}, parties},
-                   {{"amount", tr("amount"), 124, right}, amount},
+                   {{"parties", tr("payer → payee"), -1}, parties},
+                   {{"amount", tr("amount"), 112, right}, amount},
                    {{"held", tr("on hold"), 112, right}, held},
                    {{"due", tr("due"), 64, right, Tone::Muted}, dueText},
                    {{"waiting", tr("waiting"), 60, right, Tone::Muted}, waiting},

@@ -14,8 +14,10 @@
 #include "places/watch/payments_columns.h"
 #include "places/watch/votes_cell.h"
 #include "ui/widgets/amount.h"
+#include "ui/widgets/delegates.h"
 #include "ui/widgets/roles.h"
 #include "view/fold/causes/why.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::watch {
 
@@ -85,7 +87,7 @@ PaymentsModel::~PaymentsModel() { m_scan.request_stop(); }
 
 view::SortField PaymentsModel::sortField(int column) {
     using F = view::SortField;
-    constexpr std::array before{F::begun, F::state, F::votes, F::age, F::best_reference, F::xid, F::parties,
+    constexpr std::array before{F::begun, F::state, F::votes, F::state, F::age, F::best_reference, F::xid, F::parties,
                                 F::amount, F::held,  F::due, F::waiting,        F::behind, F::last_event};
     constexpr std::array after{F::debtor_account, F::creditor_account, F::remark, F::protocol, F::claimed};
     static_assert(before.size() == EndToEnd && after.size() == ColumnCount - DebtorAccount);
@@ -323,14 +325,16 @@ QVariant PaymentsModel::headerData(int section, Qt::Orientation orientation, int
     const QString title = m_columns[section].title;
     if (role == Qt::TextAlignmentRole) return alignment(section);
     if (role == Qt::AccessibleTextRole && section == Votes) return title;
-    if (role == Qt::ToolTipRole && section == Votes) return tr("Each bank's vote, then the decision, then the banks that have acknowledged it. Point at a cell to read it.");
+    if (role == Qt::ToolTipRole && section == Votes) return tr("Each bank's vote. Point at a cell to see whether a late vote was cast.");
+    if (role == Qt::ToolTipRole && section == Decision) return tr("The coordinator's decision. \"2/3\" counts the banks that have acknowledged it.");
+    if (role == Qt::ToolTipRole && section == Started) return feed::zoneText(m_context.feed->nowHlc(), m_context.session->zone());
     if (role == Qt::ToolTipRole && (section == Amount || section == OnHold)) return tr("Sorts by currency, then by amount");
     if (role != Qt::DisplayRole) return {};
     const QString arrow = widgets::sortArrow(m_sort, section);
     switch (section) {
-        case Started: return title + u' ' + feed::offsetText(m_context.feed->nowHlc(), m_context.session->zone()) + arrow;
+        case Started: return (m_context.session->zone() == feed::Zone::Utc ? title + QStringLiteral(" UTC") : title) + arrow;
         case Age: return (m_order == Order::ByCause ? tr("age") : title) + arrow;
-        case Votes: return participants().join(u' ') + arrow;
+        case Votes: return (std::ssize(m_participants) > widgets::VotesDelegate::columnsMost ? title : participants().join(u' ')) + arrow;
         case LastEvent: return (m_order == Order::ByCause ? tr("advice") : title) + arrow;
         default: return title + arrow;
     }
@@ -365,19 +369,23 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
         case Qt::ToolTipRole:
             if (column == Votes) return votesInWords(feed.view(), t, QStringLiteral("\n"));
             if (column == XidColumn && !t.stored) return qs(t.xid.text());
-            if (column == LastEvent && !t.reason.empty()) return feed::localized(view::why_aborted(t));
+            if (column == Started && t.begun_hlc != 0) return feed::timeText(t.begun_hlc, m_context.session->zone());
+            if ((column == LastEvent || column == State) && !t.reason.empty()) return feed::localized(view::why_aborted(t));
             if (column == Parties && t.payment) return QStringLiteral("%1 → %2").arg(feed::accountText(t.payment->debtor.account, *m_context.session), feed::accountText(t.payment->creditor.account, *m_context.session));
             return {};
         case widgets::ToneRole: return int(column == Due && isSoon(t, feed.nowHlc()) ? Tone::Reference : m_columns[column].tone);
-        case widgets::StateRole: return column == State && !t.stored ? QVariant(int(feed::stateOf(t))) : QVariant();
-        case widgets::GlyphRole: return column == State && t.stored ? QVariant(int(feed::statusGlyph(t))) : QVariant();
+        case widgets::TailRole:
+            if (column == Decision) return acknowledgementsText(feed.view(), t);
+            if (column != State || t.refusal == events::Refusal::none || !view::is_unpaid(view::status_of(t, feed.nowHlc()))) return {};
+            return feed::localized(view::refusal_text(t.refusal));
+        case widgets::GlyphRole: return column == State ? QVariant(int(feed::statusGlyph(t))) : QVariant();
         case widgets::RowTintRole: return t.stored && t.stored->outage ? QVariant(int(widgets::RowTint::Blocked)) : QVariant();
         case widgets::AmountRole:
             if (!t.payment) return {};
             if (column == Amount) return QVariant::fromValue(feed::amountOf(t.payment->amount));
             if (column == OnHold && t.held_minor() != 0) return QVariant::fromValue(feed::amountOf({t.held_minor(), t.payment->amount.currency}));
             return {};
-        case widgets::VotesRole: return column == Votes ? QVariant::fromValue(voteSigns(feed.view(), t, m_participants)) : QVariant();
+        case widgets::VotesRole: return column == Votes ? QVariant::fromValue(voteMarks(feed.view(), t, m_participants, feed.nowHlc())) : QVariant();
         default: return {};
     }
 }

@@ -26,7 +26,7 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
   public:
     // payments_columns.cpp describes each. A person's choice is kept by its name there, so a new one may stand anywhere.
     enum Column {
-        Started, State, Votes, Age, Reference, XidColumn, Parties, Amount, OnHold, Due, Waiting, Behind, LastEvent,
+        Started, State, Votes, Decision, Age, Reference, XidColumn, Parties, Amount, OnHold, Due, Waiting, Behind, LastEvent,
         // Those only who ask for them see.
         EndToEnd,  // and the references behind it
         DebtorAccount = EndToEnd + int(events::reference_kinds.size()) - 1, CreditorAccount, Remark, Protocol, Claimed, ColumnCount

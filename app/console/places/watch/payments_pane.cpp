@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/payments_pane.h"
 
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QInputDialog>
 #include <QKeyEvent>
@@ -23,11 +22,9 @@
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "places/watch/votes_cell.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/list_page.h"
 #include "view/fold/causes/obstacles.h"
-#include "places/watch/cluster_pane.h"
 #include "places/watch/payments_columns.h"
 #include "feed/actions/payments_file.h"
 #include "ui/widgets/chip.h"
@@ -69,13 +66,12 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     m_begun = new feed::PaymentsBegun(context, this);
     connect(m_begun, &feed::PaymentsBegun::changed, this, &PaymentsPane::showCounts);
     connect(context.feed, &feed::Feed::spanChanged, this, &PaymentsPane::showCounts);
-    makeHead();
     m_language = feed::paymentFilterLanguage(m_context, M::scope);
     makeTable();
-    auto* list = new widgets::ListPage({"paymentsTable", tr("Payments"), "paymentsFilter", tr("Filter payments"), QStringLiteral("state: age: node: ref: party: amount:"), m_language.get(), "noPayments"}, m_table, this);
+    auto* list = new widgets::ListPage({"paymentsTable", tr("Payments"), "paymentsFilter", tr("Filter payments"), QStringLiteral("state: node: ref: party:"), m_language.get(), "noPayments"}, m_table, this);
     m_field = list->field();
     m_empty = list->emptyState();
-    fillFilterRow(*list);
+    makeHead(*list);
     m_listedNow = m_empty->setAction(tr("Show them"));
     m_listedNow->setObjectName(QStringLiteral("listedNow"));
     connect(m_listedNow, &QPushButton::clicked, this, [this] { setFilter(m_listedNow->property("filter").toString()); });
@@ -98,52 +94,23 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     applyFilter({});
 }
 
-void PaymentsPane::makeHead() {
+// The filter is in the head, which leaves more room for rows.
+void PaymentsPane::makeHead(widgets::ListPage& list) {
     m_head = new widgets::PaneHead(tr("Payments"), this);
-    m_missingVotes = new widgets::Chip({}, theme::Glyph::VoteYesMissing, this);
-    m_missingVotes->setObjectName(QStringLiteral("missingVotes"));
-    m_missingVotes->hide();
-    m_head->addLeft(m_missingVotes);
-    m_pay = widgets::secondaryButton(tr("New payment"), this, true);
-    m_pay->setObjectName(QStringLiteral("watch.pay"));
-    m_head->addRight(m_pay);
-    connect(m_pay, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.new")); });
-    m_head->addRight(feed::exportPaymentsButton(m_context, this, [this] { return asTable(); }));
-    m_columns = widgets::quietButton({}, this);
-    m_columns->setObjectName(QStringLiteral("columnsShown"));
-    m_columns->setToolTip(tr("Choose columns. Drag a header to reorder them."));
-    m_head->addRight(m_columns);
-    connect(m_columns, &QPushButton::clicked, this, [this] {
-        QMenu* menu = m_table->columnsMenu(this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->popup(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
-    });
-    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a separate window"), this);
-    auto* more = widgets::iconButton(theme::Glyph::More, tr("More"), this);
-    m_head->addRight(tear);
-    m_head->addRight(more);
-    connect(tear, &QPushButton::clicked, this, &PaymentsPane::tearOffRequested);
-    connect(more, &QPushButton::clicked, this, [this, more] { showMenu({}, more->mapToGlobal(QPoint(0, more->height()))); });
-}
-
-void PaymentsPane::fillFilterRow(widgets::ListPage& list) {
-    m_field->setFixedWidth(560);
-    m_count = new widgets::TextLabel({}, theme::TextRole::Strong, widgets::Ink::Text, this);
+    m_count = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
     m_count->setObjectName(QStringLiteral("paymentsCount"));
-    m_countWords = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
-
-    QHBoxLayout* line = list.filterRow();
-    line->setStretch(0, 0);
-    m_clear = widgets::quietButton(tr("Clear"), &list);
+    m_count->setMinimumWidth(44);
+    m_head->addLeft(m_count);
+    list.moveFieldTo(m_head);
+    m_clear = widgets::quietButton(tr("Clear"), this);
     m_clear->setObjectName(QStringLiteral("clearPaymentsFilter"));
     m_clear->setAccessibleName(tr("Clear the filter"));
-    line->addWidget(m_clear);
-    m_pinned = new QHBoxLayout;
-    m_pinned->setSpacing(8);
-    line->addLayout(m_pinned);
-    line->addStretch();
-    line->addWidget(m_count);
-    line->addWidget(m_countWords);
+    m_head->addRight(m_clear);
+    m_head->addRight(feed::exportPaymentsButton(m_context, this, [this] { return asTable(); }));
+    auto* more = widgets::iconButton(theme::Glyph::More, tr("More"), this);
+    more->setObjectName(QStringLiteral("paymentsMore"));
+    m_head->addRight(more);
+    connect(more, &QPushButton::clicked, this, [this, more] { showMenu({}, more->mapToGlobal(QPoint(0, more->height()))); });
 }
 
 void PaymentsPane::makeTable() {
@@ -151,14 +118,12 @@ void PaymentsPane::makeTable() {
     m_table->setObjectName(QStringLiteral("paymentsTable"));
     m_table->setAccessibleName(tr("Payments"));
     m_table->setModel(m_model);
-    m_table->setStretchMinimum(160);
-    m_table->setItemDelegateForColumn(M::State, new widgets::StateDelegate(m_table));
+    m_table->setStretchMinimum(120);
     m_table->setItemDelegateForColumn(M::Amount, new widgets::AmountDelegate(m_table));
     m_table->setItemDelegateForColumn(M::OnHold, new widgets::AmountDelegate(m_table));
     for (const int column : {M::Parties, M::LastEvent}) m_table->setItemDelegateForColumn(column, new GrowingDelegate(m_table));
     m_table->setItemDelegateForColumn(M::Votes, new widgets::VotesDelegate(m_table));
     m_table->describe(m_model->columns(), countedPaymentColumns());
-    connect(m_table, &widgets::DataTable::columnsChanged, this, &PaymentsPane::showColumns);
 }
 
 void PaymentsPane::connectTable() {
@@ -170,7 +135,6 @@ void PaymentsPane::connectTable() {
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, &PaymentsPane::sortBy);
     connect(m_table, &widgets::DataTable::waitingWanted, m_table, &QAbstractItemView::scrollToTop);
     connect(m_table, &widgets::DataTable::holdChanged, m_model, &M::setHeld);
-    connect(m_table, &widgets::DataTable::holdChanged, this, &PaymentsPane::showRemark);
     connect(m_model, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { stayWhereRead(first, last - first + 1); });
     connect(m_model, &QAbstractItemModel::rowsRemoved, this,
@@ -219,7 +183,6 @@ void PaymentsPane::connectTable() {
         connect(m_context.feed, signal, this, [this] {
             showRemark();
             showCounts();
-            showMissingVotes();
         });
 }
 
@@ -250,17 +213,23 @@ void PaymentsPane::applyFilter(const QString& text) {
     showCounts();
 }
 
+// Current rows need no remark.
 void PaymentsPane::showRemark() {
-    feed::allow(m_pay, feed::whyNoOrder(m_context, &view::Person::submit), tr("Create a payment, or import a payment file"));
-    const bool stuck = m_model->order() == M::Order::ByCause;
-    const auto& sort = m_model->sort();
-    const bool money = sort && (sort->column == M::Amount || sort->column == M::OnHold);
-    const QString order = money ? tr("by currency, then %1").arg(m_model->columns()[sort->column].title) : sort ? (sort->column == M::Age ? tr("by duration") : tr("by %1").arg(m_model->columns()[sort->column].title)) : stuck ? tr("most urgent first, by cause") : tr("newest first");
-    const bool still = m_model->held() && m_model->pending() > 0;
-    if (!m_context.feed->actable()) m_head->setRemark(tr("as of %1, %2").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds), order));
-    else if (m_model->stale()) m_head->setRemark(tr("out of date, %1").arg(order));
-    else if (still) m_head->setRemark(tr("paused"));
-    else m_head->setRemark(stuck ? order : tr("live, %1").arg(order));
+    const QString time = feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds);
+    m_head->setRight(!m_context.feed->actable() ? tr("as of %1").arg(time) : m_model->stale() ? tr("out of date") : QString());
+    fitHead();
+}
+
+// A pinned filter without room is in the menu.
+void PaymentsPane::fitHead() {
+    constexpr int others = 270, remark = 100, field_least = 200, field_most = 420;
+    const int field = std::clamp(width() * 3 / 10, field_least, field_most);
+    m_field->setFixedWidth(field);
+    int room = width() - others - field - (m_context.feed->actable() && !m_model->stale() ? 0 : remark);
+    for (auto* chip : std::as_const(m_chips)) {
+        room -= chip->sizeHint().width() + 8;
+        chip->setVisible(room >= 0);
+    }
 }
 
 void PaymentsPane::sortBy(int column) {
@@ -277,34 +246,18 @@ void PaymentsPane::arrange() {
     m_table->placeColumn(M::Due, stuck ? 0 : M::Due);
     m_table->setColumnHidden(M::Started, stuck);
     // Names before what is nearly always 0 or empty.
-    m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Age, M::LastEvent}
-                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Started, M::Age});
+    m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Age, M::Decision, M::LastEvent}
+                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Age, M::Started, M::Decision});
     m_table->fitAnew();
     letters();
-    showColumns();
-}
-
-void PaymentsPane::showColumns() {
-    const QString text = tr("%2 of %1 columns").arg(static_cast<int>(M::ColumnCount)).arg(m_table->shownColumns());
-    if (m_columns->text() == text) return;
-    m_columns->setText(text);
-    m_columns->setAccessibleName(tr("%1: choose columns").arg(text));
 }
 
 void PaymentsPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     if (event->size().width() < event->oldSize().width()) m_table->fitAnew();
-    m_field->setFixedWidth(std::clamp(event->size().width() - 680, 320, 560));
-    for (auto* chip : std::as_const(m_chips)) chip->setVisible(event->size().width() >= 880);  // in half of a screen they would cover the field
-    m_field->parentWidget()->layout()->activate();
+    fitHead();
     if (m_empty->isVisible()) showEmpty();
     lookOn();
-}
-
-void PaymentsPane::showMissingVotes() {
-    const QString text = isVisible() && m_context.feed->notKnownThen().isEmpty() ? missingVotesText(m_context.feed->view(), m_context.feed->nowHlc()) : QString();
-    if (text != m_missingVotes->text()) m_missingVotes->setText(text);
-    m_missingVotes->setVisible(!text.isEmpty());
 }
 
 void PaymentsPane::letters() {
@@ -372,7 +325,6 @@ void PaymentsPane::showCounts() {
     if (counting) m_count->setText(tr("counting…"));
     else if (exact) m_count->setText(feed::countText(count));
     else m_count->setText(count == 0 ? QStringLiteral("?") : feed::countText(count) + u'+');
-    m_countWords->setText(counting ? QString() : !m_filter.isEmpty() ? (count == 1 ? tr("match") : tr("matches")) : count == 1 ? tr("payment") : tr("payments"));
     // An empty list shows the notice itself. One that is gone within a moment does not move the table.
     m_notice->setText(notice);
     if (notice.isEmpty() || m_model->rowCount() == 0) m_noticeLater.stop(), m_notice->hide();
@@ -395,7 +347,7 @@ QString PaymentsPane::cellFilter(const QModelIndex& index) const {
     const auto t = m_model->transactionAt(index.row());
     if (!t) return {};
     switch (index.column()) {
-        case M::State: return QStringLiteral("state:") + feed::qs(view::state_word(*t));
+        case M::State: return QStringLiteral("state:") + feed::qs(view::word(view::status_of(*t, m_context.feed->nowHlc())));
         case M::Reference: return t->payment && !events::best_reference(*t->payment).empty() ? feed::filterTerm("ref", events::best_reference(*t->payment)) : QStringLiteral("xid:") + feed::qs(t->xid.text());
         case M::XidColumn: return QStringLiteral("xid:") + feed::qs(t->xid.text());
         case M::Parties: return t->payment && !t->payment->debtor.name.empty() ? feed::filterTerm("party", t->payment->debtor.name) : QString();
@@ -411,7 +363,7 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     QMenu menu(this);
     const auto xid = index.isValid() ? m_model->xidAt(index.row()) : base::Xid{};
     if (!xid.empty()) {
-        menu.addAction(widgets::buttonText(tr("Show or hide the timeline here")) + QStringLiteral("\tSpace"), this, &PaymentsPane::timelineToggled);
+        menu.addAction(widgets::buttonText(tr("Switch between the timeline and the charts")) + QStringLiteral("\tSpace"), this, &PaymentsPane::timelineToggled);
         for (const auto& [place, label] : {std::pair{"timeline", tr("Open in the Timeline")}, {"desk", tr("Open on the Desk")}, {"log", tr("Open in the Log")}})
             menu.addAction(label, this, [this, xid, place = QString::fromLatin1(place)] { m_context.navigator->openPayment(place, xid); });
         feed::addCustomerActions(menu, m_context, m_model->transactionAt(index.row()));
@@ -428,6 +380,7 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     }
     menu.addAction(tr("Go to time..."), this, [this] { m_context.navigator->run(QStringLiteral("time.go")); });
     menu.addMenu(m_table->columnsMenu(&menu));
+    menu.addAction(tr("Open in a separate window"), this, &PaymentsPane::tearOffRequested);
     menu.addAction(tr("Copy table as CSV"), this, &PaymentsPane::copyListed);
     menu.addAction(tr("Export all matches..."), this, &PaymentsPane::exportAll);
     if (!m_filter.isEmpty()) {
@@ -440,8 +393,11 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
             pinned << name + u'\t' + m_filter;
             settings.setValue(QStringLiteral("watch/pinned"), pinned);
             addPinned(name, m_filter);
+            fitHead();
         });
     }
+    for (const widgets::Chip* chip : std::as_const(m_chips))
+        if (chip->isHidden()) menu.addAction(theme::glyphIcon(theme::Glyph::Pin), widgets::buttonText(chip->text()), this, [this, chip] { setFilter(chip->property("filter").toString()); });
     menu.exec(pos);
 }
 
@@ -472,15 +428,15 @@ void PaymentsPane::addPinned(const QString& name, const QString& filter) {
     chip->setProperty("filter", filter);
     chip->setObjectName(QStringLiteral("pinned.") + name);
     chip->setToolTip(filter);
-    m_pinned->addWidget(chip);
+    m_head->addLeft(chip);
     m_chips << chip;
     connect(chip, &QAbstractButton::clicked, this, [this, filter](bool on) { setFilter(on ? filter : QString()); });
 }
 
 void PaymentsPane::loadPinned() {
     addPinned(tr("stuck"), QStringLiteral("is:stuck"));
+    addPinned(tr("failed"), QStringLiteral("state:failed,rejected"));
     addPinned(tr("due<1h"), QStringLiteral("due<1h"));
-    addPinned(tr("aborted"), QStringLiteral("state:aborted"));
     for (const QString& line : QSettings().value(QStringLiteral("watch/pinned")).toStringList())
         if (const auto tab = line.indexOf(u'\t'); tab > 0) addPinned(line.left(tab), line.mid(tab + 1));
 }
@@ -508,8 +464,8 @@ void PaymentsPane::showEmpty() {
         m_empty->setText(tr("No payments yet."));
     else if (m_filter.isEmpty())
         m_empty->setText(tr("No payments yet."), m_context.session->faultsAllowed()
-                                                    ? tr("Ctrl+N creates a payment and Ctrl+O imports a file. For test load, run "
-                                                         "\"Generate traffic\" from Ctrl+K.")
+                                                    ? tr("Ctrl+N creates a payment and Ctrl+O imports a file. For test load, "
+                                                         "choose a rate of traffic above the map.")
                                                     : tr("Ctrl+N creates a payment and Ctrl+O imports a file."));
     else if (m_filter == QLatin1String("is:stuck"))
         m_empty->setText(m_context.feed->isPast() ? tr("No payments were stuck.") : tr("No stuck payments."), {}, theme::Glyph::Check);

@@ -10,7 +10,6 @@
 #include "ui/widgets/seldom.h"
 
 class QPushButton;
-class QHBoxLayout;
 
 namespace indoubt::console::feed {
 class FilterHint;
@@ -42,8 +41,8 @@ class PaymentsPane : public QWidget {
     void hideEvent(QHideEvent* event) override;
 
   private:
-    void makeHead();
-    void fillFilterRow(widgets::ListPage& list);
+    void makeHead(widgets::ListPage& list);
+    void fitHead();
     void makeTable();
     void connectTable();
     void applyFilter(const QString& text);
@@ -54,9 +53,7 @@ class PaymentsPane : public QWidget {
     QString whatMayFollow() const;
     void showRemark();
     void arrange();
-    void showColumns();
     void letters();
-    void showMissingVotes();
     void followSelection(bool scroll);
     void showMenu(const QModelIndex& index, QPoint pos);
     void sortBy(int column);
@@ -75,13 +72,11 @@ class PaymentsPane : public QWidget {
     widgets::PaneHead* m_head;
     widgets::FilterField* m_field;
     widgets::DataTable* m_table;
-    widgets::TextLabel *m_count, *m_countWords, *m_notice;
-    widgets::Chip* m_missingVotes;
+    widgets::TextLabel *m_count, *m_notice;
     feed::FilterHint* m_hint;
     QTimer m_noticeLater;
     widgets::EmptyState* m_empty;
-    QPushButton *m_pay, *m_columns, *m_clear, *m_listedNow;
-    QHBoxLayout* m_pinned;
+    QPushButton *m_clear, *m_listedNow;
     QList<widgets::Chip*> m_chips;
     std::unique_ptr<widgets::FilterLanguage> m_language;
     QString m_filter;

@@ -2,35 +2,40 @@
 #include "places/watch/watch_place.h"
 
 #include <QHBoxLayout>
+#include <QMenu>
+#include <QPushButton>
 #include <QResizeEvent>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "alerts/rules/built_in.h"
 #include "feed/filter/cause_filter.h"
+#include "feed/queries/request_reader.h"
 #include "feed/text/cause_words.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/sentences.h"
 #include "places/imports/file_page.h"
 #include "places/imports/file_run.h"
-#include "places/watch/impact_pane.h"
+#include "places/watch/banner.h"
+#include "places/watch/fault_menu.h"
 #include "places/watch/incidents_page.h"
-#include "places/watch/timeline_preview.h"
+#include "places/watch/last_incident.h"
+#include "places/watch/live_timeline.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/labels.h"
 #include "view/fold/causes/rejections.h"
 #include "places/watch/acknowledgements.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/cluster_pane.h"
 #include "places/watch/day_page.h"
-#include "places/watch/flow_pane.h"
 #include "places/watch/payments_pane.h"
 #include "places/watch/rule_words.h"
 #include "places/watch/rules_page.h"
 #include "places/watch/subscriptions_page.h"
-#include "ui/widgets/alert_bar.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
@@ -39,27 +44,20 @@
 namespace indoubt::console::watch {
 
 namespace {
-constexpr int half_least = 648, charts_from = 940;  // Between these widths, the chart is hidden.
-constexpr int column_from = 1100;  // from this width on, the causes have a column of their own
-constexpr int top_height = 300, top_least = 200, list_least = 10 * theme::grid::row + theme::grid::paneHead + theme::grid::filterRow + theme::grid::tableHead + 8;
-constexpr int top_least_with_causes = 240, causes_width = 320, causes_width_small = 296, map_width = 328, map_width_small = 300;
+constexpr int half_least = 648, timeline_from = 940;  // Between these widths, the problems take the place of the timeline.
+constexpr int left_width = 400, left_width_small = 352, top_height = 280, top_least = 240;
 }
 
 WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : Place(context, parent), m_file(file) {
     setObjectName(QStringLiteral("watchPlace"));
     setProperty("leastWidth", half_least);
     m_acknowledgements = new Acknowledgements(context, this);
-    m_alert = new widgets::AlertBar(this);
-    m_alert->setObjectName(QStringLiteral("alertBar"));
-    m_alert->setCalm({});
-    auto* tabs = new widgets::Surface(this);
-    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Alerts"), tr("Incidents"), tr("Rules"), tr("Day"), QString(), QString()}, tabs);
-    m_pages->setObjectName(QStringLiteral("watchPages"));
-    m_pages->setAccessibleName(tr("Watch page"));
-    theme::padded<QHBoxLayout>(tabs, {theme::grid::pad, 2, theme::grid::pad, 2}, 0)->addWidget(m_pages, 0, Qt::AlignLeft);
+    m_requests = new feed::RequestReader(context, this);
+    m_alert = new Banner(context, *m_requests, this);
     auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(makeTabs());
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     outer->addWidget(m_alert);
-    outer->addWidget(tabs);
     m_stack = new QStackedWidget(this);
     m_stack->addWidget(m_overview = makeOverview());
     m_rules = new RulesPage(context, this);
@@ -83,13 +81,17 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
 
     connect(m_causes, &CausesPane::neededHeightChanged, this, &WatchPlace::fitCauses);
     connect(m_causes, &CausesPane::filterWanted, m_payments, &PaymentsPane::setFilter);
-    connect(m_payments, &PaymentsPane::timelineToggled, this, &WatchPlace::toggleTimeline);
-    const auto toggle = [this] {
-        this->context().navigator->open(id());
-        openPage(Payments);
-        toggleTimeline();
-    };
-    context.commands->add(this, {QStringLiteral("watch.timeline"), tr("Show or hide the timeline in Watch"), tr("Space in the list of payments"), {}, theme::Glyph::Timeline, toggle, {}});
+    connect(m_payments, &PaymentsPane::timelineToggled, m_timeline, &LiveTimeline::toggle);
+    connect(m_requests, &feed::RequestReader::changed, this, [this] {
+        m_causes->setRequests(m_requests->requests());
+        showAlert();
+    });
+    connect(m_alert, &Banner::filterWanted, this, [this](const QString& filter) {
+        feed().setLive();  // The banner is about the present.
+        setFilter(filter);
+    });
+    connect(context.session, &feed::Session::personChanged, this, &WatchPlace::showTabs);
+    addOverviewCommands();
     connect(m_payments, &PaymentsPane::tearOffRequested, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
     connect(context.feed, &feed::Feed::secondPassed, this, &WatchPlace::showAlert);
     connect(context.feed, &feed::Feed::counted, this, &WatchPlace::showAlert);
@@ -112,41 +114,73 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     });
 }
 
-QWidget* WatchPlace::makeOverview() {
-    auto* page = new QWidget(this);
-    m_trouble = new QWidget(page);
-    m_causes = new CausesPane(context(), m_trouble);
-    m_impact = new ImpactPane(context(), this, m_trouble);
-    connect(m_impact, &ImpactPane::lastIncidentRead, m_causes, &CausesPane::setLastIncident);
-    auto* troubleRow = theme::tight<QHBoxLayout>(m_trouble);
-    auto* troubleColumn = new QVBoxLayout;
-    troubleColumn->addWidget(m_causes, 1);
-    troubleColumn->addWidget(m_impact);
-    troubleRow->addLayout(troubleColumn);
-    troubleRow->addWidget(new widgets::Rule(Qt::Vertical, false, m_trouble));
-    m_causes->setFixedWidth(causes_width);
+QWidget* WatchPlace::makeTabs() {
+    auto* tabs = new widgets::Surface(this);
+    m_pages = new widgets::SegmentedControl({tr("Overview"), tr("Alerts"), tr("Incidents"), tr("Rules"), tr("Day"), QString(), QString()}, tabs);
+    m_pages->setObjectName(QStringLiteral("watchPages"));
+    m_pages->setAccessibleName(tr("Watch page"));
+    m_nextSteps = widgets::quietButton(tr("Next steps"), tabs);
+    m_nextSteps->setObjectName(QStringLiteral("watch.nextSteps"));
+    connect(m_nextSteps, &QPushButton::clicked, this, [this] {
+        auto* menu = new QMenu(this);
+        menu->setObjectName(QStringLiteral("nextStepsMenu"));
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->setToolTipsVisible(true);
+        for (const char* command : {"open.lab.faults", "drill.stuck", "open.lab.lessons", "cluster.new", "story.begin"}) addCommandEntry(*menu, context(), QLatin1String(command));
+        menu->popup(m_nextSteps->mapToGlobal(m_nextSteps->rect().bottomLeft()));
+    });
+    m_pay = widgets::secondaryButton(tr("New payment..."), tabs, true);
+    m_pay->setObjectName(QStringLiteral("watch.pay"));
+    connect(m_pay, &QPushButton::clicked, this, [this] { context().navigator->run(QStringLiteral("payment.new")); });
+    auto* row = theme::padded<QHBoxLayout>(tabs, {theme::grid::cellPad, 3, theme::grid::cellPad, 3}, 8);
+    row->addWidget(m_pages);
+    row->addStretch();
+    row->addWidget(m_nextSteps);
+    row->addWidget(m_pay);
+    return tabs;
+}
 
-    m_split = new QSplitter(Qt::Vertical, page);
-    m_split->setObjectName(QStringLiteral("watchSplit"));
+void WatchPlace::showTabs() {
+    m_nextSteps->setVisible(context().session->environment() == theme::Environment::Sandbox);
+    feed::allow(m_pay, feed::whyNoOrder(context(), &view::Person::submit), tr("Create a payment, or import a payment file"));
+}
+
+QWidget* WatchPlace::makeOverview() {
+    m_split = new QSplitter(Qt::Vertical, this);
+    m_split->setObjectName(QStringLiteral("watchRows"));
     m_split->setChildrenCollapsible(false);
     m_top = new QWidget(m_split);
-    m_flow = new FlowPane(context(), m_top);
+    m_bottom = new QWidget(m_split);
     m_cluster = new ClusterPane(context(), m_top);
-    m_cluster->setFixedWidth(map_width);
-    auto* row = theme::tight<QHBoxLayout>(m_top);
-    row->addWidget(m_flow, 3);
-    row->addWidget(new widgets::Rule(Qt::Vertical, false, m_top));
-    row->addWidget(m_cluster, 1);
-    m_split->addWidget(m_top);
-    m_split->addWidget(m_payments = new PaymentsPane(context(), this));
+    m_timeline = new LiveTimeline(context(), m_top);
+    m_causes = new CausesPane(context(), m_bottom);
+    m_payments = new PaymentsPane(context(), m_bottom);
+    const auto fill = [](QWidget* holder, QWidget* left, QWidget* right) {
+        auto* row = theme::tight<QHBoxLayout>(holder);
+        row->addWidget(left);
+        row->addWidget(new widgets::Rule(Qt::Vertical, false, holder));
+        row->addWidget(right, 1);
+    };
+    fill(m_top, m_cluster, m_timeline);
+    fill(m_bottom, m_causes, m_payments);
     m_split->setStretchFactor(0, 0);
     m_split->setStretchFactor(1, 1);
-    connect(m_split, &QSplitter::splitterMoved, this, [this] { m_split->setProperty("movedByHand", true); });
+    connect(m_timeline, &LiveTimeline::paymentChanged, m_cluster, &ClusterPane::showPayment);
+    connect(new LastIncident(context(), this), &LastIncident::changed, m_causes, &CausesPane::setLastIncident);
+    return m_split;
+}
 
-    auto* columns = theme::tight<QHBoxLayout>(page);
-    columns->addWidget(m_trouble);
-    columns->addWidget(m_split, 1);
-    return page;
+void WatchPlace::addOverviewCommands() {
+    const auto inOverview = [this](const std::function<void()>& run) {
+        return [this, run] {
+            context().navigator->open(id());
+            openPage(Payments);
+            run();
+        };
+    };
+    const auto whyNoFaults = [this] { return context().session->faultsAllowed() ? feed::whyNotNow(context()) : tr("this cluster does not allow faults"); };
+    context().commands->add(this, {QStringLiteral("watch.timeline"), tr("Switch between the timeline and the charts"), tr("Space in the list of payments"), {}, theme::Glyph::Timeline, inOverview([this] { m_timeline->toggle(); }), {}});
+    context().commands->add(this, {QStringLiteral("open.lab.faults"), tr("Inject fault..."), title(), {}, theme::Glyph::FaultTag, inOverview([this] { m_cluster->showFaultMenu(); }), whyNoFaults});
 }
 
 bool WatchPlace::acknowledged(const view::Cause& cause) { return m_acknowledgements->has(cause); }
@@ -237,23 +271,14 @@ void WatchPlace::showPages() {
     if (!open && page() == File) openPage(Payments);
 }
 
-// What broke comes first. What only payments tell of, a slow node, stands for as long as some wait for it: no line that changes every second.
-std::vector<view::Cause>::iterator WatchPlace::shownFirst(std::vector<view::Cause>& open) const {
-    using Kind = view::Cause::Kind;
-    const auto passing = [](const view::Cause& cause) { return cause.kind == Kind::no_answer || cause.kind == Kind::not_delivered || cause.kind == Kind::lock_wait; };
-    const auto first = std::find_if(open.begin(), open.end(), [&](const auto& cause) { return !passing(cause) || !cause.payments.empty(); });
-    if (first != open.end() && !passing(*first)) {
-        if (first->kind == Kind::rule || !first->payments.empty()) return first;
-        const auto waited = std::find_if(first, open.end(), [&](const auto& cause) { return !passing(cause) && !cause.payments.empty(); });
-        return waited == open.end() ? first : waited;
-    }
-    const auto current = std::find_if(open.begin(), open.end(), [this](const auto& cause) { return feed::keyOf(cause) == m_alerted; });
-    if (current != open.end() && passing(*current) && (!current->payments.empty() || first == open.end())) return current;
-    return first == open.end() ? open.begin() : first;
+void WatchPlace::showAlert() {
+    m_alert->refresh(showProblem());
+    showTabs();
 }
 
 // One alert per cause, by the newest events whatever moment is shown: beside panes that show what was, the bar says that it tells of now.
-void WatchPlace::showAlert() {
+// Returns whether the problem affects customers.
+bool WatchPlace::showProblem() {
     const auto& view = feed().newest();
     const auto& session = *context().session;
     const std::int64_t now = feed().liveHlc();
@@ -264,22 +289,24 @@ void WatchPlace::showAlert() {
         if (acknowledged(cause)) quiet += cause.over() ? 0 : 1;
         else open.push_back(std::move(cause));
     }
-    if (open.empty()) return showCalm(quiet);
-    const auto first = shownFirst(open);
-    std::rotate(open.begin(), first, first + 1);
+    if (open.empty()) {
+        showCalm(quiet);
+        return false;
+    }
     const view::Cause* alerted = &open.front();
     const auto words = feed::headOf(view, *alerted, now, session);
     if (words.key != m_alerted) m_alert->leaveButtons();
     m_alerted = words.key;
     m_causes->setAlerted(m_alerted);
-    const auto showWithImpact = [this](const QString& calm) {
-        const QString impact = m_impact->sentence(), all = feed::withSentenceSpacing((impact + u' ' + calm).trimmed());
-        m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(all) : all, impact.isEmpty() ? theme::Glyph::Check : theme::Glyph::Blocked);
+    const auto showQuietly = [this](const QString& calm) {
+        const QString all = feed::withSentenceSpacing(calm.trimmed());
+        m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(all) : all);
+        return false;
     };
     // It says so until it goes, and there is nothing to press.
     if (alerted->over()) {
         const QString summary = QStringList{words.sentence, words.best, words.remark}.join(u' ');
-        return showWithImpact(summary);
+        return showQuietly(summary);
     }
     const auto onlyAwaitsClosing = [&view](const view::Cause& cause) {
         if (cause.over()) return true;
@@ -289,7 +316,7 @@ void WatchPlace::showAlert() {
                });
     };
     if (std::ranges::all_of(open, onlyAwaitsClosing))
-        return showWithImpact(tr("Every forced outcome agrees with its decision. The cases only need to be closed."));
+        return showQuietly(tr("Every forced outcome agrees with its decision. The cases only need to be closed."));
     const auto count = alerted->payments.size();
     const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waiting"), tr("%1 payments waiting"));
     using Kind = view::Cause::Kind;
@@ -297,16 +324,13 @@ void WatchPlace::showAlert() {
     const bool forced = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic;
     QString told = forced && count > 0 ? feed::counted(count, tr("1 payment"), tr("%1 payments")) : wait;
     if (alerted->kind == view::Cause::Kind::rule || (count == 0 && !alerted->said.empty())) told = words.best;
-    // What customers experience comes first, unless money is wrong.
-    const QString impact = forced ? QString() : m_impact->sentence();
-    const bool repeatsImpact = !impact.isEmpty() && alerted->kind != Kind::rule && alerted->said.empty();
-    told = repeatsImpact ? QString() : feed::ended(told);
+    told = feed::ended(told);
     // The bar cuts off what has no room: what goes on harming people comes first.
     if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are rejected.") + u' ' + told;
     for (const view::NodeFacts& node : feed().hostedNodes())
         if (alerted->kind == Kind::node_down && node.node == alerted->node && !node.problem.empty())
             told += u' ' + tr("Reason: %1.").arg(feed::localized(node.problem));
-    // The Stuck pane names the others.
+    // The Problems pane names the others.
     open.erase(std::remove_if(open.begin() + 1, open.end(), [](const view::Cause& cause) { return cause.over(); }), open.end());
     const auto rules = static_cast<std::uint64_t>(std::count_if(open.begin() + 1, open.end(), [](const auto& cause) { return cause.kind == Kind::rule; }));
     const std::uint64_t causes = open.size() - 1 - rules;
@@ -314,12 +338,12 @@ void WatchPlace::showAlert() {
     if (causes > 0) others << feed::counted(causes, tr("1 other cause"), tr("%1 other causes"));
     if (rules > 0) others << feed::counted(rules, tr("1 alert"), tr("%1 alerts"));
     if (!others.isEmpty()) told += u' ' + tr("Also: %1.").arg(feed::listed(others));
-    if (!impact.isEmpty()) told = words.sentence + u' ' + told;
     told = feed::withSentenceSpacing(told.simplified());
-    const QString lead = impact.isEmpty() ? words.sentence : impact;
+    const QString& lead = words.sentence;
     const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), lead) : feed().isPast() ? tr("Now: %1").arg(lead) : lead;
-    const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
-    m_alert->setText(strong, told, tr("since %1").arg(raised), words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
+    m_alert->setText(strong, told, {}, words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
+    const rules::BuiltInRule* rule = rules::built_in_name(rules::alert_name(*alerted)).rule;
+    return alerted->kind != Kind::heuristic && (count > 0 || rule == nullptr || rule->effect != rules::Effect::none);
 }
 
 QString WatchPlace::alerted() {
@@ -335,8 +359,6 @@ void WatchPlace::showCalm(int quiet) {
     if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});
     QString words = quiet == 0 ? tr("No alerts.") : quiet == 1 ? tr("No new alerts. 1 acknowledged alert is still active.") : tr("No new alerts. %1 acknowledged alerts are still active.").arg(quiet);
     if (const QStringList names = m_acknowledgements->names(); !names.isEmpty()) words = feed::withSentenceSpacing(words + u' ' + tr("Acknowledged by %1.").arg(feed::listed(names)));
-    const QString totals = m_impact->lastTotals();
-    words = feed::withSentenceSpacing(QStringList{m_impact->sentence(totals.isEmpty()), words, totals}.join(u' ').trimmed());
     if (feed().isPast()) {
         words = tr("Now: %1").arg(words);
         const std::int64_t then = feed().nowHlc();
@@ -345,45 +367,28 @@ void WatchPlace::showCalm(int quiet) {
         if (causes.size() == 1) words += u' ' + tr("At %1: %2.").arg(at, feed::headOf(feed().view(), causes.front(), then, *context().session).title);
         else if (!causes.empty()) words += u' ' + tr("At %1: %2, and %3 more.").arg(at, feed::headOf(feed().view(), causes.front(), then, *context().session).title).arg(causes.size() - 1);
     }
-    m_alert->setCalm(words, m_impact->sentence().isEmpty() ? theme::Glyph::Check : theme::Glyph::Blocked);  // A tick would say that all is well.
+    const bool stuck = feed().newest().counters(feed().liveHlc()).stuck > 0;
+    m_alert->setCalm(words, stuck ? theme::Glyph::Blocked : theme::Glyph::Check);  // A tick would say that all is well.
 }
 
-// At the design's width everything has its own; below, charts and map share the loss.
 void WatchPlace::resizeEvent(QResizeEvent* event) {
     Place::resizeEvent(event);
     arrangeOverview();
 }
 
-void WatchPlace::toggleTimeline() {
-    const bool shown = m_preview && !m_preview->isHidden();
-    if (!m_preview) {
-        m_preview = new TimelinePreview(context(), m_top);
-        auto* row = qobject_cast<QHBoxLayout*>(m_top->layout());
-        row->insertWidget(row->indexOf(m_flow), m_preview, 3);
-        connect(m_preview, &TimelinePreview::paymentChanged, m_cluster, &ClusterPane::showPayment);
-        connect(m_preview, &TimelinePreview::closeRequested, this, &WatchPlace::toggleTimeline);
-    }
-    if (shown && m_preview->isAncestorOf(focusWidget())) m_payments->table()->setFocus();
-    m_preview->setVisible(!shown);
-    arrangeOverview();
-}
-
 void WatchPlace::arrangeOverview() {
-    const int width = this->width();
-    const bool preview = m_preview && !m_preview->isHidden();
-    m_cluster->setFixedWidth(width >= 1360 ? map_width : map_width_small);
-    const bool charts = width >= charts_from;
-    m_flow->setVisible(charts && !preview);
-    m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1200 ? causes_width : causes_width_small);
-    const bool column = width >= column_from;
-    QWidget* holder = column ? m_overview : m_top;
-    if (m_trouble->parentWidget() != holder) qobject_cast<QHBoxLayout*>(holder->layout())->insertWidget(0, m_trouble);
-    m_trouble->setVisible(column || !preview);
-    m_impact->setRoomy(column);
+    const bool wide = width() >= timeline_from;
+    const int left = width() >= 1200 ? left_width : left_width_small;
+    m_cluster->setFixedWidth(left);
+    m_timeline->setVisible(wide);
+    m_causes->setFixedWidth(wide ? left : std::max(0, width() - left - 1));
+    QWidget* holder = wide ? m_bottom : m_top;
+    if (m_causes->parentWidget() != holder) qobject_cast<QHBoxLayout*>(holder->layout())->insertWidget(wide ? 0 : 2, m_causes);
+    m_causes->show();
     fitCauses();
-    if (!m_split->property("movedByHand").toBool()) {
+    if (!m_split->property("dividedByHand").toBool()) {
         layout()->activate();
-        const int room = m_stack->height(), top = std::clamp(room - list_least, top_least, top_height);
+        const int room = m_stack->height(), top = std::clamp(room * 2 / 5, top_height, top_height + 80);
         m_split->setSizes({top, room - top});
     }
     m_top->layout()->activate();  // now: the next turn of the event loop comes after the picture
@@ -392,9 +397,8 @@ void WatchPlace::arrangeOverview() {
 // In a narrow window, the upper panes grow to show every cause, but leave room for the payments.
 void WatchPlace::fitCauses() {
     constexpr int max_percent = 55;
-    const int withCauses = std::max(top_least_with_causes, std::min(m_causes->neededHeight(), height() * max_percent / 100));
-    const int forTimeline = m_preview && !m_preview->isHidden() ? m_preview->minimumSizeHint().height() : 0;
-    m_top->setMinimumHeight(std::max(forTimeline, m_trouble->parentWidget() == m_top ? withCauses : top_least));
+    const bool withCauses = m_causes->parentWidget() == m_top;
+    m_top->setMinimumHeight(withCauses ? std::max(top_least, std::min(m_causes->neededHeight(), height() * max_percent / 100)) : top_height);
 }
 
 void WatchPlace::activate() {
@@ -405,7 +409,7 @@ void WatchPlace::activate() {
     if (page() == Rules || page() == Alerts) return m_rules->refresh();
     if (page() == Subscriptions) return m_subscriptions->refresh();
     m_causes->refresh();
-    m_flow->refresh();
+    m_timeline->refresh();
     m_cluster->refresh();
 }
 
@@ -427,7 +431,7 @@ QList<QWidget*> WatchPlace::regions() const {
     if (page() == Incidents) return QList<QWidget*>{m_pages} + m_incidents->regions();
     if (page() == Rules || page() == Alerts) return QList<QWidget*>{m_pages} + m_rules->regions();
     if (page() == Subscriptions) return QList<QWidget*>{m_pages} + m_subscriptions->regions();
-    return {m_causes, m_preview && !m_preview->isHidden() ? m_preview->canvas() : m_flow, m_cluster->map(), m_payments->table()};
+    return {m_causes, m_payments->table(), m_cluster->map(), m_timeline->region()};
 }
 
 }  // namespace indoubt::console::watch

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watch: what is wrong, by cause; how payments flow; the cluster; the live list. Alerts, incidents, rules and an open payment file
-// are further pages. The alert bar stands above all of them.
+// Watch: the cluster map, a running timeline, the problems and the live list. Alerts, incidents, rules and an open payment file are
+// further pages. The banner stands above all of them.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
+class QPushButton;
 class QSplitter;
 class QStackedWidget;
+
+namespace indoubt::console::feed {
+class RequestReader;
+}
 
 namespace indoubt::console::imports {
 class FilePage;
@@ -16,16 +21,15 @@ class FileRun;
 namespace indoubt::console::watch {
 
 class Acknowledgements;
+class Banner;
 class CausesPane;
 class ClusterPane;
 class DayPage;
-class FlowPane;
-class ImpactPane;
 class IncidentsPage;
+class LiveTimeline;
 class PaymentsPane;
 class RulesPage;
 class SubscriptionsPage;
-class TimelinePreview;
 
 class WatchPlace : public feed::Place {
     Q_OBJECT
@@ -39,6 +43,7 @@ class WatchPlace : public feed::Place {
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
     PaymentsPane* payments() const { return m_payments; }
+    const feed::RequestReader& requests() const { return *m_requests; }
     QString alerted();  // the key of the cause that the alert bar names now; empty: none that nobody has acknowledged
 
     bool acknowledged(const view::Cause& cause);
@@ -53,28 +58,30 @@ class WatchPlace : public feed::Place {
   private:
     void showAlert();
     void showCalm(int quiet);
-    std::vector<view::Cause>::iterator shownFirst(std::vector<view::Cause>& open) const;
+    bool showProblem();
+    QWidget* makeTabs();
+    void showTabs();
+    void addOverviewCommands();
     void showPages();
     void fitCauses();
     void arrangeOverview();
-    void toggleTimeline();
     QWidget* makeOverview();
     void addRules();
     void addDayCommand();
     void addSubscriptions();
     QWidget* widgetOf(Page page);
-    widgets::AlertBar* m_alert;
+    feed::RequestReader* m_requests;
+    Banner* m_alert;
+    QPushButton *m_pay, *m_nextSteps;
     widgets::SegmentedControl* m_pages;
     QStackedWidget* m_stack;
     imports::FileRun* m_file;
     imports::FilePage* m_filePage = nullptr;
     CausesPane* m_causes;
-    ImpactPane* m_impact;
-    QWidget *m_overview, *m_trouble, *m_top;  // the first page, its causes with their impact, and its chart with the map
+    QWidget *m_overview, *m_top, *m_bottom;  // the first page and its two rows
     QSplitter* m_split;
     IncidentsPage* m_incidents = nullptr;
-    FlowPane* m_flow;
-    TimelinePreview* m_preview = nullptr;  // created when it is first shown
+    LiveTimeline* m_timeline;
     ClusterPane* m_cluster;
     PaymentsPane* m_payments;
     RulesPage* m_rules;

@@ -5,6 +5,7 @@
 
 #include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
+#include "feed/actions/traffic.h"
 #include "feed/text/wording.h"
 #include "shell/tour/story.h"
 
@@ -22,6 +23,7 @@ Drill::Drill(const feed::Context& context, QObject* parent) : QObject(parent), m
 void Drill::begin() {
     const auto accounts = storyAccounts(m_context.feed->newest());
     if (!accounts) return;
+    m_context.traffic->setRate(0);  // Its payments would trigger the fault.
     struct Begun {
         base::Xid xid;
         int number;

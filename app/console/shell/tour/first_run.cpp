@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "client/api/operator_client.h"
+#include "feed/actions/traffic.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/wording.h"
 #include "shell/frame/place_stack.h"
@@ -153,7 +154,11 @@ void FirstRun::leave() {
     const bool early = unfinished();
     const bool here = m_places->current() == m_page->id();
     end();
-    if (here) m_context.navigator->open(QStringLiteral("watch"));
+    if (here) {  // Watch has something to show, and follows it.
+        m_context.selection->selectPayment({});
+        m_context.traffic->setRate(1);
+        m_context.navigator->open(QStringLiteral("watch"));
+    }
     if (early) m_context.navigator->say(tr("To start the tour again, press Ctrl+K and type \"tour\"."));
 }
 
@@ -174,6 +179,7 @@ bool FirstRun::givesWay() const {
 bool FirstRun::done() { return QSettings().value(storyKey, false).toBool(); }
 
 void FirstRun::begin() {
+    m_context.traffic->setRate(0);  // Its payments would trigger the tour's fault.
     m_active = true;
     m_good = m_bad = {};
     m_crashing = m_chosen = m_startedAgain = false;
@@ -340,11 +346,9 @@ void FirstRun::follow() {
 
 void FirstRun::openDoor(const QString& door) {
     if (door == QLatin1String("cluster")) return m_context.navigator->run(QStringLiteral("cluster.new"));  // the story stays here
+    if (door == QLatin1String("traffic")) return leave();
     end();
-    if (door == QLatin1String("traffic")) {
-        m_context.navigator->run(QStringLiteral("traffic.morning"));
-        m_context.navigator->open(QStringLiteral("watch"));
-    } else if (door == QLatin1String("settle")) {
+    if (door == QLatin1String("settle")) {
         m_context.navigator->run(QStringLiteral("drill.stuck"));
         m_context.navigator->open(QStringLiteral("desk"));
     } else {

@@ -324,7 +324,7 @@ QWidget* StoryCard::doors() {
     const struct {
         theme::Glyph glyph;
         QString title, words, id;
-    } doors[] = {{theme::Glyph::Watch, tr("Operators: monitor live traffic"), tr("Generate 2,000 payments"), QStringLiteral("traffic")},
+    } doors[] = {{theme::Glyph::Watch, tr("Operators: monitor live traffic"), tr("Watch payments and inject a fault"), QStringLiteral("traffic")},
                  {theme::Glyph::Desk, tr("Support: resolve a stuck payment"), tr("Practise recovery after a coordinator crash"), QStringLiteral("settle")},
                  {theme::Glyph::Lab, tr("Trainers: open the lessons"), tr("Step through commit protocols in the Lab"), QStringLiteral("lesson")},
                  {theme::Glyph::Money, tr("Create your own cluster"), tr("Your banks, accounts and colleagues"), QStringLiteral("cluster")}};

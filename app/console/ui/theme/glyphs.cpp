@@ -115,12 +115,6 @@ void line(QPainter& p, const QPainterPath& path, const QColor& colour, qreal wid
     p.drawPath(path);
 }
 
-void voteSquare(QPainter& p, const QColor& edge, const QColor& fill) {
-    p.setPen(QPen(edge, 1.5));
-    p.setBrush(fill.isValid() ? QBrush(fill) : QBrush(Qt::NoBrush));
-    p.drawRoundedRect(QRectF(1.75, 1.75, 12.5, 12.5), 2.6, 2.6);
-}
-
 void triangle(QPainter& p, std::initializer_list<QPointF> points, const QColor& colour) { p.fillPath(polygon(points), colour); }
 
 void paintState(QPainter& p, Glyph glyph, const Tokens& t) {
@@ -170,55 +164,11 @@ void paintState(QPainter& p, Glyph glyph, const Tokens& t) {
     }
 }
 
-// A solid frame: the coordinator has the vote. A broken one: it lacks it. None: that is unknown.
-void missingSquare(QPainter& p, const Tokens& t) {
-    p.fillRect(QRectF(1, 1, 14, 14), t.inDoubtTint);
-    line(p, pathFrom("M1 5V1H5M11 1H15V5M15 11V15H11M5 15H1V11"), t.inDoubt, 2);
-}
-
 void paintVote(QPainter& p, Glyph glyph, const Tokens& t) {
-    const Shapes& s = shapes();
-    const bool missing = glyph == Glyph::VoteYesMissing || glyph == Glyph::VoteNoMissing || glyph == Glyph::VoteReadOnlyMissing;
-    if (missing) missingSquare(p, t);
-    if (glyph == Glyph::VoteYes || glyph == Glyph::VoteReadOnly) voteSquare(p, t.active, t.activeTint);
-    if (glyph == Glyph::VoteNo) voteSquare(p, t.aborted, {});
-    switch (glyph) {
-        case Glyph::VoteYes:
-        case Glyph::VoteYesCast:
-        case Glyph::VoteYesMissing:
-            line(p, s.tick, missing ? t.inDoubt : t.active, 1.8);
-            return;
-        case Glyph::VoteNo:
-        case Glyph::VoteNoCast:
-        case Glyph::VoteNoMissing:
-            line(p, pathFrom("M5.2 5.2L10.8 10.8M10.8 5.2L5.2 10.8"), missing ? t.inDoubt : t.aborted, 1.8);
-            return;
-        case Glyph::VoteReadOnly:
-        case Glyph::VoteReadOnlyCast:
-        case Glyph::VoteReadOnlyMissing:
-            line(p, s.letterR, missing ? t.inDoubt : t.active, 1.6);
-            return;
-        case Glyph::VoteUnknown:
-            line(p, pathFrom("M5.2 5.6C5.2 2.4 10.8 2.4 10.8 5.6C10.8 7.6 8 7.6 8 10M8 12.8V13"), t.text, 1.7);
-            return;
-        case Glyph::VoteNotCast:
-            line(p, pathFrom("M4.5 8H11.5"), t.muted, 1.5);
-            return;
-        case Glyph::VotePending: {
-            QPen pen(t.muted, 1.2);
-            pen.setCapStyle(Qt::FlatCap);
-            pen.setDashPattern({1.25, 1.67});
-            p.setPen(pen);
-            p.setBrush(Qt::NoBrush);
-            p.drawRoundedRect(QRectF(1.75, 1.75, 12.5, 12.5), 2.6, 2.6);
-            return;
-        }
-        case Glyph::VoteNotEnrolled:
-            p.fillRect(QRectF(7.25, 7.25, 1.5, 1.5), t.muted);
-            return;
-        default:
-            return;
-    }
+    if (glyph == Glyph::VoteYes) line(p, shapes().tick, t.active, 1.8);
+    if (glyph == Glyph::VoteNo) line(p, pathFrom("M4.5 4.5L11.5 11.5M11.5 4.5L4.5 11.5"), t.aborted, 1.8);
+    if (glyph == Glyph::VoteReadOnly) line(p, shapes().letterR, t.active, 1.6);
+    if (glyph == Glyph::VotePending) line(p, pathFrom("M3.5 8H3.6M8 8H8.1M12.4 8H12.5"), t.muted, 2);
 }
 
 // True when the sign was one of these.
@@ -341,7 +291,7 @@ void paintGlyph(QPainter& painter, Glyph glyph, const QRectF& box, const Tokens&
     painter.scale(box.width() / side, box.height() / side);
     if (glyph <= Glyph::Damage) {
         paintState(painter, glyph, tokens);
-    } else if (glyph <= Glyph::VoteNotEnrolled) {
+    } else if (glyph <= Glyph::VotePending) {
         paintVote(painter, glyph, tokens);
     } else if (!paintMark(painter, glyph, tokens, text, muted)) {
         const bool strong = glyph == Glyph::Check;

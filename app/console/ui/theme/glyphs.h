@@ -16,9 +16,8 @@ enum class Glyph {
     None,
     // states
     Active, Preparing, InDoubt, Blocked, Committing, Committed, Aborting, Aborted, Heuristic, Damage,
-    // votes
-    VoteYes, VoteNo, VoteReadOnly, VoteYesCast, VoteNoCast, VoteReadOnlyCast, VoteYesMissing, VoteNoMissing, VoteReadOnlyMissing,
-    VoteUnknown, VoteNotCast, VotePending, VoteNotEnrolled,
+    // beside a sentence about a vote; the vote itself is a word (vote_marks.h)
+    VoteYes, VoteNo, VoteReadOnly, VotePending,
     // marks
     Durable, Syncing, LazyWrite, Crash, Restart, Suspended, HeldBack, Lock, Lost, Undetermined, FaultTag,
     Check, Bell, Clock, Send, Receive, Partition, Person, Dot,

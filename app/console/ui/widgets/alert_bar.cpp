@@ -119,33 +119,35 @@ QSize AlertBar::sizeHint() const { return {800, grid::alert}; }
 void AlertBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const theme::Tokens& t = theme::tokensOf(this);
-    if (m_calm) {
-        p.fillRect(rect(), t.surface);
-        p.fillRect(QRect(0, height() - 1, width(), 1), t.border);
-        if (m_words.isEmpty()) return;
-        theme::paintGlyph(p, m_glyph, QRectF(16, (height() - 17) / 2.0, 16, 16), t, t.muted);
-        p.setPen(t.muted);
-        p.setFont(theme::font(TextRole::Body));
-        const int room = calmRoom();
-        theme::drawTabular(p, QRectF(44, 0, room, height() - 1), Qt::AlignVCenter | Qt::AlignLeft,
-                           theme::elidedTabular(p.font(), m_words, room));
-        return;
+    paintFrame(p, m_calm ? Level::Calm : Level::Critical);
+    if (m_calm && m_words.isEmpty()) return;
+    theme::paintGlyph(p, m_glyph, QRectF(16, (height() - 17) / 2.0, 16, 16), t, m_calm ? t.muted : QColor());
+    paintWords(p, QRect(44, 0, wordsEnd() - 44, height() - 1));
+}
+
+int AlertBar::wordsEnd() const {
+    return (m_remark->isVisible() ? m_remark->x() : !m_acknowledge->isHidden() ? m_acknowledge->x() : m_control && !m_control->isHidden() ? m_control->x() : width()) - 12;
+}
+
+void AlertBar::paintFrame(QPainter& p, Level level) const {
+    const theme::Tokens& t = theme::tokensOf(this);
+    const QColor edge = level == Level::Critical ? t.blocked : level == Level::Warning ? t.inDoubt : t.border;
+    p.fillRect(rect(), level == Level::Critical ? t.blockedTint : level == Level::Warning ? t.inDoubtTint : t.surface);
+    if (level != Level::Calm) p.fillRect(QRect(0, 0, 3, height()), edge);
+    p.fillRect(QRect(0, height() - 1, width(), 1), edge);
+}
+
+void AlertBar::paintWords(QPainter& p, QRect room) const {
+    const theme::Tokens& t = theme::tokensOf(this);
+    p.setPen(m_calm ? t.muted : t.text);
+    if (!m_calm) {
+        p.setFont(theme::font(TextRole::Strong));
+        const QString strong = theme::elidedTabular(p.font(), m_strong, room.width());
+        theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignLeft, strong);
+        room.setLeft(room.left() + static_cast<int>(theme::tabularWidth(p.font(), strong)) + 6);
     }
-    p.fillRect(rect(), t.blockedTint);
-    p.fillRect(QRect(0, 0, 3, height()), t.blocked);
-    p.fillRect(QRect(0, height() - 1, width(), 1), t.blocked);
-    theme::paintGlyph(p, m_glyph, QRectF(16, (height() - 17) / 2.0, 16, 16), t);
-    const int end = (m_remark->isVisible() ? m_remark->x() : !m_acknowledge->isHidden() ? m_acknowledge->x() : m_control && !m_control->isHidden() ? m_control->x() : width()) - 12;
-    QRect room(44, 0, end - 44, height() - 1);
-    p.setPen(t.text);
-    p.setFont(theme::font(TextRole::Strong));
-    const QString strong = theme::elidedTabular(p.font(), m_strong, room.width());
-    theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignLeft, strong);
-    room.setLeft(room.left() + static_cast<int>(theme::tabularWidth(p.font(), strong)) + 6);
     p.setFont(theme::font(TextRole::Body));
-    if (room.width() > 20)
-        theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignLeft,
-                           theme::elidedTabular(p.font(), m_words, room.width()));
+    if (room.width() > 20) theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignLeft, theme::elidedTabular(p.font(), m_words, room.width()));
 }
 
 namespace {

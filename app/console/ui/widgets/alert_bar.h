@@ -38,6 +38,11 @@ class AlertBar : public QWidget {
   protected:
     void paintEvent(QPaintEvent*) override;
     void resizeEvent(QResizeEvent*) override;
+    enum class Level { Calm, Warning, Critical };
+    void paintFrame(QPainter& painter, Level level) const;
+    void paintWords(QPainter& painter, QRect room) const;
+    int wordsEnd() const;  // where the controls begin
+    const QString& strongText() const { return m_strong; }
 
   private:
     void makeRoom();

@@ -117,4 +117,23 @@ void FaultChip::paintEvent(QPaintEvent*) {
     theme::drawFaultTag(p, theme::tokensOf(this), QPointF(0, 1), m_text);
 }
 
+FaultTag::FaultTag(const QString& text, QWidget* parent) : QAbstractButton(parent) {
+    setText(text);
+    setAccessibleName(tr("Remove the fault: %1").arg(text));
+    setCursor(Qt::PointingHandCursor);
+    setFocusPolicy(Qt::TabFocus);
+    setProperty("indoubtRing", true);
+}
+
+static QString withRoomForCross(const QString& text) { return text + QString(5, u' '); }
+
+QSize FaultTag::sizeHint() const { return {static_cast<int>(std::ceil(theme::faultTagSize(withRoomForCross(text())).width())), grid::minimumTarget}; }
+
+void FaultTag::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const theme::Tokens& t = theme::tokensOf(this);
+    const QRectF box = theme::drawFaultTag(p, t, QPointF(0, 3), withRoomForCross(text()));
+    if (isEnabled()) theme::paintGlyph(p, theme::Glyph::Close, QRectF(box.right() - 17, box.center().y() - 7, 14, 14), t);
+}
+
 }  // namespace indoubt::console::widgets

@@ -61,4 +61,15 @@ class FaultChip : public QWidget {
     QString m_text;
 };
 
+// The same with a cross. A click removes the fault.
+class FaultTag : public QAbstractButton {
+    Q_OBJECT
+  public:
+    FaultTag(const QString& text, QWidget* parent);
+    QSize sizeHint() const override;
+
+  protected:
+    void paintEvent(QPaintEvent*) override;
+};
+
 }  // namespace indoubt::console::widgets

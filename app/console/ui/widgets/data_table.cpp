@@ -57,21 +57,12 @@ void TableHead::paintSection(QPainter* painter, const QRect& rect, int section) 
         if (const auto* amounts = qobject_cast<const AmountDelegate*>(table->itemDelegateForColumn(section));
             amounts != nullptr && amounts->hasCurrency())
             cell.setRight(cell.right() - amountBehind);
-    if (const auto letters = m_letters.constFind(section); letters != m_letters.constEnd()) {
-        int x = cell.left();
-        const QFont usual = painter->font();
-        for (const QString& letter : *letters) {
-            // Two of them are drawn narrower, as on a plate, before an edge cuts them.
-            constexpr int room = VotesDelegate::pitch - 1;
-            const int width = QFontMetrics(usual).horizontalAdvance(letter);
-            QFont narrow = usual;
-            if (width > room) narrow.setStretch(100 * room / width);
-            painter->setFont(narrow);
-            painter->drawText(QRect(x, cell.top(), 14, cell.height()), Qt::AlignCenter | Qt::TextDontClip, letter);
-            x += VotesDelegate::pitch;
+    if (const QStringList letters = m_letters.value(section); !letters.isEmpty() && letters.size() <= VotesDelegate::columnsMost) {
+        QRect place(rect.left() + grid::unit, cell.top(), VotesDelegate::pitch, cell.height());
+        for (const QString& letter : letters) {
+            painter->drawText(place, Qt::AlignCenter, letter);
+            place.translate(VotesDelegate::pitch, 0);
         }
-        painter->setFont(usual);
-        painter->drawText(QRect(x + VotesDelegate::decisionRoom, cell.top(), VotesDelegate::acksRoom + grid::cellPad, cell.height()), Qt::AlignLeft | Qt::AlignVCenter, QStringLiteral("ACK"));
         return;
     }
     if (model() == nullptr) return;

@@ -245,25 +245,19 @@ void VotesDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyle
         return;
     }
     const auto shown = value.value<Votes>();
-    int x = cell.left();
-    for (const theme::Glyph vote : shown.votes) {
-        // A vote that does not fit is not cut in half: the sixteen-node cluster widens the column.
-        if (x + 14 > cell.right() + grid::cellPad) return;
-        theme::stampGlyph(painter, vote, QRect(x, cell.center().y() - 6, 14, 14), tokens);
-        x += pitch;
+    if (shown.votes.size() > columnsMost) {
+        painter.setFont(theme::font(theme::TextRole::Small));
+        painter.setPen(tokens.text);
+        return theme::drawTabular(painter, cell, Qt::AlignLeft | Qt::AlignVCenter, theme::elidedTabular(painter.font(), shown.summary, cell.width()));
     }
-    if (shown.decision == theme::Glyph::None) return;
-    theme::stampGlyph(painter, shown.decision, QRect(x + 3, cell.center().y() - 6, 14, 14), tokens);
-    const QRect acks(x + decisionRoom, cell.top(), cell.right() + grid::cellPad - x - decisionRoom, cell.height());
-    painter.setFont(theme::font(theme::TextRole::Axis));
-    painter.setPen(tokens.muted);
-    const bool letters = std::ranges::all_of(shown.acknowledged, [](const QString& name) { return name.size() == 1; });
-    const QString names = shown.acknowledged.join(letters ? QString() : QStringLiteral(" "));
-    const bool fits = theme::tabularWidth(theme::font(theme::TextRole::Axis), names) <= acks.width();
-    theme::drawTabular(painter, acks, Qt::AlignLeft | Qt::AlignVCenter, fits ? names : QStringLiteral("×%1").arg(shown.acknowledged.size()));
+    QPointF centre(option.rect.left() + (grid::unit + pitch / 2.0), QRectF(cell).center().y());
+    for (const theme::VoteMark vote : shown.votes) {
+        theme::paintVoteMark(painter, vote, centre, tokens);
+        centre.rx() += pitch;
+    }
 }
 
-int VotesDelegate::widthFor(int participants) { return participants * pitch + decisionRoom + acksRoom + 2 * grid::cellPad; }
+int VotesDelegate::widthFor(int participants) { return participants > columnsMost ? 164 : participants * pitch + 2 * grid::unit; }
 
 void PlateDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index,
                               const theme::Tokens& tokens) const {

@@ -59,13 +59,12 @@ class AmountDelegate : public RowDelegate {
     bool m_currency, m_zeroAsDigit, m_sign, m_aligned = false;
 };
 
-// VotesRole: one sign per participant, 18 px apart, then the decision and who has acknowledged it. The head paints the letters at the same
-// places (`setLetters`).
+// VotesRole: one word per participant. The head paints the letters at the same places (`setLetters`).
 class VotesDelegate : public RowDelegate {
     Q_OBJECT
   public:
     using RowDelegate::RowDelegate;
-    static constexpr int pitch = 18, decisionRoom = 22, acksRoom = 28;
+    static constexpr int pitch = 36, columnsMost = 5;
     static int widthFor(int participants);
 
   protected:

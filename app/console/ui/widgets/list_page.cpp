@@ -31,8 +31,11 @@ ListPage::ListPage(const Description& description, DataTable* table, QWidget* pa
     m_filterRow = layOutFilterRow(row);
     m_filterRow->setSpacing(8);
     m_filterRow->addWidget(m_field, 3);
-    m_layout->addWidget(row);
-    m_layout->addWidget(new Rule(Qt::Horizontal, false, this));
+    auto* above = new QWidget(this);
+    auto* lines = theme::tight<QVBoxLayout>(above);
+    lines->addWidget(row);
+    lines->addWidget(new Rule(Qt::Horizontal, false, this));
+    m_layout->addWidget(above);
     m_layout->addWidget(m_table, 1);
 }
 
@@ -43,6 +46,12 @@ QPushButton* ListPage::addExport(const char* name, const QString& tooltip, const
     connect(button, &QPushButton::clicked, this, save);
     m_filterRow->addWidget(button);
     return button;
+}
+
+void ListPage::moveFieldTo(PaneHead* head) {
+    m_layout->itemAt(0)->widget()->hide();
+    m_field->setFixedHeight(theme::grid::buttonCompact + 2);
+    head->addLeft(m_field);
 }
 
 void ListPage::addAbove(QWidget* widget) { m_layout->insertWidget(m_layout->indexOf(m_table), widget); }

@@ -44,7 +44,8 @@ class ListPage : public Surface {
     QHBoxLayout* filterRow() const { return m_filterRow; }  // for controls to the right of the field
 
     QPushButton* addExport(const char* name, const QString& tooltip, const std::function<void()>& save);
-    void addAbove(QWidget* widget);  // between the filter row and the table
+    void moveFieldTo(PaneHead* head);  // This hides the filter row.
+    void addAbove(QWidget* widget);    // between the filter row and the table
     void addBelow(QWidget* widget);
 
   private:

@@ -8,6 +8,7 @@
 #include <Qt>
 
 #include "ui/theme/glyphs.h"
+#include "ui/theme/vote_marks.h"
 
 namespace indoubt::console::widgets {
 
@@ -31,9 +32,8 @@ enum class Tone { Text, Muted, Reference, Strong, Mono, MonoMuted, Small, SmallM
 enum class RowTint { None, Marked, Blocked, Sum };  // Marked: selection fill without the edge; Sum: panel fill, 500
 
 struct Votes {
-    QList<theme::Glyph> votes;  // one per participant column, in lane order
-    theme::Glyph decision = theme::Glyph::None;
-    QStringList acknowledged = {};  // the letters of those participants
+    QList<theme::VoteMark> votes;  // one per participant column, in lane order
+    QString summary = {};          // shown instead if there are too many participants for a column each
 };
 
 }  // namespace indoubt::console::widgets

@@ -143,7 +143,6 @@ class LabProtocolsTest : public QObject {
         auto* pages = m_place->findChild<widgets::SegmentedControl*>(QStringLiteral("labPages"));
         pages->setFocus();
         QTest::keyClick(pages, Qt::Key_Right);
-        QTest::keyClick(pages, Qt::Key_Right);
         QCOMPARE(pages->currentIndex(), int(lab::LabPlace::Protocols));
         auto* page = m_place->findChild<lab::ProtocolPage*>();
         QVERIFY(page->isVisible());

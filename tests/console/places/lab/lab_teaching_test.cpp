@@ -40,8 +40,7 @@ class LabTeachingTest : public QObject {
         file.write(text);
     }
     static void chooseProtocol(Console& ui, const char* protocol) {
-        ui.context().navigator->run(QStringLiteral("open.lab.faults"));
-        QVERIFY(ui.press(QStringLiteral("lab.changeProtocol")));
+        QVERIFY(ui.chooseOnMap("injectFault", "sandbox.protocol"));
         QComboBox* choice = nullptr;
         QTRY_VERIFY((choice = ui.find<QComboBox>(QStringLiteral("sandbox.choice"))));
         QCOMPARE(choice->findData(QStringLiteral("x-majority-2pc")), -1);
@@ -189,7 +188,6 @@ steps { pay { reference: "P1" currency: "EUR"
     void the_sandbox_restarts_with_another_protocol_and_keeps_the_data_of_each() {
         Console ui(false);
         QVERIFY(ui.untilLive());
-        ui.context().navigator->run(QStringLiteral("open.lab.faults"));
         QVERIFY(ui.pay(QStringLiteral("FIRST")));
         QTRY_COMPARE(references(ui), QStringList{"FIRST 2pc-pa"});
         for (const char* protocol : {"paxos-commit", "raft-2pc"}) {

@@ -310,7 +310,6 @@ class LogAuditTest : public QObject {
     void manual_payments_name_their_user_and_generated_ones_do_not() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QVERIFY(console.pay(QStringLiteral("INV-8")));
         console.context().navigator->run(QStringLiteral("log.audit"));
         QTRY_VERIFY(console.find<QTableView>(auditTable));

@@ -122,7 +122,7 @@ void TimelineSceneTest::a_committed_payment_shows_its_votes_bars_and_bands() {
     QCOMPARE(scene.lanes[0].word, QStringLiteral("COMMIT"));
     QCOMPARE(scene.lanes[1].name, QStringLiteral("Hafenbank"));
     QCOMPARE(scene.lanes[1].amount, QStringLiteral("120.00"));
-    for (std::size_t lane = 1; lane < 4; ++lane) QCOMPARE(scene.lanes[lane].sign, theme::Glyph::VoteYes);
+    for (std::size_t lane = 1; lane < 4; ++lane) QCOMPARE(scene.lanes[lane].vote, theme::VoteMark::Yes);
     const auto spans = [&](SceneSpan::Kind kind) {
         return std::count_if(scene.spans.begin(), scene.spans.end(), [&](const SceneSpan& span) { return span.kind == kind; });
     };

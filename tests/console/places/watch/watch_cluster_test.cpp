@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cluster as Watch's map and the Lab's list show it: who is up, down, suspended or cut off, since when, and with what figures.
+// The cluster as Watch's map shows it: who is up, down, suspended or cut off, since when, and with what figures.
 #include <QRegularExpression>
-#include <QTableView>
+#include <QHelpEvent>
+#include <QToolTip>
 
 #include "console/places/timeline/timeline_scenes.h"
 #include "console/support/painted_text.h"
 #include "feed/text/cause_words.h"
-#include "places/lab/nodes_pane.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "view/script.h"
@@ -45,17 +45,14 @@ class WatchClusterTest : public QObject {
         pane.refresh();
         return pane.map()->asText().split(QStringLiteral("; "));
     }
-    static QStringList list(tests::Surroundings& s) {
-        lab::NodesPane pane(s.context(), nullptr);
+    static QString details(tests::Surroundings& s, base::NodeId node) {
+        watch::ClusterPane pane(s.context());
+        pane.resize(400, 280);
+        pane.show();
         pane.refresh();
-        QStringList rows;
-        const auto* model = pane.findChild<QTableView*>(QStringLiteral("labNodesTable"))->model();
-        for (int row = 0; row < model->rowCount(); ++row) {
-            QStringList cells;
-            for (int column = 0; column < model->columnCount(); ++column) cells << model->index(row, column).data().toString();
-            rows << cells.join(QStringLiteral(" | "));
-        }
-        return rows;
+        QHelpEvent help(QEvent::ToolTip, pane.map()->nodeRect(node).center(), {});
+        QCoreApplication::sendEvent(pane.map(), &help);
+        return QToolTip::text();
     }
 
     // From now on the cluster has these managers too.
@@ -83,10 +80,7 @@ class WatchClusterTest : public QObject {
         QCOMPARE(nodes.size(), 4);
         QCOMPARE(nodes[0], QStringLiteral("T Coordinator: 1 started/s, fsync 900 µs"));  // three within five seconds
         QCOMPARE(nodes[1], QStringLiteral("A Hafenbank: 1 lock held, fsync 900 µs"));
-        const auto rows = list(s);
-        QCOMPARE(rows.size(), 4);
-        QVERIFY2(rows[0].startsWith(QStringLiteral("T | Coordinator | up | 1 | ")) && rows[0].endsWith(QStringLiteral(" | 0")), qPrintable(rows[0]));
-        QCOMPARE(rows[2], QStringLiteral("B | Banque du Lac | up | 1 | %1 | 1").arg(script.lsn[script.B]));
+        QVERIFY2(details(s, script.B).contains(QStringLiteral("Incarnation 1, %1 log records, 1 in doubt").arg(script.lsn[script.B])), qPrintable(details(s, script.B)));
     }
 
     void a_node_that_is_down_says_since_when_and_a_suspended_one_too() {
@@ -101,10 +95,6 @@ class WatchClusterTest : public QObject {
         static const QRegularExpression down(QStringLiteral("^T Coordinator: down 41 s, seen .*\\d\\d:14:10\\.\\d$"));
         QVERIFY2(down.match(nodes[0]).hasMatch(), qPrintable(nodes[0]));
         QCOMPARE(nodes[2], QStringLiteral("B Banque du Lac: suspended 41 s, 1 lock held"));
-        const auto rows = list(s);
-        QVERIFY2(rows[0].startsWith(QStringLiteral("T | Coordinator | down | 1 |")), qPrintable(rows[0]));
-        QVERIFY2(rows[2].startsWith(QStringLiteral("B | Banque du Lac | suspended | 1 |")), qPrintable(rows[2]));
-        QVERIFY2(rows[1].startsWith(QStringLiteral("A | Hafenbank | up | 1 |")), qPrintable(rows[1]));
 
         // Back in its second life, and up.
         script.restart(script.T);
@@ -112,8 +102,8 @@ class WatchClusterTest : public QObject {
         tests::Surroundings later;
         showAt(later, script);
         QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: 0 started/s")), qPrintable(map(later)[0]));
-        QVERIFY2(list(later)[0].startsWith(QStringLiteral("T | Coordinator | up | 2 |")), qPrintable(list(later)[0]));
-        QVERIFY2(list(later)[2].startsWith(QStringLiteral("B | Banque du Lac | up | 1 |")), qPrintable(list(later)[2]));
+        QVERIFY(details(later, script.T).contains(QStringLiteral("Incarnation 2")));
+        QVERIFY(details(later, script.B).contains(QStringLiteral("Incarnation 1")));
     }
 
     void the_letter_of_a_crashed_node_is_not_followed_by_an_initial() {
@@ -138,7 +128,7 @@ class WatchClusterTest : public QObject {
             nodes[0].coordinator = true;
             for (int i = 0; i < banks; ++i) nodes[i + 1].name = names[i];
             watch::ClusterMap small(nullptr);
-            small.resize(300, 238);
+            small.resize(400, 212);
             small.setNodes(nodes);
             small.show();
             QStringList painted;
@@ -157,7 +147,7 @@ class WatchClusterTest : public QObject {
         }
         nodes[0].coordinator = true;
         watch::ClusterMap small(nullptr);
-        small.resize(300, 238);
+        small.resize(400, 212);
         small.setNodes(nodes);
         small.show();
         QStringList painted;
@@ -334,7 +324,6 @@ class WatchClusterTest : public QObject {
         QCOMPARE(nodes.size(), 4);
         QVERIFY2(nodes[0].startsWith(QStringLiteral("T Coordinator: unknown")), qPrintable(nodes[0]));
         QVERIFY2(nodes[1].startsWith(QStringLiteral("A Hafenbank: unknown")), qPrintable(nodes[1]));
-        QVERIFY2(list(s)[1].startsWith(QStringLiteral("A | Hafenbank | unknown")), qPrintable(list(s)[1]));
     }
 };
 

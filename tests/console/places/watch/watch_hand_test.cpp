@@ -146,7 +146,7 @@ class WatchHandTest : public QObject {
         s.force(s.xid(1), pay, s.A, events::Outcome::abort);
         Open watch(s);
         QTRY_COMPARE(watch.pane->causes(), 1);
-        watch.place.findChild<QSplitter*>(QStringLiteral("watchSplit"))->setSizes({500, 290});  // room for two cards
+        watch.place.findChild<QSplitter*>(QStringLiteral("watchRows"))->setSizes({280, 500});  // room for two cards
         watch.look();
         watch.card()->parentWidget()->setAttribute(Qt::WA_UnderMouse);  // freezes all cards
         s.decide_commit(s.xid(1));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=200
 // An incident in the real window: the fault from the map, the slow node, the impact, the page, and the chart after a restart.
-#include <QMenu>
 #include <QStackedLayout>
 
 #include "client/fake_cluster.h"
@@ -9,11 +8,11 @@
 #include "console/support/barriers.h"
 #include "console/support/desktop.h"
 #include "places/watch/cluster_map.h"
-#include "places/watch/fault_menu.h"
 #include "places/watch/incident_reader.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/plots/time_series_plot.h"
+#include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/environment_band.h"
 
@@ -43,13 +42,6 @@ class WatchIncidentsTest : public QObject {
     Q_OBJECT
 
     static constexpr int patience_ms = tests::wait_limit_ms;
-    static bool chooseFault(tests::ConsoleUnderTest& console, const QString& text) {
-        QMenu menu;
-        console::watch::addFaultEntries(menu, console.context(), base::NodeId::of("B"), base::NodeId::of("T"));
-        for (QAction* action : menu.actions())
-            if (action->text().contains(text) && action->isEnabled()) return action->trigger(), true;
-        return false;
-    }
     static QString impact(tests::ConsoleUnderTest& console, const QString& name) {
         const auto* row = console.find<QAbstractButton>(name);
         return row ? row->accessibleName() : QString();
@@ -67,13 +59,14 @@ class WatchIncidentsTest : public QObject {
     void init() {
         QSettings().clear();
         QSettings().setValue("story/done", true);
+        QSettings().setValue("watch/charts", true);
     }
 
     void a_slow_disk_is_named_in_every_view() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         console.go(1);
-        QVERIFY(chooseFault(console, "Slow down the disk of B"));
+        QVERIFY(console.chooseOnMap("nodeMenu.B", "slow disk 500ms at B"));
         // On a busy machine, a payment before the fault would make slow payments look usual.
         QTRY_VERIFY_WITH_TIMEOUT(!console.feed().newest().faults().empty(), patience_ms);
         const auto* band = console.window().findChild<console::widgets::EnvironmentBand*>();
@@ -90,7 +83,7 @@ class WatchIncidentsTest : public QObject {
         console.shoot("watch-slow-disk");
         console.go(5);
         QVERIFY(band->accessibleDescription().startsWith("B "));
-        QVERIFY(chooseFault(console, "Remove the fault"));
+        QVERIFY(console.chooseOnMap("nodeMenu.B", "slow disk 500ms at B"));
         QTRY_VERIFY(console.feed().newest().faults().empty() || !console.feed().newest().faults().front().active);
     }
 
@@ -117,7 +110,7 @@ class WatchIncidentsTest : public QObject {
         QVERIFY(console.client().submit(tests::story_payment("SLOW"), std::nullopt, client::Wait::none).ok());
         const std::int64_t submitted = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
         QTRY_VERIFY(console.feed().liveHlc() > submitted + until_written_ns);
-        console.go(1);  // The history now ends between the commit's write and its sync.
+        QVERIFY(console.context().commands->run("watch.timeline"));  // The history now ends between the commit's write and its sync.
         const std::int64_t opened = console.feed().liveHlc();
         QTRY_VERIFY(console.feed().liveHlc() > opened + until_history_is_read_ns);
         QVERIFY(tests::passSeconds(console.context(), 2));
@@ -140,8 +133,13 @@ class WatchIncidentsTest : public QObject {
                 QTRY_VERIFY(console.feed().newest().is_away(base::NodeId::of("T")));
                 for (const char* reference : {"R1", "R2", "R3"})
                     QVERIFY(!console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::decided).ok());
-                QTRY_COMPARE_WITH_TIMEOUT(impact(console, "impact.stuck"), "1 stuck: 120.00 EUR", patience_ms);
-                QTRY_COMPARE_WITH_TIMEOUT(impact(console, "impact.rejected"), "3 rejected: 360.00 EUR", patience_ms);
+                const auto* card = console.find<QWidget>("causesList");
+                const auto impactOfCard = [card] {
+                    return card->findChild<console::widgets::CauseCard*>() ? card->findChild<console::widgets::CauseCard*>()->toolTip()
+                                                                           : QString();
+                };
+                QTRY_VERIFY2(impactOfCard().contains("requests failed in the last minute\n1 payment, 120.00 EUR on hold"),
+                             qPrintable(impactOfCard()));
                 const auto waited = [&] {  // A report lists only the payments that have waited for long.
                     const view::View& view = console.feed().newest();
                     return view.find(*view.open_transactions().begin())->long_in_doubt(console.feed().liveHlc());

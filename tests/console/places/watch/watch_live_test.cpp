@@ -8,14 +8,13 @@
 #include <QScrollArea>
 
 #include "console/support/desktop.h"
+#include "feed/actions/traffic.h"
 #include "places/timeline/timeline_pane.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/payments_pane.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "ui/widgets/chip.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/pane_head.h"
 
 using namespace indoubt;
 
@@ -25,12 +24,30 @@ class WatchLiveTest : public QObject {
     static constexpr QSize small{1280, 720};
     static QString banner(tests::ConsoleUnderTest& console) { return console.find<QWidget>("alertBar")->accessibleName(); }
     static QString rows(tests::ConsoleUnderTest& console) { return console.rows("paymentsTable").join('\n'); }
-    static QString remark(tests::ConsoleUnderTest& console) {
-        return console.find<QWidget>("paymentsPane")->findChild<console::widgets::PaneHead*>()->remark();
+    static bool outOfDate(tests::ConsoleUnderTest& console) {
+        const auto labels = console.find<QWidget>("paymentsPane")->findChildren<console::widgets::ElidedLabel*>();
+        return std::ranges::any_of(labels, [](const auto* label) { return label->isVisible() && label->text() == "out of date"; });
     }
-    static QString missingVotes(tests::ConsoleUnderTest& console) {
-        const auto* chip = console.find<console::widgets::Chip>("missingVotes");
-        return chip != nullptr ? chip->text() : QString();
+    static QString requests(tests::ConsoleUnderTest& console) { return console.find<QWidget>("alertBar")->accessibleDescription(); }
+    static console::timeline::TimelinePanel* livePanel(tests::ConsoleUnderTest& console) {
+        return console.find<QWidget>("liveTimeline")->findChild<console::timeline::TimelinePanel*>();
+    }
+    static QString liveReference(tests::ConsoleUnderTest& console) {
+        const auto* link = console.find<QAbstractButton>("watchFollowed");
+        return link ? link->text() : QString();
+    }
+    // The votes of B in the list, on the map and in the timeline.
+    static bool lateEverywhere(tests::ConsoleUnderTest& console) {
+        using console::theme::VoteMark;
+        const auto* model = console.find<QTableView>("paymentsTable")->model();
+        bool inList = false;
+        for (int row = 0; row < std::min(model->rowCount(), 10); ++row) {
+            const QVariant votes = model->index(row, console::watch::PaymentsModel::Votes).data(console::widgets::VotesRole);
+            inList = inList || votes.value<console::widgets::Votes>().votes.value(1) == VoteMark::Late;
+        }
+        const auto& lanes = livePanel(console)->payment()->scene()->lanes;
+        return inList && console.map().contains(QRegularExpression("B [^;]*vote: late")) &&
+               std::ranges::any_of(lanes, [](const auto& lane) { return lane.id == "B" && lane.vote == VoteMark::Late; });
     }
     static bool submit(tests::ConsoleUnderTest& console, const char* reference, client::Wait wait) {
         return console.client().submit(tests::story_payment(reference), std::nullopt, wait).ok();
@@ -38,9 +55,6 @@ class WatchLiveTest : public QObject {
     static QString followed(tests::ConsoleUnderTest& console) {
         const auto payment = console.find<console::timeline::TimelinePane>("timelinePane")->panel()->payment()->transaction();
         return payment && payment->payment ? QString::fromStdString(payment->payment->refs.reference) : QString();
-    }
-    static QString timelineVotes(tests::ConsoleUnderTest& console) {
-        return console.find<console::watch::ClusterMap>("clusterMap")->asText();
     }
 
   private slots:
@@ -50,28 +64,83 @@ class WatchLiveTest : public QObject {
     }
 
     // With INDOUBT_SHOTS, it also draws the frames of the README's animation.
-    void a_late_vote_is_seen_without_a_click() {
-        tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, small);
+    void after_the_tour_two_clicks_delay_a_vote_and_every_pane_shows_it() {
+        tests::ConsoleUnderTest console(true, console::theme::ThemeChoice::Light, small);
         QVERIFY(console.untilLive());
-        console.go(1);
+        for (const char* button : {"story.act", "story.act", "story.act", "story.answer2", "story.act", "story.act"})
+            QVERIFY(console.press(button));
+        QTRY_VERIFY(console.find<QWidget>("story.door.lesson"));
+        QVERIFY(console.press("story.act"));
+        QCOMPARE(console.window().places()->current(), "watch");
+        QCOMPARE(console.context().traffic->rate(), 1);
         int frame = 0;
         const auto film = [&](int frames) {
             for (int i = 0; i < frames && qEnvironmentVariableIsSet("INDOUBT_SHOTS"); ++i) {
-                QTest::qWait(500);
+                QTest::qWait(1000);
                 tests::keepPicture(console.window().grab().toImage(), QStringLiteral("votes-%1").arg(++frame, 2, 10, QChar('0')));
             }
         };
-        for (const char* command : {"traffic.start", "traffic.slower", "traffic.slower"}) QVERIFY(console.context().commands->run(command));
-        QTRY_VERIFY2(rows(console).contains("decision: COMMIT; acknowledged by A"), qPrintable(rows(console)));
-        film(4);
-        QVERIFY(console.client().add_fault("delay 1500ms YES from B to T always", "test").ok());
-        QTRY_VERIFY2(missingVotes(console).startsWith("Vote missing from B ("), qPrintable(missingVotes(console)));
+        QTRY_VERIFY2(rows(console).count("| paid |") > 4, qPrintable(rows(console)));
+        for (const char* name : {"clusterMap", "timelinePanel", "causesPane", "paymentsTable", "watch.nextSteps"}) {
+            const auto* part = console.find<QWidget>(name);
+            QVERIFY2(part && part->visibleRegion().boundingRect() == part->rect(), name);
+        }
+        film(20);
+        QVERIFY(console.chooseOnMap("injectFault", "delay 6s YES from B to T"));
+        QTRY_COMPARE(console.faultTags(), QStringList{"YES delayed 6 s"});
+        QTRY_VERIFY2(lateEverywhere(console), qPrintable(console.map() + rows(console)));
         QTRY_VERIFY2(rows(console).contains("B: YES, not arrived"), qPrintable(rows(console)));
-        film(9);
-        QTest::keyClick(console.find<QWidget>("paymentsTable"), Qt::Key_Space);
-        QTRY_VERIFY2(timelineVotes(console).contains(QRegularExpression("B [^;]*: YES, not arrived")), qPrintable(timelineVotes(console)));
-        film(7);
+        film(14);
+        QTRY_VERIFY2(requests(console).contains("timed out waiting for Banque du Lac"), qPrintable(requests(console)));
         QCOMPARE(tests::cutTexts(console.window()), QStringList());
+        QVERIFY(console.chooseOnMap("watch.nextSteps", "drill.stuck"));
+        QCOMPARE(console.context().traffic->rate(), 0);
+    }
+
+    void the_banner_leads_with_the_failed_share_and_links_each_reason() {
+        tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, small);
+        QVERIFY(console.untilLive());
+        console.go(1);
+        const auto pay = [&](const QString& reference, std::int64_t minor) {
+            return console.client()
+                .submit(tests::story_payment(reference.toStdString(), minor, 1), std::nullopt, client::Wait::applied)
+                .ok();
+        };
+        constexpr std::int64_t too_much = 900'000'000;
+        QVERIFY(pay("OK-0", 100) && pay("SHORT-0", too_much));
+        QTRY_VERIFY2(requests(console).startsWith("1 of 2 requests failed in the last minute; 9,000,000.00 EUR; 1 had insufficient funds"),
+                     qPrintable(requests(console)));
+        for (int i = 1; i < 3; ++i) QVERIFY(pay(QStringLiteral("SHORT-%1").arg(i), too_much));
+        for (int i = 1; i < 27; ++i) QVERIFY(pay(QStringLiteral("OK-%1").arg(i), 100));
+        QTRY_VERIFY2(requests(console).startsWith("10% of requests failed in the last minute; 3 of 30"), qPrintable(requests(console)));
+        QVERIFY(console.press("failureReason.0"));
+        QTRY_VERIFY2(console.rows("paymentsTable").size() == 3 && rows(console).count("SHORT-") == 3, qPrintable(rows(console)));
+    }
+
+    void the_live_timeline_follows_until_a_row_is_selected_and_remembers_the_charts() {
+        tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, small);
+        QVERIFY(console.untilLive());
+        console.go(1);
+        QElapsedTimer shown;
+        shown.start();
+        QVERIFY(submit(console, "FIRST", client::Wait::applied));
+        QTRY_COMPARE(liveReference(console), "FIRST");
+        QVERIFY(submit(console, "SECOND", client::Wait::applied));
+        QTRY_COMPARE(liveReference(console), "SECOND");
+        QVERIFY(shown.elapsed() >= 1990);  // A busy machine cannot shorten this.
+        QVERIFY2(console.map().count("vote: YES") == 3, qPrintable(console.map()));
+
+        auto* table = console.find<console::widgets::DataTable>("paymentsTable");
+        QTRY_COMPARE(table->model()->rowCount(), 2);
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(1, 1)).center());
+        QCOMPARE(liveReference(console), "FIRST");
+        QVERIFY(!console.find<QAbstractButton>("watchFollow")->isChecked() && console.press("watchFollow"));
+        QCOMPARE(liveReference(console), "SECOND");
+
+        QTest::keyClick(table, Qt::Key_Space);
+        QVERIFY(console.find<QWidget>("timelinePanel") == nullptr && !console.map().contains("vote: YES"));
+        console.window().speak(console::shell::Language::English);  // This builds the window again.
+        QTRY_VERIFY(console.find<QWidget>("flowPane") != nullptr);
     }
 
     void the_votes_stay_in_a_narrow_window() {
@@ -79,11 +148,10 @@ class WatchLiveTest : public QObject {
         QVERIFY(console.untilLive());
         console.go(1);
         QVERIFY(submit(console, "NARROW", client::Wait::applied));
-        QTRY_VERIFY2(rows(console).contains("A: YES, received; B: YES, received; C: YES, received; decision: COMMIT"),
-                     qPrintable(rows(console)));
+        QTRY_VERIFY2(rows(console).contains("A: YES, received; B: YES, received; C: YES, received"), qPrintable(rows(console)));
     }
 
-    void the_timeline_follows_until_a_payment_is_pinned_and_space_shows_the_selected_one() {
+    void the_timeline_follows_until_a_payment_is_pinned() {
         tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, small);
         QVERIFY(console.untilLive());
         console.go(3);
@@ -100,15 +168,10 @@ class WatchLiveTest : public QObject {
         QTRY_VERIFY(console.rows("paymentsTable").size() == 3);
         auto* table = console.find<console::widgets::DataTable>("paymentsTable");
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(1, 1)).center());
-        QTest::keyClick(table, Qt::Key_Space);
-        QTRY_VERIFY(console.find<QWidget>("timelinePreview") != nullptr);
-        QCOMPARE(console.find<console::timeline::TimelinePanel>("timelinePanel")->xid(), console.context().selection->xid());
-        const QRegularExpression messages("A [^;]*: YES, received, link to the coordinator: ACK[^;]*; B [^;]*coordinator: COMMIT");
-        QTRY_VERIFY2(timelineVotes(console).contains(messages), qPrintable(timelineVotes(console)));
+        QCOMPARE(livePanel(console)->xid(), console.context().selection->xid());
+        QTRY_VERIFY2(rows(console).contains("| COMMIT |"), qPrintable(rows(console)));
+        QTRY_COMPARE(table->model()->index(1, console::watch::PaymentsModel::Decision).data(console::widgets::TailRole).toString(), "2/3");
         console.shoot("watch-timeline");
-        QTest::keyClick(table, Qt::Key_Space);
-        QVERIFY(console.find<QWidget>("timelinePreview") == nullptr && console.find<QWidget>("flowPane") != nullptr);
-        QVERIFY(!timelineVotes(console).contains("YES"));
 
         console.go(3);
         QVERIFY(console.client().clear_faults(std::nullopt, "test").ok());
@@ -132,16 +195,22 @@ class WatchLiveTest : public QObject {
         (void)submit(console, "STUCK", client::Wait::decided);
         QTRY_VERIFY(console.feed().newest().is_away(base::NodeId::of("T")));
         for (const char* reference : {"R1", "R2", "R3"}) QVERIFY(!submit(console, reference, client::Wait::decided));
-        QTRY_VERIFY2(banner(console).startsWith("1 stuck (120.00 EUR), 3 rejected (360.00 EUR). Coordinator T is down"),
-                     qPrintable(banner(console)));
+        QTRY_VERIFY2(requests(console).startsWith("4 of 4 requests failed in the last minute; 480.00 EUR") &&
+                         requests(console).contains("1 payment is stuck"),
+                     qPrintable(requests(console)));
+        QVERIFY2(banner(console).startsWith("Coordinator T is down"), qPrintable(banner(console)));
         QTRY_VERIFY2(rows(console).count("rejected") == 3 && rows(console).contains("R3"), qPrintable(rows(console)));
         const auto* map = console.find<console::watch::ClusterMap>("clusterMap");
         QVERIFY(map->rect().contains(map->nodeRect(base::NodeId::of("C"))));
         console.shoot("watch-outage");
 
         QVERIFY(console.client().node(base::NodeId::of("T"), client::NodeAction::restart, "test").ok());
-        QTRY_VERIFY2(banner(console).contains("Last incident (T down): 1 aborted (120.00 EUR), 3 rejected (360.00 EUR)."),
-                     qPrintable(banner(console)));
+        const auto lastIncident = [&console] {
+            const auto* empty = console.find<QWidget>("nothingStuck");
+            return empty ? empty->findChildren<QLabel*>().last()->text() : QString();
+        };
+        QTRY_VERIFY2(lastIncident().contains(QRegularExpression("T down. Impact: 1 \\w+ \\(120.00 EUR\\), 3 rejected \\(360.00 EUR\\).")),
+                     qPrintable(lastIncident()));
         auto* table = console.find<console::widgets::DataTable>("paymentsTable");
         emit table->rowActivated(table->model()->index(0, 0));
         QTRY_VERIFY2(console.rows("storyTable").join('\n').contains("incident began | T down"),
@@ -170,13 +239,13 @@ class WatchLiveTest : public QObject {
                                       "submit", "--demo", "--reference", reference});
         };
         QCOMPARE(pay("BEFORE"), 0);
-        QTRY_VERIFY2(rows(console).contains("BEFORE") && remark(console).startsWith("live"), qPrintable(remark(console)));
+        QTRY_VERIFY2(rows(console).contains("BEFORE") && !outOfDate(console), qPrintable(rows(console)));
         QCOMPARE(::kill(static_cast<pid_t>(daemon.processId()), SIGSTOP), 0);
         emit console.context().session->preferencesChanged();  // It asks again, and that call hangs.
-        QTRY_VERIFY2(remark(console).startsWith("out of date"), qPrintable(remark(console)));
+        QTRY_VERIFY(outOfDate(console));
         QCOMPARE(::kill(static_cast<pid_t>(daemon.processId()), SIGCONT), 0);
         QCOMPARE(pay("AFTER"), 0);
-        QTRY_VERIFY2(rows(console).contains("AFTER") && remark(console).startsWith("live"), qPrintable(remark(console)));
+        QTRY_VERIFY2(rows(console).contains("AFTER") && !outOfDate(console), qPrintable(rows(console)));
     }
 
     void a_running_node_in_production_is_restarted_only_after_a_question() {

@@ -30,13 +30,14 @@ class WatchPaymentsModelTest : public QObject {
         QTRY_COMPARE(m_model->rowCount(), 2);
         QCOMPARE(m_model->xidAt(0), second);
         QCOMPARE(m_model->xidAt(1), first);
-        QTRY_COMPARE(cell(0, PaymentsModel::State), QStringLiteral("committed"));
+        QTRY_COMPARE(cell(0, PaymentsModel::State), QStringLiteral("paid"));
         QCOMPARE(cell(0, PaymentsModel::Reference), QStringLiteral("W-2"));
         QCOMPARE(cell(0, PaymentsModel::Amount), QStringLiteral("10.00 EUR"));
         QCOMPARE(m_model->participants(), (QStringList{QStringLiteral("A"), QStringLiteral("B"), QStringLiteral("C")}));
         const auto votes = m_model->data(m_model->index(0, PaymentsModel::Votes), console::widgets::VotesRole).value<console::widgets::Votes>().votes;
         QCOMPARE(votes.size(), 3);
-        QCOMPARE(votes[0], console::theme::Glyph::VoteYes);
+        QCOMPARE(votes[0], console::theme::VoteMark::Yes);
+        QCOMPARE(cell(0, PaymentsModel::Decision), QStringLiteral("COMMIT"));
     }
 
     void held_list_keeps_its_order_and_counts_what_waits() {

@@ -80,25 +80,25 @@ class WatchPlaceTest : public QObject {
         tests::drainEvents();
         auto* alert = place.findChild<widgets::AlertBar*>(QStringLiteral("alertBar"));
         const auto top = [&](const char* name) { return place.findChild<QWidget*>(QLatin1String(name))->mapTo(&place, QPoint(0, 0)).y(); };
-        const int before = top("watchSplit");
+        const int before = top("watchRows");
         QVERIFY(alert->isCalm());
         show(all, *made);
         place.activate();
         QTRY_VERIFY(!alert->isCalm() && alert->isVisible());
         tests::drainEvents();
-        QCOMPARE(top("watchSplit"), before);
+        QCOMPARE(top("watchRows"), before);
         emit alert->acknowledged();
         QVERIFY(alert->isCalm());
         QVERIFY2(alert->text().contains(QStringLiteral("1 acknowledged alert")), qPrintable(alert->text()));
         tests::drainEvents();
-        QCOMPARE(top("watchSplit"), before);
+        QCOMPARE(top("watchRows"), before);
         made->restart("T");
         made->passMs(3000);
         show(all, *made);
         place.activate();
         QTRY_COMPARE(alert->text().trimmed(), QStringLiteral("No alerts."));
         tests::drainEvents();
-        QCOMPARE(top("watchSplit"), before);
+        QCOMPARE(top("watchRows"), before);
     }
 
     // A number that opens another number of payments is no number: each counter and each card, whatever goes wrong beside it.
@@ -219,22 +219,21 @@ class WatchPlaceTest : public QObject {
         QTRY_VERIFY(bar->value() > 0);
     }
 
-    // What is not shown is counted, and the person chooses; the choice is there again in the next window.
+    // What does not fit is named in the menu, and the person chooses; the choice is there again in the next window.
     void hidden_columns_are_said_and_can_be_shown() {
         auto made = undetermined();
         Surroundings all;
         show(all, *made);
         const auto opened = [&] {
             auto place = std::make_unique<watch::WatchPlace>(all.context());
-            place->resize(1688, 828);
+            place->resize(1768, 828);
             place->show();
             place->activate();
             return place;
         };
         auto place = opened();
-        auto* said = place->findChild<QAbstractButton*>(QStringLiteral("columnsShown"));
-        const auto shown = [](int columns) { return QStringLiteral("%2 of %1 columns").arg(int(PaymentsModel::ColumnCount)).arg(columns); };
-        QCOMPARE(said->text(), shown(12));
+        const auto shown = [&] { return place->payments()->table()->shownColumns(); };
+        QCOMPARE(shown(), 13);
         const auto choose = [&](const QString& name) {
             const std::unique_ptr<QMenu> menu(place->payments()->table()->columnsMenu(nullptr));
             for (auto* entry : menu->actions())
@@ -244,21 +243,20 @@ class WatchPlaceTest : public QObject {
         auto* table = place->payments()->table();
         QVERIFY(choose(QStringLiteral("end-to-end id")));
         QVERIFY(!table->isColumnHidden(PaymentsModel::EndToEnd));
-        QCOMPARE(said->text(), shown(13));
+        QCOMPARE(shown(), 14);
         QTRY_COMPARE(table->model()->rowCount(), 1);
         QVERIFY(!table->model()->index(0, PaymentsModel::DebtorAccount).data().toString().isEmpty());
         QVERIFY(choose(QStringLiteral("waiting")));
-        place->resize(1528, 648);
+        place->resize(1608, 648);
         QTest::qWait(0);
-        QCOMPARE(said->text(), shown(11));  // no room for the xid there
+        QCOMPARE(shown(), 12);  // no room for the xid there
         QVERIFY(choose(QStringLiteral("XID (does not fit)")));            // asked for all the same: it scrolls
         QVERIFY(!table->isColumnHidden(PaymentsModel::XidColumn));
         place = opened();
         table = place->payments()->table();
-        said = place->findChild<QAbstractButton*>(QStringLiteral("columnsShown"));
         QVERIFY(!table->isColumnHidden(PaymentsModel::EndToEnd) && table->isColumnHidden(PaymentsModel::Waiting));
         QVERIFY(choose(QStringLiteral("Default columns")));
-        QCOMPARE(said->text(), shown(12));
+        QCOMPARE(shown(), 13);
     }
 
     void the_columns_stand_in_the_order_of_their_numbers() {
@@ -279,7 +277,7 @@ class WatchPlaceTest : public QObject {
         Surroundings all;
         show(all, *made);
         watch::WatchPlace place(all.context());
-        place.resize(1688, 828);
+        place.resize(1768, 828);
         place.show();
         place.activate();
         auto* table = place.payments()->table();

@@ -13,7 +13,7 @@ using namespace indoubt;
 class WatchVotesTest : public QObject {
     Q_OBJECT
 
-    using Glyph = console::theme::Glyph;
+    using Mark = console::theme::VoteMark;
     using Vote = events::Vote;
 
     struct BranchTruth {
@@ -53,37 +53,29 @@ class WatchVotesTest : public QObject {
         }
     };
 
-    enum class Frame : std::uint8_t { noVote, solid, broken, absent };
-    static std::pair<Vote, Frame> meaning(Glyph sign) {
-        static const std::map<Glyph, std::pair<Vote, Frame>> signs{{Glyph::VoteYes, {Vote::yes, Frame::solid}},
-                                                                   {Glyph::VoteNo, {Vote::no, Frame::solid}},
-                                                                   {Glyph::VoteReadOnly, {Vote::read_only, Frame::solid}},
-                                                                   {Glyph::VoteYesMissing, {Vote::yes, Frame::broken}},
-                                                                   {Glyph::VoteNoMissing, {Vote::no, Frame::broken}},
-                                                                   {Glyph::VoteReadOnlyMissing, {Vote::read_only, Frame::broken}},
-                                                                   {Glyph::VoteYesCast, {Vote::yes, Frame::absent}},
-                                                                   {Glyph::VoteNoCast, {Vote::no, Frame::absent}},
-                                                                   {Glyph::VoteReadOnlyCast, {Vote::read_only, Frame::absent}}};
-        return signs.contains(sign) ? signs.at(sign) : std::pair(Vote::none, Frame::noVote);
-    }
-
-    // Empty if the cell claims nothing untrue. With a full trace, it must also leave nothing out.
-    static QString difference(const console::widgets::Votes& cell, const BranchTruth& truth, bool traced) {
-        const auto [vote, frame] = meaning(cell.votes.front());
+    // Empty if the word and its tooltip claim nothing untrue. With a full trace, they must also leave nothing out.
+    static QString difference(Mark mark, const QString& tooltip, const BranchTruth& truth, bool traced, bool timedOut) {
+        const Vote vote = mark == Mark::Yes        ? Vote::yes
+                          : mark == Mark::No       ? Vote::no
+                          : mark == Mark::ReadOnly ? Vote::read_only
+                                                   : Vote::none;
+        const bool received = tooltip.endsWith(", received"), missing = tooltip.endsWith(", not arrived"),
+                   tooLate = tooltip.endsWith(", not received in time");
         if (vote != Vote::none && !truth.cast.contains(vote)) return "it shows a vote that was not cast";
-        if (frame == Frame::solid && !truth.arrived) return "it shows a vote as received that has not arrived";
-        if (frame == Frame::broken && truth.arrived) return "it shows a vote as missing that has arrived";
-        if (!cell.acknowledged.isEmpty() && !truth.acknowledged) return "it shows an ACK that has not arrived";
+        if (received && !truth.arrived) return "it shows a vote as received that has not arrived";
+        if (missing && truth.arrived) return "it shows a vote as missing that has arrived";
+        if ((mark == Mark::Late || mark == Mark::Awaited) && truth.arrived && traced && !timedOut)
+            return "it waits for a vote that has arrived";
+        if (tooLate && !timedOut) return "it reports a timeout that did not happen";
         const bool visible = traced || truth.recorded;  // Some refusals leave only their message.
-        if (truth.sent && visible && vote == Vote::none && cell.votes.front() != Glyph::VoteUnknown)
+        if (truth.sent && visible && vote == Vote::none && mark != Mark::Unknown && !missing && !tooLate)
             return "it denies a vote that was sent";
-        if (!traced) return {};
-        if (truth.arrived && frame != Frame::solid) return "it does not show that the vote has arrived";
-        if (truth.sent && !truth.arrived && frame != Frame::broken) return "it does not show that the vote is missing";
-        return truth.acknowledged && cell.acknowledged.isEmpty() ? "it lacks an ACK" : "";
+        if (!traced || tooLate) return {};
+        if (truth.arrived && !received) return "it does not show that the vote has arrived";
+        return truth.sent && !truth.arrived && !missing ? "it does not show that the vote is missing" : "";
     }
 
-    static QString compareRun(const std::vector<events::Event>& trace, bool traced, std::set<Glyph>& seen) {
+    static QString compareRun(const std::vector<events::Event>& trace, bool traced, std::set<Mark>& seen) {
         view::View view;
         std::map<base::Xid, Truth> truths;
         for (const events::Event& event : trace) {
@@ -94,15 +86,25 @@ class WatchVotesTest : public QObject {
             const view::TransactionPtr payment = view.find(event.xid);
             if (!payment) continue;
             for (const view::Branch& branch : payment->branches) {
-                const auto cell = console::watch::voteSigns(view, *payment, {branch.node});
-                seen.insert({cell.votes.front(), cell.decision});
-                QString wrong = difference(cell, truth.branches[branch.node], traced);
+                const Mark mark = console::watch::voteMarks(view, *payment, {branch.node}, event.hlc).votes.front();
+                const QString tooltip = console::watch::votesInWords(view, *payment, "\n")
+                                            .split('\n')
+                                            .filter(QString::fromStdString(branch.node.name() + ": "))
+                                            .value(0);
+                const bool showsCommit = console::watch::decisionWord(*payment) == "COMMIT";
+                seen.insert(mark);
+                QString wrong =
+                    difference(mark, tooltip, truth.branches[branch.node], traced, payment->refusal == events::Refusal::timeout);
+                const QString acks = console::watch::acknowledgementsText(view, *payment);
+                const auto arrived = std::ranges::count_if(payment->branches,
+                                                           [&](const view::Branch& one) { return truth.branches[one.node].acknowledged; });
+                if (const int shown = acks.section('/', 0, 0).toInt(); shown > arrived || (traced && !acks.isEmpty() && shown < arrived))
+                    wrong = "it counts other ACKs than have arrived";
                 const bool commits = truth.decided.contains(events::Outcome::commit);
                 const bool allRead =
                     std::ranges::all_of(payment->branches, [](const view::Branch& one) { return one.vote == Vote::read_only; });
-                if (cell.decision == Glyph::Committed && !commits && !allRead) wrong = "it shows a COMMIT that was not decided";
-                if (cell.decision != Glyph::Committed && branch.phase == view::BranchPhase::committed &&
-                    branch.heuristic == events::Heuristic::none)
+                if (showsCommit && !commits && !allRead) wrong = "it shows a COMMIT that was not decided";
+                if (!showsCommit && branch.phase == view::BranchPhase::committed && branch.heuristic == events::Heuristic::none)
                     wrong = "it lacks the COMMIT that the branch has applied";
                 if (wrong.isEmpty()) continue;
                 return QStringLiteral("%1 at %2, after '%3' at %4: %5 (%6)")
@@ -122,7 +124,7 @@ class WatchVotesTest : public QObject {
     void the_cell_agrees_with_the_messages() {
         QFETCH(QByteArray, protocol);
         constexpr std::uint64_t seeds = 12;
-        std::set<Glyph> seen;
+        std::set<Mark> seen;
         for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
             const auto trace = tests::random_run(protocol.toStdString(), seed);
             for (const bool traced : {true, false}) {
@@ -131,9 +133,8 @@ class WatchVotesTest : public QObject {
                          qPrintable(QStringLiteral("seed %1, %2: %3").arg(seed).arg(traced ? "traced" : "sampled", wrong)));
             }
         }
-        for (const Glyph sign : {Glyph::VotePending, Glyph::VoteYes, Glyph::VoteNo, Glyph::VoteReadOnly, Glyph::VoteYesMissing,
-                                 Glyph::VoteYesCast, Glyph::VoteUnknown, Glyph::VoteNotCast, Glyph::Committed, Glyph::Aborted})
-            QVERIFY2(seen.contains(sign), qPrintable("the runs never showed: " + console::theme::glyphWord(sign)));
+        for (const Mark mark : {Mark::Awaited, Mark::Yes, Mark::No, Mark::ReadOnly, Mark::Late, Mark::Unknown, Mark::NotNeeded})
+            QVERIFY2(seen.contains(mark), qPrintable("the runs never showed: " + console::theme::voteWord(mark)));
     }
 };
 

@@ -80,7 +80,7 @@ void swatches(QPainter& p, const theme::Tokens& t) {
 void signs(QPainter& p, const theme::Tokens& t) {
     const QList<QList<Glyph>> rows = {{Glyph::Active, Glyph::Preparing, Glyph::InDoubt, Glyph::Blocked, Glyph::Committing},
                                       {Glyph::Committed, Glyph::Aborting, Glyph::Aborted, Glyph::Heuristic, Glyph::Damage},
-                                      {Glyph::VoteYes, Glyph::VoteNo, Glyph::VoteReadOnly, Glyph::VotePending, Glyph::VoteNotEnrolled},
+                                      {Glyph::VoteYes, Glyph::VoteNo, Glyph::VoteReadOnly, Glyph::VotePending},
                                       {Glyph::Durable, Glyph::Syncing, Glyph::LazyWrite, Glyph::Crash, Glyph::Restart},
                                       {Glyph::Suspended, Glyph::HeldBack, Glyph::Lock, Glyph::Lost, Glyph::Undetermined}};
     const int tops[] = {450, 473, 522, 545, 568};

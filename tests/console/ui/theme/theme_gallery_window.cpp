@@ -28,6 +28,7 @@ namespace indoubt::console::gallery {
 
 using theme::Glyph;
 using theme::PaymentState;
+using theme::VoteMark;
 
 namespace {
 
@@ -36,7 +37,7 @@ struct Line {
     PaymentState state;
     const char *reference, *xid, *parties;
     widgets::Amount amount, held;
-    QList<Glyph> votes;
+    QList<VoteMark> votes;
     const char* last;
 };
 
@@ -50,7 +51,7 @@ class Payments : public QAbstractTableModel {
                                 "Mara Lindholm → Velo Atelier",
                                 {12000, "EUR", 2},
                                 {12000, "EUR", 2},
-                                {Glyph::VoteYes, Glyph::VoteYes, Glyph::VoteYes},
+                                {VoteMark::Yes, VoteMark::Yes, VoteMark::Yes},
                                 "undetermined"},
                                {"12:30, in 25 min",
                                 PaymentState::Blocked,
@@ -59,7 +60,7 @@ class Payments : public QAbstractTableModel {
                                 "Reederei Voss → Sakura Import",
                                 {184000, "JPY", 0},
                                 {184000, "JPY", 0},
-                                {Glyph::VoteYes, Glyph::VoteYes, Glyph::VoteYes},
+                                {VoteMark::Yes, VoteMark::Yes, VoteMark::Yes},
                                 "undetermined"},
                                {"12:45, in 40 min",
                                 PaymentState::InDoubt,
@@ -68,7 +69,7 @@ class Payments : public QAbstractTableModel {
                                 "Al Noor → Pia Sandvik",
                                 {76375, "KWD", 3},
                                 {0, "KWD", 3},
-                                {Glyph::VoteYes, Glyph::VoteNotEnrolled, Glyph::VotePending},
+                                {VoteMark::Yes, VoteMark::None, VoteMark::Awaited},
                                 "safe after one step"},
                                {"16:00",
                                 PaymentState::Committed,
@@ -77,7 +78,7 @@ class Payments : public QAbstractTableModel {
                                 "Pia Sandvik → Studio Halde",
                                 {31820, "EUR", 2},
                                 {0, "EUR", 2},
-                                {Glyph::VoteYes, Glyph::VoteYes, Glyph::VoteReadOnly},
+                                {VoteMark::Yes, VoteMark::Yes, VoteMark::ReadOnly},
                                 "END, 2 of 2 ACK"},
                                {"16:00",
                                 PaymentState::Aborted,
@@ -86,7 +87,7 @@ class Payments : public QAbstractTableModel {
                                 "Marais Optique → Leila Haddad",
                                 {1233, "EUR", 2},
                                 {0, "EUR", 2},
-                                {Glyph::VoteNotEnrolled, Glyph::VoteNo, Glyph::VoteYes},
+                                {VoteMark::None, VoteMark::No, VoteMark::Yes},
                                 "B NO, insufficient funds"},
                                {"17:30",
                                 PaymentState::Preparing,
@@ -95,7 +96,7 @@ class Payments : public QAbstractTableModel {
                                 "Louise Adam → Leila Haddad",
                                 {249586'00, "EUR", 2},
                                 {0, "EUR", 2},
-                                {Glyph::VotePending, Glyph::VotePending, Glyph::VotePending},
+                                {VoteMark::Awaited, VoteMark::Awaited, VoteMark::Awaited},
                                 "PREPARE sent, 0 of 2"},
                                {"17:30",
                                 PaymentState::Heuristic,
@@ -104,7 +105,7 @@ class Payments : public QAbstractTableModel {
                                 "Nordlicht Verlag → Louise Adam",
                                 {241055, "EUR", 2},
                                 {241055, "EUR", 2},
-                                {Glyph::VoteYes, Glyph::VoteYes, Glyph::VoteYes},
+                                {VoteMark::Yes, VoteMark::Yes, VoteMark::Yes},
                                 "Hafenbank rolled back by Ana"},
                                {"21 Nov",
                                 PaymentState::Damage,
@@ -113,7 +114,7 @@ class Payments : public QAbstractTableModel {
                                 "Nordlicht Verlag → Louise Adam",
                                 {-241055, "EUR", 2},
                                 {0, "EUR", 2},
-                                {Glyph::VoteYes, Glyph::VoteYes, Glyph::VoteYes},
+                                {VoteMark::Yes, VoteMark::Yes, VoteMark::Yes},
                                 "2,410.55 EUR missing"}};
     int rowCount(const QModelIndex& = {}) const override { return static_cast<int>(lines.size()) + 1; }
     int columnCount(const QModelIndex& = {}) const override { return 9; }
