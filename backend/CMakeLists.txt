@@ -37,7 +37,10 @@ indoubt_library(payments/files    COMPILE_SOON ARROWS workbook events base LIBRA
 indoubt_library(payments/statements PART_OF types ARROWS events base)
 indoubt_library(payments/camt     ARROWS statements files view)
 
-indoubt_library(alerts/rules    ARROWS summary view hosts wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
+# What the operator API and its client share: the policy of each RPC, and the structs of requests and replies.
+indoubt_library(rpcs COMPILE_SOON ARROWS events base)
+
+indoubt_library(alerts/rules    ARROWS rpcs summary view hosts wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
                 PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD nlohmann_json::nlohmann_json)
 
@@ -63,9 +66,6 @@ indoubt_library(storage/backup COMPILE_SOON ARROWS rules subscriptions storage r
 # XA transactions across those servers, and the record of their decisions.
 indoubt_library(xa/recovery COMPILE_SOON ARROWS databases storage view base)
 indoubt_library(xa/takeover PART_OF recovery ARROWS recovery storage view)
-
-# What the operator API and its client share: the policy of each RPC, and the structs of requests and replies.
-indoubt_library(rpcs COMPILE_SOON ARROWS events base)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc

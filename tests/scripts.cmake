@@ -141,6 +141,9 @@ foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "no
   endforeach()
 endforeach()
 
+indoubt_script(requests.daemon alerts/requests_test.py ${bin} daemon)
+indoubt_script(requests.idle alerts/requests_test.py ${bin} idle LABELS nightly)
+indoubt_script(requests.hosts alerts/requests_test.py ${bin} hosts LABELS nightly HOSTS)
 foreach(part daemon overlaps stuck production)
   indoubt_script(health.${part} alerts/health_test.py ${bin} ${part})
 endforeach()

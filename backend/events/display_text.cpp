@@ -13,7 +13,7 @@ constexpr DisplayWording reworded_actions[] = {
     {"request lapsed", translatable("request expired")},
     {"refused: %1", translatable("rejected: %1")},
     {"alert", translatable("alert fired")},
-    {"alert is over", translatable("alert resolved")},
+    {"alert is over", translatable("alert ended")},
     {"set rule \"%1\": %2 within %3 s, payments: %4, ways: %5",
      translatable("set alert rule \"%1\": %2 within %3 s, payments: %4, channels: %5")},
     {"set where alerts go: %1", translatable("set notification channels: %1")},

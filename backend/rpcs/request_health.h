@@ -73,4 +73,19 @@ struct RequestHealthQuery {
 template <class V>
 constexpr void visit_fields(V&, In<V, RequestHealthQuery>&) {}
 
+struct RequestThresholdChange {
+    static constexpr std::string_view method = "SetRequestThreshold";
+    using Reply = RequestHealth;
+    std::uint32_t percent = 0;
+    std::string actor = {}, reason = {}, idempotency_key = {};
+};
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, RequestThresholdChange>& x) {
+    v.number(1, "percent", x.percent);
+    v.text(2, "actor", x.actor);
+    v.text(3, "reason", x.reason);
+    v.text(4, "idempotency_key", x.idempotency_key);
+}
+
 }  // namespace indoubt::rpcs

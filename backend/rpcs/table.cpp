@@ -76,6 +76,7 @@ constexpr Policy rpc_table[] = {
     {"AddFault", Right::act, primary, unsafe, translatable("add fault"), "rule"},
     {"ClearFaults", Right::act, primary, unsafe, translatable("clear faults")},
     {"SetRule", Right::act, primary, unsafe, translatable("set rule")},
+    {"SetRequestThreshold", Right::act, primary, unsafe, translatable("set rule")},
     {"RemoveRule", Right::act, primary, unsafe, translatable("remove rule"), "name"},
     {"AddSilence", Right::act, primary, unsafe, translatable("change silence")},
     {"RemoveSilence", Right::act, primary, unsafe, translatable("change silence")},

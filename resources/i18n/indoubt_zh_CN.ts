@@ -18831,6 +18831,53 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::ThresholdRow</name>
+    <message>
+        <source>Change the threshold...</source>
+        <translation>修改阈值...</translation>
+    </message>
+    <message>
+        <source>A built-in alert fires when %1 % of the requests of a minute fail.</source>
+        <translation>一分钟内失败的请求达到 %1 % 时，触发内置告警。</translation>
+    </message>
+    <message>
+        <source>The threshold for failed requests is unknown.</source>
+        <translation>请求失败率的阈值未知。</translation>
+    </message>
+    <message>
+        <source>Change the threshold for failed requests</source>
+        <translation>修改请求失败率的阈值</translation>
+    </message>
+    <message>
+        <source>The alert needs at least %1 requests in a minute. It is only a warning if a lack of funds causes it.</source>
+        <translation>一分钟内至少有 %1 个请求才会触发该告警。若由余额不足引起，则仅为警告。</translation>
+    </message>
+    <message>
+        <source>Threshold in percent</source>
+        <translation>阈值（百分比）</translation>
+    </message>
+    <message>
+        <source>Reason (for the audit log)</source>
+        <translation>理由（记入审计日志）</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Change the threshold</source>
+        <translation>修改阈值</translation>
+    </message>
+    <message>
+        <source>change an alert threshold</source>
+        <translation>修改告警阈值</translation>
+    </message>
+    <message>
+        <source>Cannot change the threshold. %1</source>
+        <translation>无法修改阈值。%1</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::TimelinePreview</name>
     <message>
         <source>Hide the timeline</source>

@@ -608,6 +608,10 @@
         <translation>规则“%1”：%2</translation>
     </message>
     <message>
+        <source>the threshold for failed requests must be a whole percentage from 1 to 100</source>
+        <translation>请求失败率的阈值必须是 1 到 100 的整数百分比</translation>
+    </message>
+    <message>
         <source>the limit of %1 alert rules is reached; remove one first</source>
         <translation>告警规则已达 %1 条上限；请先移除一条</translation>
     </message>
@@ -664,8 +668,12 @@
         <translation>强制结果尚未核对</translation>
     </message>
     <message>
-        <source>a fifth of the payments fail, and no other alert explains it</source>
-        <translation>五分之一的支付失败，且没有其他告警能够解释</translation>
+        <source>the share of failed requests has reached the threshold</source>
+        <translation>请求失败率已达到阈值</translation>
+    </message>
+    <message>
+        <source>a lack of funds has brought the share of failed requests to the threshold</source>
+        <translation>余额不足使请求失败率达到阈值</translation>
     </message>
     <message>
         <source>no gateway is the primary</source>
@@ -736,6 +744,10 @@
         <translation>%1，持续 %2 秒</translation>
     </message>
     <message>
+        <source>traffic has stopped or is too low to judge, so the problem may persist</source>
+        <translation>流量已停止或过低，无法判断，问题可能仍然存在</translation>
+    </message>
+    <message>
         <source>free some space, or enlarge the disk</source>
         <translation>释放部分空间，或扩容磁盘</translation>
     </message>
@@ -772,8 +784,12 @@
         <translation>请恢复缺失的主机或日志，或审核这些待审核的支付</translation>
     </message>
     <message>
-        <source>look at the reasons of the aborted payments</source>
-        <translation>查看已中止支付的原因</translation>
+        <source>look at the reasons in Watch, or run `indoubtctl status`</source>
+        <translation>在监控中查看原因，或运行 `indoubtctl status`</translation>
+    </message>
+    <message>
+        <source>check the balances of the payers</source>
+        <translation>检查付款方的余额</translation>
     </message>
     <message>
         <source>find out why the node keeps failing</source>
@@ -814,10 +830,6 @@
     <message>
         <source>changes: "%1" is not one of webhook, webhook_format, mail, mail_from, smtp and off</source>
         <translation>changes：“%1”不是 webhook、webhook_format、mail、mail_from、smtp 或 off</translation>
-    </message>
-    <message>
-        <source>%1 of %2 payments failed within %3 s</source>
-        <translation>%3 秒内 %2 笔支付中有 %1 笔失败</translation>
     </message>
     <message>
         <source>%1 has not been reached yet</source>
@@ -954,6 +966,86 @@
     <message>
         <source>a payment has been open for more than %1</source>
         <translation>有支付超过 %1 仍未结束</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>requests now fail mostly for lack of funds</source>
+        <translation>目前请求主要因余额不足而失败</translation>
+    </message>
+    <message>
+        <source>the share of failed requests is below the threshold again</source>
+        <translation>请求失败率已回落到阈值以下</translation>
+    </message>
+    <message>
+        <source>got no answer in time</source>
+        <translation>笔未及时得到答复</translation>
+    </message>
+    <message>
+        <source>rejected because the cluster was unavailable</source>
+        <translation>笔因集群不可用被拒绝</translation>
+    </message>
+    <message>
+        <source>rejected because of overload</source>
+        <translation>笔因过载被拒绝</translation>
+    </message>
+    <message>
+        <source>rejected as invalid</source>
+        <translation>笔因请求无效被拒绝</translation>
+    </message>
+    <message>
+        <source>named an unknown account or payment</source>
+        <translation>笔指定了未知的账户或支付</translation>
+    </message>
+    <message>
+        <source>rejected for lack of permission</source>
+        <translation>笔因权限不足被拒绝</translation>
+    </message>
+    <message>
+        <source>rejected (%1)</source>
+        <translation>笔被拒绝（%1）</translation>
+    </message>
+    <message>
+        <source>interrupted with an unknown outcome</source>
+        <translation>笔被中断，结果未知</translation>
+    </message>
+    <message>
+        <source>aborted for an unknown reason</source>
+        <translation>笔中止，原因未知</translation>
+    </message>
+    <message>
+        <source>had insufficient funds</source>
+        <translation>笔余额不足</translation>
+    </message>
+    <message>
+        <source>timed out waiting for %1</source>
+        <translation>笔等待 %1 超时</translation>
+    </message>
+    <message>
+        <source>aborted (%1)</source>
+        <translation>笔中止（%1）</translation>
+    </message>
+    <message>
+        <source>declined (%1)</source>
+        <translation>笔被拒付（%1）</translation>
+    </message>
+    <message>
+        <source>no requests were answered in the last minute</source>
+        <translation>最近一分钟没有已答复的请求</translation>
+    </message>
+    <message>
+        <source>%1 of %2 requests failed in the last minute</source>
+        <translation>最近一分钟 %2 个请求中有 %1 个失败</translation>
+    </message>
+    <message>
+        <source>%1 of %2 requests (%3 %) failed in the last minute</source>
+        <translation>最近一分钟 %2 个请求中有 %1 个（%3 %）失败</translation>
     </message>
     <message>
         <source>when: "%1" %2</source>
@@ -1518,10 +1610,6 @@
     <message>
         <source>the cluster has not sent its complete state: %1</source>
         <translation>集群尚未发送完整状态：%1</translation>
-    </message>
-    <message>
-        <source>%1; %2</source>
-        <translation>%1；%2</translation>
     </message>
     <message>
         <source>the payment was not made: the session was closed before it could be retried</source>
@@ -3034,6 +3122,10 @@
     <message>
         <source>These counts and sums are lower bounds.</source>
         <translation>这些笔数和合计是下限。</translation>
+    </message>
+    <message>
+        <source>Payment API: %1.</source>
+        <translation>支付 API：%1。</translation>
     </message>
     <message>
         <source>Aborted by a failure: %1, totalling %2.</source>
@@ -5988,8 +6080,8 @@
         <translation>告警触发</translation>
     </message>
     <message>
-        <source>alert resolved</source>
-        <translation>告警已恢复</translation>
+        <source>alert ended</source>
+        <translation>告警已结束</translation>
     </message>
     <message>
         <source>set alert rule "%1": %2 within %3 s, payments: %4, channels: %5</source>
@@ -12252,6 +12344,10 @@
         <translation>name：“%1”是内置告警；请换一个名称</translation>
     </message>
     <message>
+        <source>set the threshold for failed requests to %1 %</source>
+        <translation>将请求失败率的阈值设为 %1 %</translation>
+    </message>
+    <message>
         <source>"%1" is built in and cannot be removed; use `indoubtctl silence add` to suppress it</source>
         <translation>“%1”是内置规则，无法移除；可用 `indoubtctl silence add` 将其静默</translation>
     </message>
@@ -12338,10 +12434,6 @@
     <message>
         <source>payments that were rejected before they began are excluded, because only their count is stored: %1</source>
         <translation>未计入开始前即被拒绝的支付，因为只保存了笔数：%1</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
     </message>
     <message>
         <source>some records of payment %1 cannot be read</source>
@@ -17668,6 +17760,14 @@
         <translation>注入的故障</translation>
     </message>
     <message>
+        <source>%1 of %2 requests failed</source>
+        <translation>%2 个请求中有 %1 个失败</translation>
+    </message>
+    <message>
+        <source>%1 connections refused</source>
+        <translation>%1 个连接被拒绝</translation>
+    </message>
+    <message>
         <source>%1 stuck</source>
         <translation>%1 笔滞留</translation>
     </message>
@@ -18854,6 +18954,14 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>a fifth of the payments fail, and no other alert explains it</source>
+        <translation type="vanished">五分之一的支付失败，且没有其他告警能够解释</translation>
+    </message>
+    <message>
+        <source>%1 of %2 payments failed within %3 s</source>
+        <translation type="vanished">%3 秒内 %2 笔支付中有 %1 笔失败</translation>
     </message>
     <message>
         <source>settle_as: name the corrections that it applies to</source>

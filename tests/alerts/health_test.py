@@ -316,8 +316,9 @@ class Trouble:
                 stuck = lambda: site.json("status", codes=(1,))["incidents"][0]["impact"]["stuck"]
                 eventually(lambda: equal(stuck(), figure([one for one in transfers[healthy:] if tally([one], "abort")["payments"] == 0])))
         resolved = site.webhook.expect(self.alert, "firing", "resolved")
+        failing = ["failing-commits"] if self.harm not in ("", "none") else []  # It fires whatever else does.
         eventually(lambda: site.json("status", codes=(0, 1))["healthy"])
-        equal({one["cause"] for one in site.webhook.received} - {self.alert.split(".")[0], *self.also}, set())
+        equal({one["cause"] for one in site.webhook.received} - {self.alert.split(".")[0], *self.also, *failing}, set())
         eventually(lambda: equal(sum(row["actor"] == f"rule {self.alert}" for row in site.json("audit")["orders"]), 2))
         if self.harm == "none":
             return equal([row for row in site.json("report", "list")["incidents"] if row["from"] > begun], [])
@@ -338,12 +339,13 @@ class Trouble:
         equal([impact["aborted"], impact["rejected"]], final_tally(site, transfers))
         if self.harm == "rejected" and not isinstance(site, Hosts):
             equal(resolved["impact"]["rejected"], impact["rejected"])
-            matches(rf"on [^:]*: in total .*{impact['rejected']['payments']} rejected \(", resolved["text"])
+            eventually(lambda: matches(rf"on [^:]*: in total .*{impact['rejected']['payments']} rejected \(", site.webhook.received[-1]["text"]))
+            equal(impact["requests"]["failed"], sum(one.answers[-1].outcome != "commit" for one in transfers))
         site.restart_all()
         if site.__class__ is Hosts:
             site.first_primary = site.primary()
         after = eventually(lambda: site.json("report", "incident", *period))["impact"]
-        for kind in ("aborted", "rejected") if site.__class__ is Hosts and self.harm == "rejected" else impact:
+        for kind in ("aborted", "rejected") if site.__class__ is Hosts and self.harm == "rejected" else impact.keys() - {"requests"}:
             equal(after[kind], impact[kind])
 
     @staticmethod
@@ -369,7 +371,7 @@ def a_flapping_coordinator_notifies(site):
         equal(len(site.json("status", codes=(1,))["incidents"]), 1)
     first = site.webhook.of("failing-commits.cluster")[0]
     assert first["impact"]["rejected"]["payments"] >= 10, first
-    matches(r"on [^:]*: [^;]*\d+ rejected \([\d,.]+ EUR\)[^;]*; \d+ of \d+ payments failed", first["text"])
+    matches(r"on [^:]*: [^;]*\d+ rejected \([\d,.]+ EUR\)[^;]*; \d+ of \d+ requests \(\d+ %\) failed", first["text"])
     # A call that a crash has interrupted was not rejected.
     rejected = [one for one in transfers if one.answers[-1].outcome == "unknown" and not one.answers[-1].xid and "is down" in one.answers[-1].detail]
     equal(site.webhook.expect("flapping.T", "firing", "resolved")["impact"]["rejected"], figure(rejected))
@@ -556,7 +558,7 @@ def monitoring_follows_the_conventions(site):
 
 def ten_healthy_minutes_notify_nobody(site):
     transfers = []
-    with payments(site, transfers, 0.005, lambda rng: rng.choice([1, 2, 10**9])):  # A third lack the funds.
+    with payments(site, transfers, 0.005, lambda rng: rng.choice([1, 2] * 5 + [10**9])):  # Some lack the funds, but fewer than the threshold.
         for _ in itertools.repeat(None, 60):
             time.sleep(10)
             equal(site.webhook.received, [])
@@ -587,7 +589,7 @@ if __name__ == "__main__":
               stuck=(LongTimeout, [payments_without_any_vote_are_stuck_everywhere]),
               production=(Production, [a_restart_in_production_asks_only_at_a_terminal]),
               disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
-              timeouts=(ShortTimeout, [Trouble("failing_commits", fault("drop PREPARE from T to C always"), "failing-commits.cluster", "payments failed", harm="aborted")]),
+              timeouts=(ShortTimeout, [Trouble("failing_commits", fault("drop PREPARE from T to C always"), "failing-commits.cluster", "timed out waiting for Kestrel Pay", harm="aborted")]),
               accounts=(ExternalBank, [Trouble("external_accounts", a_killed_service, "external-accounts.B", "accounts", harm="aborted")]),
               clock=(AdjustableClock, [Trouble("wrong_clock", a_fast_clock, "clock.h3", r"clock that differs .* by 1\d{3} ms", "warning", "none")]),
               hosts=(Hosts, [Trouble("etcd_down", ETCD(3), "etcd.cluster", "no host can use etcd", harm="rejected", also=("etcd", "no-answer", "node-down")),

@@ -10,7 +10,7 @@ class RuleCommandsTest : public QObject {
     Q_OBJECT
     static QJsonObject alert_of(const Daemon& daemon) {
         for (const auto& cause : daemon.json({"alerts"}).json().value("alerts").toArray())
-            if (cause.toObject().value("kind") == QJsonValue("rule")) return cause.toObject();
+            if (cause.toObject().value("rule") == QJsonValue("many refusals")) return cause.toObject();
         return {};
     }
     static void refuse_payments(const Daemon& daemon, int count) {
@@ -57,8 +57,8 @@ class RuleCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"rule", "remove", "many refusals", "--reason", "it was a drill"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(alert_of(daemon).isEmpty(), 10'000);
         const QString audit = daemon.ctl({"audit"}).out;
-        for (const char* line : {"set alert rule \"many refusals\"", "remove rule \"many refusals\"", "it was a drill",
-                                 "rule many refusals", "alert resolved"})
+        for (const char* line :
+             {"set alert rule \"many refusals\"", "remove rule \"many refusals\"", "it was a drill", "rule many refusals", "alert ended"})
             QVERIFY2(audit.contains(line), qPrintable(audit));
     }
 

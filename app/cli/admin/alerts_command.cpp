@@ -184,7 +184,8 @@ std::optional<Json> report_alerts(Context& context, client::OperatorClient& clie
     if (!context.take(wrong)) return std::nullopt;
     rules::add_unlogged_causes(wrong->causes, rules::findings_of_hosts(info.hosts, info.nodes, now_ns()));
     const auto& [causes, view] = *wrong;
-    if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
+    if (!std::ranges::all_of(causes, [](const auto& cause) { return cause.over() || rules::only_warns(cause); }))
+        context.fail_expectation();
     // The causes are shown even if the rules are unavailable, for example while no gateway is primary.
     const auto list = causes.empty() ? base::Result<client::RuleList>(client::RuleList()) : client.rules().list();
     if (!list && list.error().code != base::ErrorCode::unimplemented)
@@ -232,7 +233,7 @@ void add_alerts_command(CLI::App& app, Context& context) {
     auto* command = app.add_subcommand("alerts", "list current problems by cause, with the affected payments and the next step");
     command->footer(
         "In --json, an alert keeps its id until it is resolved, and gets a new id if it fires again.\n"
-        "Exit code 1: an alert is firing. Resolved alerts stay in the list for a few seconds.");
+        "Exit code 1: an alert other than insufficient-funds is firing. Resolved alerts stay in the list for a few seconds.");
     auto options = std::make_shared<AlertsOptions>();
     auto* acknowledge = command->add_flag("--acknowledge", options->acknowledge, "record in the audit log that you are handling an alert");
     auto* alert = command

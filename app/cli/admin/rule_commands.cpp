@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The alert-rule and channel commands: alert rules and their notification channels.
 #include <unistd.h>
+#include <charconv>
 
 #include <algorithm>
 
@@ -11,7 +12,9 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"
+#include "client/api/call.h"
 #include "client/api/rule_calls.h"
+#include "rpcs/request_health.h"
 #include "view/filter/written_limit.h"
 
 namespace indoubt::cli {
@@ -161,6 +164,23 @@ void remove_rule(Context& context, client::OperatorClient& client, const RuleOpt
         return context.fail(gone.error());
     if (context.json) return context.print({{"removed", options.rule.name}});
     say("Rule \"{}\" removed.\n", options.rule.name);
+}
+
+struct ThresholdOptions {
+    std::string percent, reason;
+};
+
+void show_or_set_threshold(Context& context, client::OperatorClient& client, const ThresholdOptions& options) {
+    std::string_view digits = options.percent;
+    if (digits.ends_with('%')) digits.remove_suffix(1);
+    std::uint32_t percent = 0;  // The service rejects this value, and names the valid ones.
+    if (std::from_chars(digits.begin(), digits.end(), percent).ptr != digits.end()) percent = 0;
+    const auto health = options.percent.empty()
+                            ? client::call(client, rpcs::RequestHealthQuery{})
+                            : client::call(client, rpcs::RequestThresholdChange{percent, context.actor, options.reason});
+    if (!context.take(health)) return;
+    if (context.json) return context.print({{"threshold_percent", health->threshold_percent}});
+    say("An alert fires when at least {} % of the requests of the last minute have failed.\n", health->threshold_percent);
 }
 
 Json past_json(const client::PastAlert& alert) {
@@ -390,6 +410,12 @@ void add_rule_commands(CLI::App& app, Context& context) {
     remove->add_option("name", options->rule.name, "the name of the rule")->required();
     remove->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
     remove->callback([&context, options] { context.connected(remove_rule, *options); });
+
+    auto* threshold = rule->add_subcommand("threshold", "show or change the share of failed requests that fires the built-in alert");
+    auto change = std::make_shared<ThresholdOptions>();
+    threshold->add_option("percent", change->percent, "the new threshold, from 1 to 100 (initially 20)");
+    threshold->add_option("--reason", change->reason, "the reason to record in the audit log")->type_name("TEXT");
+    threshold->callback([&context, change] { context.connected(show_or_set_threshold, *change); });
 
     auto* attempt = rule->add_subcommand("try", "evaluate a rule against past payments without sending notifications");
     attempt->add_option("name", options->rule.name, "an existing rule; omit it to try the condition given by --when");

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `indoubtctl status`: the cluster's name, its problems, the impact of the open incident, and each node's latencies and disk.
+// `indoubtctl status`: the cluster's name, its failed requests, its problems, the impact of the open incident, and each node's latencies
+// and disk.
 #include <limits>
 
 #include "alerts/rules/findings.h"
+#include "alerts/rules/request_window.h"
 #include "base/duration_text.h"
+#include "base/wide_sum.h"
 #include "cli/admin/alerts_command.h"
 #include "cli/admin/summary_json.h"
 #include "cli/common/render.h"
+#include "client/api/call.h"
 #include "client/api/sharing.h"
 #include "client/report/incident.h"
 #include "view/summary/incident_text.h"
@@ -29,11 +33,54 @@ base::Result<std::optional<OpenIncident>> open_incident(client::OperatorClient& 
     return std::optional(OpenIncident{listed->incidents.back(), std::move(*range)});
 }
 
+void print_requests(const rpcs::RequestHealth& health) {
+    std::vector<std::string> sums;
+    for (const base::Amount& amount : health.failed_amounts) sums.push_back(base::total_text(amount));
+    say("Requests: {}{}.\n", rules::failed_share_text(health), sums.empty() ? "" : ", for " + join(sums, " + "));
+    for (const rpcs::FailureReason& reason : health.reasons) {
+        say("  {} {}\n", count_text(reason.requests), reason.text);
+        if (!reason.filter.empty()) say("    indoubtctl payment list --filter {}\n", shell_quoted(reason.filter));
+    }
+    // An alert resolves before its failures have left the window.
+    std::uint64_t since_failure = 0;
+    for (const rpcs::RequestSecond& second : health.seconds) since_failure = second.failed > 0 ? 0 : since_failure + second.succeeded;
+    if (health.level != rpcs::RequestLevel::normal && since_failure >= rpcs::RequestHealth::requests_min)
+        say("The latest {} requests succeeded.\n", count_text(since_failure));
+    if (health.connections_refused > 0) say("HTTP connections refused at the limit: {}.\n", count_text(health.connections_refused));
+    say("\n");
+}
+
+Json requests_json(const rpcs::RequestHealth& health) {
+    const auto reason_json = [](const rpcs::FailureReason& reason) {
+        return Json{{"code", reason.code},
+                    {"node", reason.node.empty() ? Json() : Json(reason.node.name())},
+                    {"requests", reason.requests},
+                    {"text", reason.text},
+                    {"filter", nullable(reason.filter)}};
+    };
+    const auto amount_json = [](const base::Amount& amount) {
+        return Json{{"amount_minor", total_json(amount.minor)}, {"currency", amount.currency.code()}};
+    };
+    const bool is_critical = health.level == rpcs::RequestLevel::critical;
+    return {{"window_s", health.window_s},
+            {"answered", health.answered},
+            {"failed", health.failed},
+            {"failed_amounts", list_of(health.failed_amounts, amount_json)},
+            {"reasons", list_of(health.reasons, reason_json)},
+            {"connections_refused", health.connections_refused},
+            {"threshold_percent", health.threshold_percent},
+            {"level", is_critical                                   ? "critical"
+                      : health.level == rpcs::RequestLevel::warning ? "warning"
+                                                                    : "normal"}};
+}
+
 void print_incident(const OpenIncident& open) {
     say("\nIncident since {}: {}\n", local_time(open.incident.from_hlc), report::causes_text(open.incident));
     Table table({{"IMPACT"}, {"PAYMENTS", Align::right}, {"AMOUNT", Align::right, 0}});
     for (const auto& row : report::impact_table(open.range.impact).rows) table.row({row.at(0), row.at(1), row.at(2)});
     table.print();
+    if (const Text requests = summary::requests_text(open.range.impact.requests); !requests.empty())
+        say("In this incident, {}.\n", requests);
     if (!open.range.complete_until.exact()) say("These figures are lower bounds, because the history is incomplete.\n");
 }
 
@@ -67,6 +114,10 @@ void show_status(Context& context, client::OperatorClient& client) {
     if (!context.json) say("{} ({}), {}\n\n", info->shape.name, info->shape.environment, info->shape.protocol.name);
     if (const auto sharing = client::get_sharing(client); sharing && !sharing->problem.empty())
         context.message("Warning: colleagues cannot connect: " + sharing->problem.english());
+    const auto requests = client::call(client, rpcs::RequestHealthQuery{});
+    if (requests && !context.json) print_requests(*requests);
+    if (!requests && requests.error().code != base::ErrorCode::unimplemented)
+        context.message("the share of failed requests is unknown: " + requests.error().message);
     const auto alerts = report_alerts(context, client, *info);
     if (!alerts) return;
     const auto open = open_incident(client);
@@ -86,6 +137,7 @@ void show_status(Context& context, client::OperatorClient& client) {
     context.print(with_coverage({{"cluster", info->shape.name},
                                  {"environment", info->shape.environment},
                                  {"healthy", context.exit_code == exit_ok},
+                                 {"requests", requests ? requests_json(*requests) : Json()},
                                  {"alerts", *alerts},
                                  {"incidents", incidents},
                                  {"nodes", list_of(info->nodes, node_health_json)}},

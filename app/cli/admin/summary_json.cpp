@@ -115,7 +115,11 @@ Json impact_json(const summary::Impact& impact) {
     return {{"stuck", figure(impact.stuck)},
             {"aborted", figure(impact.aborted)},
             {"rejected", figure(impact.rejected)},
-            {"delayed", figure(impact.delayed)}};
+            {"delayed", figure(impact.delayed)},
+            {"requests", Json{{"answered", impact.requests.answered},
+                              {"failed", impact.requests.failed},
+                              {"connections_refused", impact.requests.connections_refused},
+                              {"complete", impact.requests.complete}}}};
 }
 
 Json summary_json(summary::Span span, const summary::RangeSummary& range) {

@@ -32,6 +32,7 @@ const std::map<std::string, std::string>& examples() {
         {"alert-rule list", "alert-rule list --json"},
         {"alert-rule remove", "alert-rule remove 'High abort rate'"},
         {"alert-rule suggest", "alert-rule suggest"},
+        {"alert-rule threshold", "alert-rule threshold 10 --reason 'stricter during the sale'"},
         {"alert-rule try", "alert-rule try --when 'refused>20%' --within 5m --since 2026-11-20"},
         {"alerts", "alerts --json"},
         {"status", "status"},

@@ -73,17 +73,24 @@ Payload impact_payload(const Message& message) {
         for (const summary::Sum& sum : one.money) amounts[sum.currency.code()] = summary::plain_decimal(sum);
         return Payload{{"payments", one.count}, {"amounts", amounts}};
     };
+    const summary::RequestTotals& requests = message.impact->requests;
+    const Payload counted{{"answered", requests.answered},
+                          {"failed", requests.failed},
+                          {"connections_refused", requests.connections_refused},
+                          {"complete", requests.complete}};
     return {{"stuck", figure(message.impact->stuck)},
             {"aborted", figure(message.impact->aborted)},
             {"rejected", figure(message.impact->rejected)},
             {"delayed", figure(message.impact->delayed)},
+            {"requests", counted},
             {"complete", message.impact_exact}};
 }
 
 // One line that is enough for a receiver that shows nothing else.
 std::string headline(const Message& message) {
     const events::Alert& alert = message.alert;
-    const char* state = message.reminder ? "[STILL FIRING] " : alert.firing ? "[FIRING] " : "[RESOLVED] ";
+    const char* ended = message.traffic_stopped ? "[NO TRAFFIC] " : "[RESOLVED] ";
+    const char* state = message.reminder ? "[STILL FIRING] " : alert.firing ? "[FIRING] " : ended;
     return (message.test ? "[TEST] Indoubt" : state + alert.rule) + " on " + message.cluster + ": " + with_impact(message);
 }
 
@@ -116,7 +123,8 @@ Payload alertmanager_alert(const Message& message, const Payload& labels, bool f
 
 std::string title(const Message& message) {
     if (message.test) return "Indoubt: test notification";
-    return "Indoubt: " + message.alert.rule + (message.reminder ? " (still firing)" : message.alert.firing ? "" : " (resolved)");
+    const char* ended = message.traffic_stopped ? " (no traffic)" : " (resolved)";
+    return "Indoubt: " + message.alert.rule + (message.reminder ? " (still firing)" : message.alert.firing ? "" : ended);
 }
 
 std::string body(const Message& message) {
@@ -140,7 +148,8 @@ std::string as_json(const Message& message) {
                           {"since_ns", message.alert.since_ns},
                           {"cluster", message.cluster},
                           {"impact", impact_payload(message)},
-                          {"reminder", message.reminder}};
+                          {"reminder", message.reminder},
+                          {"traffic_stopped", message.traffic_stopped}};
     return serialized(json);
 }
 

@@ -24,6 +24,7 @@ struct Message {
     bool impact_exact = true;
     bool incident_continues = false;  // this alert has resolved, but another one that affects payments has not
     bool reminder = false;            // it repeats a critical alert that nobody has acknowledged
+    bool traffic_stopped = false;     // it has ended without evidence that its problem is resolved
 };
 
 std::string title(const Message& message);  // one line, such as "Indoubt: many refusals"

@@ -15,6 +15,7 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 constexpr const char* off_key = "ways_off";
+constexpr const char* threshold_key = "failed_requests_percent";
 
 base::Error damaged(const Text& why) { return base::data_loss(msg("cannot read %1: %2", book_file, why)); }
 
@@ -61,6 +62,9 @@ base::Result<Book> book_of(const Json& json) {
     for (const auto& one : json.value("acknowledgements", Json::array()))
         book.acknowledgements.push_back({one.at("cause").get<std::string>(), one.at("at_ns").get<std::int64_t>(),
                                          one.at("actor").get<std::string>(), one.at("reason").get<std::string>()});
+    const auto percent = json.value(threshold_key, std::int64_t{default_failed_requests_percent});
+    if (const auto allowed = check_failed_requests_percent(percent); !allowed) return damaged(allowed.error().message);
+    book.failed_requests_percent = static_cast<std::uint32_t>(percent);
     book.channels.webhook = json.value("webhook", std::string());
     book.channels.mail = json.value("mail", std::vector<std::string>());
     book.channels.off = json.value(off_key, false);
@@ -85,6 +89,7 @@ std::string written(const Book& book) {
     if (!book.channels.smtp.empty()) all["smtp"] = book.channels.smtp;
     if (!book.channels.mail_from.empty()) all["mail_from"] = book.channels.mail_from;
     if (book.channels.off) all[off_key] = true;
+    if (book.failed_requests_percent != default_failed_requests_percent) all[threshold_key] = book.failed_requests_percent;
     for (const Silence& one : book.silences)
         all["silences"].push_back(
             {{"alert", one.alert}, {"since_ns", one.since_ns}, {"until_ns", one.until_ns}, {"actor", one.actor}, {"reason", one.reason}});
@@ -107,6 +112,11 @@ base::Result<Book> read_book(std::string_view text) {
         // The message quotes the file, and the excerpt may end within a character.
         return damaged(base::verbatim(base::shown(error.what())));
     }
+}
+
+base::Result<> check_failed_requests_percent(std::int64_t percent) {
+    if (percent >= 1 && percent <= 100) return base::Ok{};
+    return base::invalid_argument(msg("the threshold for failed requests must be a whole percentage from 1 to 100"));
 }
 
 base::Result<> set(Book& book, Rule rule) {

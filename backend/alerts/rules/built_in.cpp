@@ -11,7 +11,7 @@ std::span<const BuiltInRule> built_in_rules() {
     using namespace std::chrono_literals;
     using enum Severity;
     using enum Effect;
-    static const std::array<BuiltInRule, 30> all{{
+    static const auto all = std::to_array<BuiltInRule>({
         {"damage", critical, 0s, none, translatable("a forced outcome contradicts the decision")},
         {"node-down", critical, 5s, outage, translatable("a node is down")},
         {"node-unreachable", critical, 10s, outage, translatable("a node is unreachable")},
@@ -25,7 +25,9 @@ std::span<const BuiltInRule> built_in_rules() {
         {"lost-records", critical, 5s, interrupts, translatable("payments are in doubt because records are lost")},
         {"not-known", warning, 15s, interrupts, translatable("payments are slow, and no node stands out")},
         {"heuristic", warning, 600s, none, translatable("a forced outcome has not been reviewed")},
-        {checks::failing_commits, critical, 5s, interrupts, translatable("a fifth of the payments fail, and no other alert explains it")},
+        {checks::failing_commits, critical, 5s, interrupts, translatable("the share of failed requests has reached the threshold")},
+        {checks::insufficient_funds, warning, 5s, none,
+         translatable("a lack of funds has brought the share of failed requests to the threshold")},
         {checks::no_primary, critical, 10s, interrupts, translatable("no gateway is the primary")},
         {checks::etcd, critical, 5s, interrupts, translatable("a host cannot use etcd")},
         {checks::etcd_member, warning, 15s, none, translatable("an etcd member is unhealthy")},
@@ -42,7 +44,7 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::recovery, critical, 0s, none, translatable("something is unproved after a loss or a restore")},
         {checks::settlement, critical, 10s, none, translatable("settlement in a currency is stopped or keeps failing")},
         {checks::notifications, warning, 10s, none, translatable("a notification cannot be delivered")},
-    }};
+    });
     return all;
 }
 
@@ -88,6 +90,13 @@ Severity severity_of(const view::Cause& cause) {
     return blocks ? Severity::critical : name.rule->severity;
 }
 
+bool only_warns(const view::Cause& cause) {
+    const BuiltInName name = built_in_name(cause.rule);
+    return !name.subject.empty() && name.rule->word == checks::insufficient_funds;
+}
+
+Text traffic_stopped_text() { return msg("traffic has stopped or is too low to judge, so the problem may persist"); }
+
 Text next_step_of(std::string_view alert) {
     const BuiltInName name = built_in_name(alert);
     if (name.subject.empty() || name.rule->is_cause()) return {};
@@ -101,7 +110,8 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");
     if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
     if (rule == checks::risk_history) return msg("restore the missing host or log, or review the held payments");
-    if (rule == checks::failing_commits) return msg("look at the reasons of the aborted payments");
+    if (rule == checks::failing_commits) return msg("look at the reasons in Watch, or run `indoubtctl status`");
+    if (rule == checks::insufficient_funds) return msg("check the balances of the payers");
     if (rule == checks::flapping) return msg("find out why the node keeps failing");
     if (rule == checks::no_primary) return msg("start the primary's host, or restore etcd, or take over");
     return msg("run `indoubtctl cluster check`");

@@ -19,7 +19,8 @@ inline constexpr std::string_view no_primary = "no-primary", host = "host", link
                                   disk_space = "disk-space", failing_commits = "failing-commits", history_lag = "history-lag",
                                   notifications = "notifications", risk_history = "risk-history", flapping = "flapping",
                                   disk_stall = "disk-stall", recovery = "recovery", settlement = events::settlement_alert_word;
-}
+inline constexpr std::string_view insufficient_funds = "insufficient-funds";
+}  // namespace checks
 inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other
 
 enum class Effect : std::uint8_t {
@@ -55,5 +56,8 @@ std::string alert_name(const view::Cause& cause);
 Severity severity_of(const view::Cause& cause);
 // What an operator should do about an alert that has no payments. Empty for other alerts.
 Text next_step_of(std::string_view alert);
+// Whether the cause is no fault of the cluster, so that a health check still passes.
+bool only_warns(const view::Cause& cause);
+Text traffic_stopped_text();  // for an alert that ends without evidence of a recovery
 
 }  // namespace indoubt::rules

@@ -10,8 +10,6 @@
 namespace indoubt::rules {
 namespace {
 
-constexpr std::chrono::seconds explanation_wait{12};  // longer than the delay of any rule that explains failures
-
 bool node_state_known(const view::View& view, base::NodeId node) {
     const view::NodeRow* row = view.node(node);
     return row ? row->state != view::NodeState::unknown && row->state != view::NodeState::unreachable : view.shape() != nullptr;
@@ -41,7 +39,6 @@ std::vector<BuiltInAlerts::Change> BuiltInAlerts::update(const Findings& finding
                                                          std::int64_t now_ns) {
     std::vector<Change> changes;
     std::set<std::string> present;
-    bool may_be_explained = false;
     for (const Finding& finding : findings) {
         const std::string name = finding.name();
         const BuiltInRule* rule = built_in_name(name).rule;
@@ -52,10 +49,6 @@ std::vector<BuiltInAlerts::Change> BuiltInAlerts::update(const Findings& finding
         const bool blocks = finding.blocks && rule->is_cause();  // Clients derive the same severity from the cause's payments.
         const bool escalates = blocks && !entry.blocks && rule->severity != Severity::critical;
         entry.blocks = entry.blocks || blocks;
-        may_be_explained = may_be_explained || (entry.stage == Stage::pending && explains_failures(*rule, entry));
-        // Failed payments wait a little for the alert that would name their cause. If that problem ends first, they are reported.
-        const bool waits = rule->word == checks::failing_commits && may_be_explained && now - entry.first_seen < explanation_wait;
-        if (waits && entry.stage == Stage::pending) continue;
         if (entry.stage == Stage::pending ? now - entry.first_seen < rule->delay : entry.stage == Stage::firing && !escalates) continue;
         using enum Change::Kind;
         changes.push_back({entry.stage == Stage::pending   ? fired
@@ -95,20 +88,6 @@ std::int64_t BuiltInAlerts::firing_since_ns(const BuiltInRule& rule) const {
 Severity BuiltInAlerts::severity_of(const std::string& name) const {
     const auto entry = m_entries.find(name);
     return entry != m_entries.end() && entry->second.blocks ? Severity::critical : built_in_name(name).rule->severity;
-}
-
-// A warning about a slow node or a lock wait understates payments that fail, and a flapping node is up for much of the time.
-bool BuiltInAlerts::explains_failures(const BuiltInRule& rule, const Entry& entry) {
-    if (rule.effect == Effect::none || rule.word == checks::failing_commits || rule.word == checks::flapping) return false;
-    return rule.severity == Severity::critical || entry.blocks || rule.effect == Effect::outage;
-}
-
-std::vector<std::vector<base::NodeId>> BuiltInAlerts::explanations() const {
-    std::vector<std::vector<base::NodeId>> all;
-    for (const auto& [name, entry] : m_entries)
-        if (const BuiltInName alert = built_in_name(name); entry.stage != Stage::pending && explains_failures(*alert.rule, entry))
-            all.push_back(alert.nodes());
-    return all;
 }
 
 }  // namespace indoubt::rules

@@ -22,12 +22,10 @@ class BuiltInAlerts {
 
     // Continues an alert of an earlier process. update() then reports it as resumed or as resolved.
     void resume(const std::string& name, std::int64_t since_ns);
-    // `findings` must list failing-commits last. An alert about a node does not resolve while `view` does not know the node's state.
+    // An alert about a node does not resolve while `view` does not know the node's state.
     std::vector<Change> update(const Findings& findings, const view::View& view, base::Clock::Time now, std::int64_t now_ns);
     std::int64_t firing_since_ns(const BuiltInRule& rule) const;  // of its oldest alert; 0: none is firing
     Severity severity_of(const std::string& name) const;          // `name` must be that of a built-in alert
-    // For each firing alert that explains failed payments, the nodes that a payment must involve. Without nodes, it explains them all.
-    std::vector<std::vector<base::NodeId>> explanations() const;
 
   private:
     enum class Stage : std::uint8_t { pending, resumed, firing };
@@ -38,7 +36,6 @@ class BuiltInAlerts {
         std::optional<base::Clock::Time> clear_since = {};
         bool blocks = false;
     };
-    static bool explains_failures(const BuiltInRule& rule, const Entry& entry);
 
     std::map<std::string, Entry> m_entries;
 };

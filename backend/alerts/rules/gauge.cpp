@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "alerts/rules/built_in.h"
 #include "base/check.h"
 #include "base/duration_text.h"
 #include "base/text.h"
@@ -201,10 +202,11 @@ Text Gauge::firing_reason() const {
     return m_limit.measure == Measure::age ? msg("a payment has been open for more than %1", more_than_text(m_limit)) : reading();
 }
 
-void Gauge::judge(std::int64_t now, const Tell& tell) {
+void Gauge::judge(std::int64_t now, bool has_ended, const Tell& tell) {
     const std::int64_t at_ns = (now + 1) * ns_of_second;
     if (passes()) {
         m_well_since = 0;
+        m_recovery_seen = false;
         if (const std::uint64_t bad = excess(); m_since_ns == 0 || bad > m_worst) {
             m_worst = bad;
             m_worst_text = reading();
@@ -215,8 +217,13 @@ void Gauge::judge(std::int64_t now, const Tell& tell) {
     }
     if (m_since_ns == 0) return;
     if (m_well_since == 0) m_well_since = now;
+    // While no payment ends, the share changes only because older ones leave the span.
+    if (has_ended && m_span.payments >= payments_least) m_recovery_seen = true;
     if (now - m_well_since < quiet_s) return;
-    const Turn turn{false, m_since_ns, at_ns, reading(), m_worst_text};
+    const bool is_share = m_limit.measure == Measure::refused || m_limit.measure == Measure::took;
+    const bool stopped = is_share && !m_recovery_seen;
+    const Turn turn{false,        m_since_ns, at_ns, stopped ? msg("%1; %2", traffic_stopped_text(), reading()) : reading(),
+                    m_worst_text, stopped};
     m_since_ns = m_well_since = 0;
     m_worst = 0;
     m_worst_text.clear();
@@ -233,13 +240,14 @@ void Gauge::advance(std::int64_t watermark_ns, const Tell& tell) {
         }
         const auto place = std::lower_bound(m_seconds.begin(), m_seconds.end(), now,
                                             [](const Second& one, std::int64_t wanted) { return one.second < wanted; });
-        if (place != m_seconds.end() && place->second == now) m_span.add(place->sums, 1);
+        const bool has_ended = place != m_seconds.end() && place->second == now;
+        if (has_ended) m_span.add(place->sums, 1);
         for (; !m_closing.empty() && m_closing.begin()->first <= now; m_closing.erase(m_closing.begin())) {
             const auto& [ended, xid] = *m_closing.begin();
             if (const auto known = m_begun.find(xid); known != m_begun.end() && known->second.ended == ended)
                 close(xid);  // otherwise it has been reopened
         }
-        judge(now, tell);
+        judge(now, has_ended, tell);
     }
 }
 

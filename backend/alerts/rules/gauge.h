@@ -44,8 +44,9 @@ class Gauge {
         bool firing = true;         // false: the alert has resolved
         std::int64_t since_ns = 0;  // when it fired; with the rule's name, this identifies the alert
         std::int64_t at_ns = 0;
-        Text text;   // why it fires, worded to stay true meanwhile; on resolving, the current value
-        Text worst;  // on resolving: the worst value observed
+        Text text;                     // why it fires, worded to stay true meanwhile; on resolving, the current value
+        Text worst;                    // on resolving: the worst value observed
+        bool traffic_stopped = false;  // on resolving: no payments have shown that the share has recovered
     };
     using Tell = std::function<void(const Turn&)>;
     // Evaluates each second up to `watermark_ns`. All payments that ended before that time must have been reported.
@@ -75,7 +76,7 @@ class Gauge {
     Sums& second(std::int64_t second);
     void refuse(std::int64_t at_ns, std::uint64_t payments);
     void close(const base::Xid& xid);
-    void judge(std::int64_t second, const Tell& tell);
+    void judge(std::int64_t second, bool has_ended, const Tell& tell);  // has_ended: a payment ended in that second
     bool passes() const;
     std::uint64_t excess() const;  // a measure for finding the worst value
     Text firing_reason() const;
@@ -94,6 +95,7 @@ class Gauge {
     std::set<base::Xid> m_pending;                  // finished payments that are left out until their results are final
     std::int64_t m_since_ns = 0, m_well_since = 0;  // m_well_since: the second since which the condition has been false, or 0
     std::uint64_t m_counted = 0, m_worst = 0;
+    bool m_recovery_seen = false;  // since m_well_since, new payments have shown a share within the limit
     Text m_worst_text;
 };
 

@@ -14,6 +14,7 @@
 #include "view/fold/causes/why.h"
 #include "view/queries/payment_status.h"
 #include "view/summary/breaks.h"
+#include "view/summary/incident_text.h"
 
 namespace indoubt::report {
 
@@ -183,6 +184,8 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
     report.summary.insert(report.summary.begin(), waited_text(range));
     for (const summary::Count& rejected : range.rejected)
         report.summary.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
+    if (const Text requests = summary::requests_text(range.impact.requests); !requests.empty())
+        report.summary.push_back(msg("Payment API: %1.", requests));
     if (const Figure& aborted = range.impact.aborted; aborted.count > 0)
         report.summary.push_back(msg("Aborted by a failure: %1, totalling %2.", count_text(aborted.count), sum_of(aborted)));
     if (Text pause = pause_text(range.pause, span, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));

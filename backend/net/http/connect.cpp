@@ -5,6 +5,7 @@
 #include <absl/strings/escaping.h>
 #include <google/protobuf/util/json_util.h>
 #include <grpcpp/generic/generic_stub.h>
+#include <atomic>
 
 #include <algorithm>
 #include <array>
@@ -145,7 +146,10 @@ Response serve(Stub& stub, const Request& request) {
     return {200, type, json + "\n"};
 }
 
+std::atomic<std::uint64_t> refused_api_connections = 0;
+
 Response refuse(int status, const Text& why) {
+    if (status == 503) ++refused_api_connections;
     const ErrorCode code = status == 400   ? ErrorCode::invalid_argument
                            : status == 408 ? ErrorCode::deadline_exceeded
                            : status == 415 ? ErrorCode::unimplemented
@@ -155,6 +159,8 @@ Response refuse(int status, const Text& why) {
 }
 
 }  // namespace
+
+std::uint64_t api_connections_refused() { return refused_api_connections; }
 
 Handlers connect_handlers(const std::string& service_address, const std::optional<security::TlsTarget>& tls) {
     const auto stub = std::make_shared<Stub>(tls ? transport::open_channel(service_address, transport::Use::calls, *tls)

@@ -12,6 +12,7 @@
 #include "service/history/forced_attempts.h"
 #include "service/history/payment_history.h"
 #include "service/host/act_parts.h"
+#include "service/host/request_counter.h"
 #include "storage/read_model/actions.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/outcomes/result.h"
@@ -60,6 +61,15 @@ Text written_change(const rules::ChannelsChange& change) {
     if (change.mail_from) add("mail_from", *change.mail_from);
     if (change.off) add("ways", *change.off ? "off" : "on");
     return msg("set where alerts go: %1", parts);
+}
+
+// No call waits for the outcome of a request from a queue, so the end of each attempt stands for its answer.
+void count_if_queued(RequestCounter& counter, const view::Transaction& attempt) {
+    if (!attempt.payment || !attempt.payment->queued || attempt.duplicates_another()) return;
+    if (view::is_paid(attempt)) return counter.succeeded();
+    if (view::ended_unpaid(attempt))
+        counter.failed({aborted_request(attempt.refusal, attempt.reason), attempt.payment->amount,
+                        attempt.ended_hlc - attempt.begun_hlc + late_ns, true});
 }
 
 }  // namespace
@@ -113,6 +123,7 @@ Result<> AlertEvaluator::load() {
         return m_unreadable;
     }
     m_book = std::move(book).value();
+    m_threshold_percent = m_book.failed_requests_percent;
     m_alert_notifier.use(m_book.channels);
     m_gauges.clear();
     for (const auto& rule : m_book.rules) add_gauge(rule, 0);
@@ -127,6 +138,7 @@ Result<> AlertEvaluator::keep(rules::Book book) {
                            msg("%1 would be too large; remove some rules or silences first", rules::book_file)};
     if (auto kept = m_host.save_setting(rules::book_file, text); !kept) return kept;
     m_book = std::move(book);
+    m_threshold_percent = m_book.failed_requests_percent;
     m_alert_notifier.use(m_book.channels);
     return base::Ok{};
 }
@@ -197,14 +209,13 @@ void AlertEvaluator::judge() {
         else if (view::is_final(*payment) && (m_uncounted.erase(payment->xid) > 0 || has_just_ended))
             m_totals.add(*payment);
         for (auto& [name, kept] : m_gauges) rules::tell(kept.gauge, news, *payment);
-        if (has_just_ended) m_failures.add(*payment);
+        if (has_just_ended) count_if_queued(m_host.requests(), *payment);
     }
     for (const auto& event : turned_away) {
         const std::uint64_t payments = view::turned_away(event);
         for (auto& [name, kept] : m_gauges) kept.gauge.turned_away(event.hlc, payments);
         m_totals.refused += payments;
         m_totals.turned_away += payments;
-        m_failures.add_rejected(event.node, event.hlc, payments);
         m_rejections.push_back(event);
     }
     for (const auto& payment : at_the_door) {
@@ -219,8 +230,10 @@ void AlertEvaluator::judge() {
     m_ends.advance(m_watermark_ns);
     for (auto& [name, kept] : m_gauges)
         kept.gauge.advance(m_watermark_ns - late_ns, [&](const rules::Gauge::Turn& turn) {
-            m_turns.push_back(
-                {{name, turn.since_ns, turn.firing, turn.text, rules::counted(kept.rule, turn.since_ns)}, kept.rule.notify_via});
+            m_turns.push_back({{name, turn.since_ns, turn.firing, turn.text, rules::counted(kept.rule, turn.since_ns)},
+                               kept.rule.notify_via,
+                               false,
+                               turn.traffic_stopped});
         });
     if (m_test_until != 0 && m_host.now_ns() > m_test_until) {
         end_alert(test_alert_rule, m_test_since, msg("the test has finished"));
@@ -469,6 +482,18 @@ Result<rules::ChannelSettings> AlertEvaluator::set(const rules::ChannelsChange& 
     if (auto kept = keep(std::move(book)); !kept) return kept.error();
     return m_book.channels;
 }
+
+Result<> AlertEvaluator::set_threshold(std::uint32_t percent, const events::OperatorNote& by) {
+    if (auto allowed = rules::check_failed_requests_percent(percent); !allowed) return allowed;
+    if (auto read = list(); !read) return read.error();
+    if (auto written = record_change(by, msg("set the threshold for failed requests to %1 %", percent)); !written) return written;
+    std::lock_guard lock(m_mutex);
+    rules::Book book = m_book;
+    book.failed_requests_percent = percent;
+    return keep(std::move(book));
+}
+
+rules::RequestWindow::Reading AlertEvaluator::read_requests() const { return m_host.requests().read(m_threshold_percent); }
 
 Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorNote& by) {
     if (name == schedule_alert_rule) return acknowledge_schedule(by);

@@ -2,6 +2,7 @@
 // Stores the cluster's alert rules and evaluates them in a periodic task that follows the hub. Alerts are written to a node's log
 // (events/notes.h) and sent to the channels that their rule names. Calls that change something wait for a disk, so make them on a worker.
 #pragma once
+#include <atomic>
 #include <chrono>
 #include <deque>
 #include <future>
@@ -14,11 +15,11 @@
 #include "alerts/channels/notifier.h"
 #include "alerts/rules/book.h"
 #include "alerts/rules/built_in_alerts.h"
-#include "alerts/rules/failure_rate.h"
 #include "alerts/rules/flapping.h"
 #include "alerts/rules/gauge.h"
 #include "alerts/rules/notified_channels.h"
 #include "alerts/rules/payments.h"
+#include "alerts/rules/request_alerts.h"
 #include "alerts/rules/totals.h"
 #include "base/periodic_task.h"
 #include "base/text.h"
@@ -62,6 +63,7 @@ class AlertEvaluator {
     Result<List> list();
     Result<rules::Rule> set(rules::Rule rule, const events::OperatorNote& by);
     Result<rules::ChannelSettings> set(const rules::ChannelsChange& change, const events::OperatorNote& by);
+    Result<> set_threshold(std::uint32_t percent, const events::OperatorNote& by);  // for the share of failed requests
     // Removing events::schedule_alert_rule, which is built in, acknowledges its alert.
     Result<> remove(const std::string& name, const events::OperatorNote& by);
     Result<Text> test(rules::ChannelKind channel, const std::string& actor);
@@ -71,7 +73,8 @@ class AlertEvaluator {
     void reload();      // reads the file again
     Text unreadable();  // why the file cannot be read; empty if it can
 
-    rules::Totals totals() const;  // since this process began
+    rules::Totals totals() const;                         // since this process began
+    rules::RequestWindow::Reading read_requests() const;  // never waits for a disk
 
   private:
     struct Kept {
@@ -81,7 +84,7 @@ class AlertEvaluator {
     struct Turn {
         events::Alert alert;
         std::vector<rules::ChannelKind> notify_via;
-        bool dispatched = false;
+        bool dispatched = false, traffic_stopped = false;
     };
     struct Firing {
         channels::Message message;
@@ -126,7 +129,7 @@ class AlertEvaluator {
     Result<> check_silence_target(const std::string& alert) const;
     std::vector<rules::Silence> active_silences() const;
     channels::Message message_of(const events::Alert& alert) const;
-    void notify(const events::Alert& alert, std::vector<rules::ChannelKind> notify_via);
+    void notify(const events::Alert& alert, std::vector<rules::ChannelKind> notify_via, bool traffic_stopped = false);
     void send_firing(Firing& firing);
     void review_firing();
     void mark_reminders();
@@ -141,8 +144,9 @@ class AlertEvaluator {
     const std::int64_t m_started_ns;
     bool m_first_run = true, m_resumed = false;  // used only by the task
     std::set<std::string> m_changed_early;       // used only by the task: rules that fired or resolved before their history was read
-    mutable std::mutex m_mutex;                  // guards the members below
-    base::Clock::Time m_next_reload;             // of a rule file that is unreadable
+    std::atomic<std::uint32_t> m_threshold_percent = rules::default_failed_requests_percent;  // a copy of the one in m_book
+    mutable std::mutex m_mutex;                                                               // guards the members below
+    base::Clock::Time m_next_reload;                                                          // of a rule file that is unreadable
     base::Error m_unreadable{base::ErrorCode::ok, {}};
     rules::Book m_book;
     std::map<std::string, Kept> m_gauges;
@@ -152,7 +156,7 @@ class AlertEvaluator {
     ArrearsAlert m_arrears;
     SubscriptionAlerts m_subscription_alerts;
     rules::BuiltInAlerts m_built_in;
-    rules::FailureRate m_failures;
+    rules::RequestAlerts m_request_alerts;
     rules::Flapping m_flapping;
     ApprovalAlert m_approvals;
     std::map<std::string, KnownImpact> m_impacts;  // of the alerts that are being notified

@@ -55,10 +55,10 @@ void AlertEvaluator::judge_health() {
         if (down != found.end() && !node.problem.empty()) down->text = msg("%1: %2", down->text, node.problem);
     }
     std::ranges::move(find_problems(), std::back_inserter(found));
+    const rules::RequestWindow::Reading requests = read_requests();
     std::lock_guard lock(m_mutex);
     std::ranges::move(m_flapping.update(found, m_host.clock().now(), now_hlc), std::back_inserter(found));
-    for (const auto& nodes : m_built_in.explanations()) m_failures.explained(nodes, now_hlc);
-    std::ranges::move(m_failures.findings(now_hlc), std::back_inserter(found));
+    std::ranges::move(m_request_alerts.update(requests), std::back_inserter(found));
     // A rule may have had such a name before it was reserved.
     std::erase_if(found, [this](const rules::Finding& one) { return m_gauges.contains(one.name()); });
     using Kind = rules::BuiltInAlerts::Change::Kind;
@@ -76,7 +76,10 @@ void AlertEvaluator::judge_health() {
             const auto is_its = [&name = alert.rule](const rules::Acknowledgement& one) { return one.cause == name; };
             if (std::erase_if(book.acknowledgements, is_its) > 0) (void)keep(std::move(book));
         }
-        m_turns.push_back({std::move(alert), configured_channels()});
+        const auto ending =
+            kind == Kind::resolved ? m_request_alerts.ending_of(*rules::built_in_name(alert.rule).rule, requests) : std::nullopt;
+        if (ending) alert.text = ending->text;
+        m_turns.push_back({std::move(alert), configured_channels(), false, ending && ending->traffic_stopped});
     }
 }
 

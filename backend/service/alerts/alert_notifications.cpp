@@ -37,8 +37,9 @@ channels::Message AlertEvaluator::message_of(const events::Alert& alert) const {
 }
 
 // A channel that was notified that an alert fires is also notified when it resolves, even during a silence.
-void AlertEvaluator::notify(const events::Alert& alert, std::vector<rules::ChannelKind> notify_via) {
+void AlertEvaluator::notify(const events::Alert& alert, std::vector<rules::ChannelKind> notify_via, bool traffic_stopped) {
     channels::Message message = message_of(alert);
+    message.traffic_stopped = traffic_stopped;
     if (alert.firing)
         return send_firing(m_firing[alert.rule] = Firing{std::move(message), std::move(notify_via), false, m_host.clock().now()});
     if (const auto fired = m_firing.extract(alert.rule)) {
@@ -152,7 +153,7 @@ void AlertEvaluator::notify_transitions() {
     for (Turn& turn : m_turns) {
         if (std::exchange(turn.dispatched, true)) continue;
         if (!m_resumed) m_changed_early.insert(turn.alert.rule);
-        notify(turn.alert, turn.notify_via);
+        notify(turn.alert, turn.notify_via, turn.traffic_stopped);
     }
     review_firing();
     m_impacts.clear();

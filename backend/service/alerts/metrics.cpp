@@ -10,6 +10,7 @@
 #include "service/alerts/disk_use.h"
 #include "service/alerts/open_payments.h"
 #include "service/history/payment_history.h"
+#include "service/host/request_counter.h"
 
 namespace indoubt::operators {
 namespace {
@@ -83,6 +84,23 @@ void tell_payments(Page& page, const rules::Totals& totals) {
     }
     page.value({}, seconds_text(totals.took_ns / 1'000'000), "_sum");
     page.value({}, up_to, "_count");
+}
+
+void add_request_metrics(Page& page, const RequestCounter::Totals& totals) {
+    std::map<std::string, std::uint64_t> reasons;
+    for (const std::string& code : rules::request_failure_codes()) reasons[code] = 0;
+    std::uint64_t failed = 0;
+    for (const auto& [why, count] : totals.failed) {
+        reasons[why.code()] += count;
+        failed += count;
+    }
+    page.metric("indoubt_requests_total", "counter", "Answers to authenticated payment requests, by outcome.");
+    page.value(label("outcome", "succeeded"), totals.succeeded);
+    page.value(label("outcome", "failed"), failed);
+    page.metric("indoubt_request_failures_total", "counter", "Unsuccessful answers to authenticated payment requests, by reason.");
+    for (const auto& [code, count] : reasons) page.value(label("reason", code), count);
+    page.metric("indoubt_http_connections_refused_total", "counter", "Connections to the HTTP API that were refused at its limit.");
+    page.value({}, totals.connections_refused);
 }
 
 // A sum of holds is not negative, but can exceed 64 bits.
@@ -171,6 +189,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     });
     Page page;
     tell_payments(page, totals);
+    add_request_metrics(page, host.requests().totals());
     page.gauge("indoubt_payments_open", "Payments that have not finished.", counters.open);
     page.gauge("indoubt_payments_in_doubt", "Payments with a branch that voted YES and has not received the decision.", counters.in_doubt);
     page.gauge("indoubt_payments_stuck", "Payments that are blocked, or have been open for more than two seconds.", counters.stuck);

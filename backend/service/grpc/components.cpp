@@ -2,6 +2,7 @@
 #include "service/grpc/components.h"
 
 #include "service/convert/users_file.h"
+#include "service/host/request_counter.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
@@ -12,6 +13,7 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
       users(host.facts().shape.environment, [this](const Users::State& state) { return write_users_file(host, state); }),
       gate(users, refusals, gateway ? gateway->role.owner_token_hash : token, gateway.has_value(), &host.settings()) {
     const bool is_primary = !gateway || gateway->role.primary;
+    host.requests().set_primary(is_primary);
     host.settings().read_files(!is_primary && gateway->settings_delay.count() > 0);
     if (!gateway) following.emplace(host.history());
     const auto reload_file = [this](const std::string& file) { reload(file); };

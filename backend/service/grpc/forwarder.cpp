@@ -14,6 +14,7 @@
 #include "net/transport/status.h"
 #include "service/grpc/access.h"
 #include "service/grpc/reactors.h"
+#include "service/grpc/rejected_calls.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -116,6 +117,7 @@ class RejectedPayments final : public grpc::ServerGenericBidiReactor {
         Request request;
         if (!ok || !grpc::SerializationTraits<Request>::Deserialize(&m_bytes, &request).ok()) return Finish(m_status);
         const Admission admitted = m_gate.admit(m_context, request);
+        count_rejected_call(m_host.requests(), request, admitted.status.ok() ? m_status : admitted.status);
         if (!admitted.status.ok()) return Finish(admitted.status);
         if constexpr (std::is_same_v<Request, v1::PayRequest>)
             for (const v1::PayItem& item : request.items()) count(item.payment(), admitted.caller);

@@ -5,11 +5,13 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <utility>
 
 #include "base/reason_code.h"
 #include "base/turn.h"
 #include "service/convert/convert.h"
 #include "service/grpc/reactors.h"
+#include "service/grpc/rejected_calls.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -85,24 +87,49 @@ Result<PaymentRequest> payment_request(const Item& item, const Caller& caller, b
     return request;
 }
 
+// Counts a request once, before its client can see the answer. One that does not wait for its outcome is counted when that is known.
+class CountedRequest {
+  public:
+    CountedRequest() = default;
+    CountedRequest(RequestCounter& counter, base::Amount amount) : m_counter(&counter), m_amount(amount) {}
+    void progress(const Progress& progress, v1::Wait wait, Clock::time_point start) {
+        m_has_row = m_has_row || !progress.xid.empty();
+        if (!m_counter || progress.stage == Progress::Stage::accepted || !last_answer(progress, wait)) return;
+        std::exchange(m_counter, nullptr)->answered(progress, m_amount, micros_since(start) * 1000);
+    }
+    void abandoned(Clock::time_point start) {
+        if (!m_counter) return;
+        std::exchange(m_counter, nullptr)->failed({rejected_request(base::ErrorCode::deadline_exceeded).why, m_amount, micros_since(start) * 1000, m_has_row});
+    }
+
+  private:
+    RequestCounter* m_counter = nullptr;  // null: counted, or not to be counted
+    base::Amount m_amount;
+    bool m_has_row = false;
+};
+
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
-    SubmitCall(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent, v1::SubmitReply& reply)
+    SubmitCall(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent, v1::SubmitReply& reply)
         : m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->reply = &reply;
         m_shared->wait = request.wait();
         m_shared->statuses = std::move(statuses);
         m_shared->key = request.payment().idempotency_key();
+        m_shared->counted = {counter, requested_amount(request.payment())};
         auto asked = payment_request(request, caller, request.allow_duplicate());
         if (asked && asked->payment.traceparent.empty()) asked->payment.traceparent = std::move(traceparent);
         PaymentAdmission::Session session(payments);
         const auto accepted = asked ? session.submit(std::move(asked).value(), [shared = m_shared](const Progress& progress) { shared->progress(progress); }) : asked.error();
         session.flush();
-        if (!accepted) m_shared->finish(to_status(accepted.error()));
+        if (!accepted) m_shared->progress(rejected_with(accepted.error()));
     }
-    void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the call was cancelled; the payment continues"}); }
+    void OnCancel() override {
+        if (const std::lock_guard lock(m_shared->mutex); !m_shared->answered) m_shared->counted.abandoned(m_shared->start);
+        m_shared->finish({grpc::StatusCode::CANCELLED, "the call was cancelled; the payment continues"});
+    }
     void OnDone() override { delete this; }
 
   private:
@@ -110,6 +137,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
         std::shared_ptr<ReplyStatuses> statuses;
         std::string key;
         bool answered = false;
+        CountedRequest counted;
         std::mutex mutex;
         SubmitCall* reactor = nullptr;  // null: finished
         v1::SubmitReply* reply = nullptr;
@@ -120,6 +148,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
         void progress(const Progress& progress) {
             {
                 std::lock_guard lock(mutex);
+                counted.progress(progress, wait, start);
                 if (!reactor || answered) return;
                 if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
                 answered = last_answer(progress, wait);
@@ -154,8 +183,8 @@ class SubmitCall : public grpc::ServerUnaryReactor {
 
 class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
-    PayStream(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit)
-        : m_session(payments), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
+    PayStream(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit)
+        : m_session(payments), m_counter(counter), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->statuses = std::move(statuses);
         read_next();
@@ -262,10 +291,13 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             std::lock_guard lock(m_shared->mutex);
             ++m_shared->open;
         }
-        const bool with_status = admit == &PaymentAdmission::Session::submit && !m_request->omit_status();
+        const bool submits = admit == &PaymentAdmission::Session::submit, with_status = submits && !m_request->omit_status();
+        const Clock::time_point start = Clock::now();
+        CountedRequest counted = submits ? CountedRequest(m_counter, requested_amount(item.payment())) : CountedRequest();
         auto asked = payment_request(item, m_caller, m_request->allow_duplicates());
-        const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item, with_status)) : asked.error();
+        const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item, with_status, counted, start)) : asked.error();
         if (accepted) return;
+        counted.progress(rejected_with(accepted.error()), item.wait(), start);
         v1::PayResult result;
         result.set_id(item.id());
         set_failure(result, accepted.error());
@@ -277,9 +309,10 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         result.set_reason(std::string(base::reason_name(error)));
         result.set_cause(std::string(base::cause_name(error)));
     }
-    ProgressCallback answer_to(const v1::PayItem& item, bool with_status) {
+    ProgressCallback answer_to(const v1::PayItem& item, bool with_status, CountedRequest counted, Clock::time_point start) {
         return [shared = m_shared, with_status, key = with_status ? item.payment().idempotency_key() : std::string(),
-                id = item.id(), wait = item.wait(), start = Clock::now(), decided_us = std::int64_t{0}, done = false](const Progress& progress) mutable {
+                id = item.id(), wait = item.wait(), counted, start, decided_us = std::int64_t{0}, done = false](const Progress& progress) mutable {
+            counted.progress(progress, wait, start);
             if (done || !wanted(progress, wait)) return;
             if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
             done = last_answer(progress, wait);
@@ -300,6 +333,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
     }
 
     PaymentAdmission::Session m_session;
+    RequestCounter& m_counter;
     const std::function<Admission(const v1::PayRequest&)> m_admit;
     Caller m_caller;  // of the message at hand
     std::shared_ptr<Shared> m_shared;
@@ -310,13 +344,13 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
 
 }  // namespace
 
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit) {
-    return new PayStream(payments, std::move(statuses), std::move(admit));
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit) {
+    return new PayStream(payments, counter, std::move(statuses), std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
+grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
                                       v1::SubmitReply& reply) {
-    return new SubmitCall(payments, std::move(statuses), request, caller, std::move(traceparent), reply);
+    return new SubmitCall(payments, counter, std::move(statuses), request, caller, std::move(traceparent), reply);
 }
 
 }  // namespace indoubt::operators

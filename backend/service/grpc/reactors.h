@@ -14,14 +14,14 @@ namespace indoubt::operators {
 // and when it has fallen behind what is kept it gets a gap event and the state anew.
 grpc::ServerWriteReactor<v1::WatchReply>* make_watcher(Hub& hub, const v1::WatchRequest& request);
 // `admit` is asked again for each message: whoever loses the right to pay, loses it at once.
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit);
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, std::function<Admission(const v1::PayRequest&)> admit);
 // The history around a time: point_in_time.h.
 class Keyframes;
 class LastFold;
 class Worker;
 grpc::ServerWriteReactor<v1::ReadMomentReply>* make_point_in_time_stream(Host& host, const Keyframes& keyframes, LastFold& last, Worker& worker, const v1::ReadMomentRequest& request);
 grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::GetHistorySpanRequest& request, v1::GetHistorySpanReply& reply);
-grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
+grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
                                       v1::SubmitReply& reply);
 
 // A stream or call that only says no.

@@ -20,6 +20,7 @@
 #include "service/grpc/store_calls.h"
 #include "service/grpc/subscription_calls.h"
 #include "service/grpc/unary_calls.h"
+#include "service/host/act_parts.h"
 #include "wire/by_fields.h"
 
 namespace indoubt::operators {
@@ -233,9 +234,17 @@ void add_risk_routes(UnaryCalls& calls, Components& c) {
 
 void add_alert_routes(UnaryCalls& calls, Components& c) {
     calls.add<v1::GetRequestHealthRequest, v1::RequestHealth>(c.queries, [&c](const auto&, auto& reply, const Call&) {
-        wire::to_generated(rpcs::RequestHealth{.until_ns = c.host.now_ns(), .seconds = std::vector<rpcs::RequestSecond>(60)}, reply);
+        wire::to_generated(c.alerts->read_requests().health, reply);
         return grpc::Status::OK;
     });
+    calls.add_change<v1::SetRequestThresholdRequest, v1::RequestHealth>(c.rule_calls,
+                                                                        [&c](const auto& request, auto& reply, const Call&) -> Result<> {
+                                                                            const auto by = note_of(requester_of(request), {});
+                                                                            if (!by) return by.error();
+                                                                            auto changed = c.alerts->set_threshold(request.percent(), *by);
+                                                                            wire::to_generated(c.alerts->read_requests().health, reply);
+                                                                            return changed;
+                                                                        });
     calls.add<v1::ListRulesRequest, v1::ListRulesReply>(
         c.queries, [&c](const auto&, auto& reply, const Call& call) { return list_rules(c.host, *c.alerts, call.caller, reply); });
     calls.add_change<v1::SetRuleRequest, v1::SetRuleReply>(c.rule_calls, [&c](const auto& request, auto& reply, const Call& call) {

@@ -15,6 +15,7 @@
 #include "service/grpc/methods.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
+#include "service/grpc/rejected_calls.h"
 #include "service/grpc/unary_calls.h"
 #include "service/history/keyframes.h"
 #include "storage/disk/directory_files.h"
@@ -91,14 +92,23 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     }
 
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
-        const auto admit = [this, context](const v1::PayRequest& request) { return m_components.gate.admit(*context, request); };
-        if (auto admitted = admit(v1::PayRequest::default_instance()); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
-        return make_pay_stream(*m_components.admission, m_components.statuses, admit);
+        const auto admit = [this, context](const v1::PayRequest& request) {
+            Admission admitted = m_components.gate.admit(*context, request);
+            count_rejected_call(m_host.requests(), request, admitted.status);
+            return admitted;
+        };
+        if (auto admitted = admit(v1::PayRequest::default_instance()); !admitted.status.ok()) {
+            // No payment has been read yet, so the stream counts as one request.
+            if (admitted.status.error_code() == grpc::PERMISSION_DENIED) m_host.requests().failed(rejected_request(base::ErrorCode::permission_denied));
+            return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
+        }
+        return make_pay_stream(*m_components.admission, m_host.requests(), m_components.statuses, admit);
     }
     grpc::ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
         const auto admitted = m_components.gate.admit(*context, *request);
+        count_rejected_call(m_host.requests(), *request, admitted.status);
         if (!admitted.status.ok()) return new Refused<grpc::ServerUnaryReactor>(admitted.status);
-        return make_submit(*m_components.admission, m_components.statuses, *request, admitted.caller, traceparent_of(*context), *reply);
+        return make_submit(*m_components.admission, m_host.requests(), m_components.statuses, *request, admitted.caller, traceparent_of(*context), *reply);
     }
     Stream<v1::WatchReply>* Watch(CallbackServerContext* context, const v1::WatchRequest* request) override {
         return admit(*context, *request, [&](const Caller&) { return make_watcher(m_host.hub(), *request); });

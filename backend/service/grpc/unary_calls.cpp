@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "service/convert/attempts.h"
+#include "service/grpc/rejected_calls.h"
 
 namespace indoubt::operators {
 
@@ -27,6 +28,7 @@ class UnaryCalls::Reactor final : public grpc::ServerGenericBidiReactor {
         if (!ok || !Codec::Deserialize(&m_bytes, m_request.get()).ok())
             return Finish({grpc::StatusCode::UNIMPLEMENTED, ""});  // as gRPC's own handlers answer
         Admission admitted = m_components.gate.admit(m_context, *m_request);
+        count_rejected_call(m_components.host.requests(), *m_request, admitted.status);
         if (!admitted.status.ok()) return Finish(admitted.status);
         if (!m_route.worker->run([this, caller = std::move(admitted.caller)] { answer(run(caller)); }))
             Finish(to_status(cluster_stopping()));
@@ -47,6 +49,7 @@ class UnaryCalls::Reactor final : public grpc::ServerGenericBidiReactor {
         return m_route.run(*m_request, *m_reply, {caller, [this] { return m_context.IsCancelled(); }});
     }
     void answer(const grpc::Status& status) {
+        count_rejected_call(m_components.host.requests(), *m_request, status);
         bool owned = false;
         const grpc::Status encoded = status.ok() ? Codec::Serialize(*m_reply, &m_bytes, &owned) : status;
         if (encoded.ok())

@@ -12,6 +12,7 @@
 #include "service/history/journal.h"
 #include "service/history/trace_keeper.h"
 #include "service/host/host.h"
+#include "service/host/request_counter.h"
 #include "storage/read_model/reviews.h"
 #include "storage/read_model/totals.h"
 #include "view/summary/alerts.h"
@@ -140,6 +141,7 @@ Result<summary::RangeSummary> summarise_history(Host& host, const summary::Reque
     if (auto grouped = reading->group(); !grouped) return grouped.error();
     RangeSource source(host, *reading);
     auto found = summary::summarise(source, cluster, span, reading->now_hlc());
+    if (found) found->impact.requests = host.requests().between(span.from_hlc, span.until_hlc);
     if (found) found->complete_until = view::earlier_of(reading->complete_until(), journal_bound(host.journal(), span.from_hlc));
     return found;
 }

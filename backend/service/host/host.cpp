@@ -2,8 +2,13 @@
 #include "service/host/host.h"
 
 #include "net/security/files.h"
+#include "service/host/request_counter.h"
 
 namespace indoubt::operators {
+
+Host::Host() : m_requests(std::make_unique<RequestCounter>(*this)) {}
+
+Host::~Host() = default;
 
 Result<> Host::save_setting(std::string_view name, const std::string& content) {
     const std::string path = data_file(name);

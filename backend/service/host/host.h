@@ -71,10 +71,12 @@ base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here)
 
 class Journal;         // service/history/journal.h
 class PaymentHistory;  // service/history/payment_history.h
+class RequestCounter;  // service/host/request_counter.h
 
 class Host {
   public:
-    virtual ~Host() = default;
+    Host();
+    virtual ~Host();
 
     virtual const ClusterFacts& facts() const = 0;                        // quick
     virtual std::vector<NodeFacts> nodes() const = 0;                     // quick
@@ -83,6 +85,7 @@ class Host {
     virtual Hub& hub() = 0;
     ScreeningQueue& screening() { return m_screening; }
     SettingsGuard& settings() { return m_settings_guard; }
+    RequestCounter& requests() { return *m_requests; }
     virtual PaymentHistory& history() = 0;
     virtual Journal& journal() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
@@ -182,6 +185,7 @@ class Host {
   private:
     ScreeningQueue m_screening;
     SettingsGuard m_settings_guard{*this};
+    const std::unique_ptr<RequestCounter> m_requests;
 };
 
 }  // namespace indoubt::operators

@@ -14,6 +14,7 @@
 #include "service/history/forced_attempts.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
+#include "service/host/request_counter.h"
 #include "service/payments/admission_step.h"
 
 namespace indoubt::operators {
@@ -149,6 +150,12 @@ std::vector<Result<StoredRequest>> store_queued(Host& host, PaymentAdmission& ad
     deadline = host.clock().now() + store_timeout;
     for (std::size_t i = 0; i < requests.size(); ++i) {
         const Progress answer = pending[i].valid() ? result_by(pending[i], deadline - host.clock().now()) : answers[i];
+        // A stored request is counted when an attempt ends (AlertEvaluator::judge), and a redelivery is not counted again.
+        const base::Amount amount = requests[i] ? requests[i]->request.payment.amount : base::Amount();
+        if (answer.stage == Progress::Stage::failed)
+            host.requests().failed(rejected_request(answer.code, amount));
+        else if (!answer.duplicate && rejected_by_admission(answers[i]))
+            host.requests().answered(answers[i], amount, 0);
         results.push_back(answer.stage == Progress::Stage::failed ? Result<StoredRequest>(answer.error())
                                                                   : StoredRequest{answer.duplicate});
     }

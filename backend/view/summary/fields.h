@@ -39,11 +39,20 @@ constexpr void visit_fields(V& v, In<V, Figure>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, RequestTotals>& x) {
+    v.number(1, "answered", x.answered);
+    v.number(2, "failed", x.failed);
+    v.number(3, "connections_refused", x.connections_refused);
+    v.flag(4, "complete", x.complete);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Impact>& x) {
     visit_one(v, 1, "stuck", x.stuck);
     visit_one(v, 2, "delayed", x.delayed);
     visit_one(v, 3, "aborted", x.aborted);
     visit_one(v, 4, "rejected", x.rejected);
+    visit_one(v, 5, "requests", x.requests);
 }
 
 template <class V>

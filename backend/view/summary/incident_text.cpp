@@ -53,6 +53,13 @@ Text title_of(const Incident& incident) {
     return more == 0 ? base::join(titles) : msg("%1 and %2 more", base::join(titles), more);
 }
 
+Text requests_text(const RequestTotals& requests) {
+    std::vector<Text> parts;
+    if (requests.failed > 0) parts.push_back(msg("%1 of %2 requests failed", requests.failed, requests.answered));
+    if (requests.connections_refused > 0) parts.push_back(msg("%1 connections refused", requests.connections_refused));
+    return requests.complete || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
+}
+
 Text impact_text(const Impact& impact, bool exact) {
     std::vector<Text> parts;
     const auto add = [&parts](const Figure& figure, const Text& counted) {
@@ -62,7 +69,10 @@ Text impact_text(const Impact& impact, bool exact) {
     add(impact.aborted, msg("%1 aborted", impact.aborted.count));
     add(impact.rejected, msg("%1 rejected", impact.rejected.count));
     add(impact.delayed, msg("%1 committed late", impact.delayed.count));
-    return exact || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
+    Text payments = exact || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
+    Text requests = requests_text(impact.requests);
+    if (requests.empty()) return payments;
+    return payments.empty() ? requests : base::join(std::vector{requests, payments});
 }
 
 }  // namespace indoubt::summary

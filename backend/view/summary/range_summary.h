@@ -44,12 +44,19 @@ struct Total {
     bool dismissed = false;
 };
 
+// The answers to the payment requests of a range. Only the memory of the gateway that gave them has these counts.
+struct RequestTotals {
+    std::uint64_t answered = 0, failed = 0, connections_refused = 0;
+    bool complete = false;  // false: the counts are lower bounds
+};
+
 // What failures of the cluster did to the payments of a range. Each attempt is in at most one of the figures.
 struct Impact {
-    Figure stuck;     // see view::Transaction::stuck()
-    Figure delayed;   // committed after more than two seconds
-    Figure aborted;   // see view::is_failure()
-    Figure rejected;  // before they began
+    Figure stuck;                 // see view::Transaction::stuck()
+    Figure delayed;               // committed after more than two seconds
+    Figure aborted;               // see view::is_failure()
+    Figure rejected;              // before they began
+    RequestTotals requests = {};  // whatever their reason; they overlap with the figures above
 };
 
 struct StatusTotal {

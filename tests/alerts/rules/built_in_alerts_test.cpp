@@ -2,7 +2,6 @@
 #include "alerts/rules/built_in_alerts.h"
 
 #include "alerts/rules/book.h"
-#include "alerts/rules/failure_rate.h"
 #include "alerts/rules/flapping.h"
 #include "cluster/node/disk_gauge.h"
 #include "support/test_main.h"
@@ -106,47 +105,11 @@ class BuiltInAlertsTest : public QObject {
         }
     }
 
-    void a_fifth_of_failures_is_a_finding_but_refusals_are_none() {
-        constexpr std::int64_t now = 1'700'000'000'000'000'000;
-        rules::FailureRate rate;
-        const auto end = [&](int count, events::Refusal refusal) {
-            view::Transaction payment;
-            payment.state = view::PaymentState::aborted;
-            payment.refusal = refusal;
-            payment.ended_hlc = now;
-            for (int i = 0; i < count; ++i) rate.add(payment);
-            const auto found = rate.findings(now);
-            return found.empty() ? std::string() : found.front().text.english();
-        };
-        QCOMPARE(end(40, events::Refusal::insufficient_funds), "");
-        QCOMPARE(end(40, events::Refusal::operator_order), "");
-        QCOMPARE(end(19, events::Refusal::lock_timeout), "");
-        QCOMPARE(end(1, events::Refusal::timeout), "20 of 100 payments failed within 15 s");
-        QVERIFY(rate.findings(now + 16'000'000'000).empty());
-        rate.explained({}, now);
-        QCOMPARE(end(50, events::Refusal::timeout), "");
-    }
-
-    void an_alert_explains_only_the_failures_of_its_own_node() {
-        constexpr std::int64_t now = 1'700'000'000'000'000'000;
-        rules::FailureRate rate;
-        rate.add_rejected(base::NodeId::of("T"), now, 30);
-        rate.explained({base::NodeId::of("C")}, now);
-        QCOMPARE(rate.findings(now).size(), 1U);
-        rate.explained({base::NodeId::of("T")}, now);
-        QVERIFY(rate.findings(now).empty());
-    }
-
-    void failures_wait_for_a_pending_alert_but_are_not_hidden_by_it() {
-        for (const bool lasts : {true, false}) {
-            Node node;
-            node.others = {{"node-suspended", "B", "it is suspended"}, {rules::checks::failing_commits, "cluster", "payments fail"}};
-            QCOMPARE(node.run(8), "");
-            QVERIFY(node.alerts.explanations().empty());
-            if (!lasts) node.others.erase(node.others.begin());
-            QCOMPARE(node.run(3), lasts ? "+node-suspended.B" : "+failing-commits.cluster");
-            QCOMPARE(node.alerts.explanations().size(), lasts ? 1U : 0U);
-        }
+    void failed_requests_fire_beside_the_alert_about_their_cause() {
+        Node node;
+        node.others = {{"node-suspended", "B", "it is suspended"}, {rules::checks::failing_commits, "cluster", "requests fail"}};
+        QCOMPARE(node.run(8), "+failing-commits.cluster");
+        QCOMPARE(node.run(3), "+node-suspended.B");
     }
 
     void three_outages_in_quick_succession_are_flapping() {

@@ -228,7 +228,20 @@ class GaugeTest : public QObject {
         QVERIFY(!turns[1].firing && turns[1].since_ns == begin + second);
         QCOMPARE(turns[1].worst, std::string("100 % of 20 payments were aborted within 5 min"));  // when the first ones were too old
         QVERIFY(gauge.worst().empty());
-        QCOMPARE(turns[1].text, std::string("no payments finished within 5 min"));
+        QCOMPARE(turns[1].text,
+                 std::string("traffic has stopped or is too low to judge, so the problem may persist; no payments finished within 5 min"));
+        QVERIFY(turns[1].traffic_stopped);
+    }
+
+    void an_alert_is_resolved_if_later_payments_succeed() {
+        Gauge gauge(rules::valid({"refusals", "", "refused>20%", 300, {}}).value(), begin);
+        for (std::uint64_t i = 0; i < 240; ++i)
+            gauge.over(life(i + 1, begin + (i < 40 ? 0 : 5 * second), second / 2, i >= 40, 100).payment);
+        std::vector<Gauge::Turn> turns;
+        gauge.advance(begin + 400 * second, [&](const Gauge::Turn& turn) { turns.push_back(turn); });
+        QCOMPARE(turns.size(), std::size_t{2});
+        QVERIFY(!turns[1].traffic_stopped);
+        QCOMPARE(turns[1].text, std::string("17 % of 240 payments were aborted within 5 min"));
     }
 
     void a_forced_payment_counts_once_and_by_its_result() {

@@ -26,7 +26,7 @@ METHODS = {
     "act|submit,accounts": "PayOffLoan",
     "act|publish": "AckFeed",
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
-        ResolveDifferences RepairStore Settle SetSubscription""",
+        ResolveDifferences RepairStore Settle SetSubscription SetRequestThreshold""",
     "approve": "DecideReview",
     "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery InviteUser",
     "owner": "SetSharing",

@@ -137,7 +137,8 @@ void IncidentsPage::showReading() {
     const summary::Incident& incident = reading->incidents.at(reading->chosen);
     const QString start = moment(incident.from_hlc), causes = feed::localized(report::causes_text(incident));
     m_head->setRemark(incident.until_hlc == 0 ? tr("since %1").arg(start) : tr("%1 to %2").arg(start, moment(incident.until_hlc)));
-    m_causes->setText(causes.left(1).toUpper() + causes.mid(1));
+    const QString requests = feed::localized(summary::requests_text(reading->figures.range.impact.requests));
+    m_causes->setText(causes.left(1).toUpper() + causes.mid(1) + (requests.isEmpty() ? QString() : u'\n' + requests));
     m_impact->setImpact(reading->figures.range.impact, reading->figures);
     showChart(reading->figures);
     QList<plots::Marker> bounds{{static_cast<double>(incident.from_hlc) / 1e6, plots::MarkerKind::Fault, {}}};

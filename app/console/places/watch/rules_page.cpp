@@ -16,6 +16,7 @@
 #include "places/watch/rule_editor.h"
 #include "places/watch/rule_words.h"
 #include "places/watch/suggested_rules.h"
+#include "places/watch/threshold_row.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/cells_model.h"
@@ -75,11 +76,14 @@ QWidget* RulesPage::makeList() {
     for (auto* button : {m_remove, m_edit, m_new}) m_head->addRight(button);
     makeTable();
     m_suggested = new SuggestedRules(page);
+    m_threshold = new ThresholdRow(m_context, page);
     m_channels = new ChannelsPane(m_context, page);
     auto* outer = theme::tight<QVBoxLayout>(page);
     outer->addWidget(m_head);
     outer->addWidget(m_suggested);
     outer->addWidget(m_table, 1);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, page));
+    outer->addWidget(m_threshold);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, page));
     outer->addWidget(m_channels);
     connect(m_suggested, &SuggestedRules::chosen, this, [this](const rules::Rule& rule) {
@@ -118,7 +122,10 @@ void RulesPage::makeTable() {
     connect(m_table, &widgets::DataTable::rowActivated, this, &RulesPage::edit);
 }
 
-void RulesPage::refresh() { m_poller.request(); }
+void RulesPage::refresh() {
+    m_poller.request();
+    m_threshold->refresh();
+}
 
 void RulesPage::ask() {
     m_context.executor->run(
@@ -201,6 +208,7 @@ void RulesPage::showActions() {
     m_suggested->allow(whyNot);
     feed::allow(m_edit, none);
     feed::allow(m_remove, none);
+    m_threshold->showActions();
     m_channels->showActions();
     m_editor->showActions();
     m_alerts->showActions();

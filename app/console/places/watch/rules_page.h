@@ -19,6 +19,7 @@ class AlertsPage;
 class RuleEditor;
 class SuggestedRules;
 class ChannelsPane;
+class ThresholdRow;
 
 class RulesPage : public QWidget {
     Q_OBJECT
@@ -58,6 +59,7 @@ class RulesPage : public QWidget {
     widgets::EmptyState* m_empty;
     QPushButton *m_new, *m_edit, *m_remove;
     SuggestedRules* m_suggested;
+    ThresholdRow* m_threshold;
     ChannelsPane* m_channels;
     RuleEditor* m_editor;
     AlertsPage* m_alerts;

@@ -3,6 +3,7 @@
 // Watch's Rules page on a live cluster. A rule is written, tested against history, saved, fired and removed. Each notification channel is
 // tested, the webhook against the test's own server.
 #include "alerts/channels/alert_server.h"
+#include "client/api/call.h"
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
 #include "feed/text/cause_words.h"
@@ -10,6 +11,7 @@
 #include "places/watch/causes_pane.h"
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"
+#include "rpcs/request_health.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/widgets/segmented_control.h"
@@ -51,6 +53,8 @@ class WatchRulesTest : public QObject {
     void a_rule_is_tested_saved_fired_and_removed() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
+        // Otherwise the built-in warning about a lack of funds would fire beside the rule.
+        QVERIFY(client::call(console.client(), rpcs::RequestThresholdChange{100, "Ana"}).ok());
         QVERIFY(payAndBeRefused(console));
         QVERIFY(openRules(console));
         console.shoot(QStringLiteral("rules-empty"));
@@ -111,6 +115,24 @@ class WatchRulesTest : public QObject {
         QVERIFY(console.press(QStringLiteral("dialog.act")));
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("rules.empty")));
         QVERIFY(console.client().rules().list()->rules.empty());
+    }
+
+    void the_threshold_for_failed_requests_is_changed() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(openRules(console));
+        const auto shown = [&] { return console.text(QStringLiteral("rules.threshold")); };
+        QTRY_VERIFY2(shown().contains(QStringLiteral("when 20 %")), qPrintable(shown()));
+        console.shoot(QStringLiteral("rules-threshold"));
+        QVERIFY(console.press(QStringLiteral("rules.threshold.change")));
+        QTRY_VERIFY(console.find<QDialog>(QStringLiteral("changeThreshold")));
+        for (const char* wrong : {"0", "101", "ten"}) {
+            QVERIFY(console.type(QStringLiteral("threshold.percent"), QLatin1String(wrong)));
+            QVERIFY2(!button(console, "dialog.act")->isEnabled(), wrong);
+        }
+        QVERIFY(console.type(QStringLiteral("threshold.percent"), QStringLiteral("35")));
+        QVERIFY(console.press(QStringLiteral("dialog.act")));
+        QTRY_VERIFY2(shown().contains(QStringLiteral("when 35 %")), qPrintable(shown()));
     }
 
     void an_invalid_rule_is_reported_before_it_is_saved() {
@@ -238,7 +260,7 @@ class WatchRulesTest : public QObject {
         console.shoot(QStringLiteral("rules-ways"));
 
         console.feed().pause();
-        for (const char* name : {"rules.new", "ways.test.window", "ways.test.webhook"}) {
+        for (const char* name : {"rules.new", "rules.threshold.change", "ways.test.window", "ways.test.webhook"}) {
             QTRY_VERIFY2(!button(console, name)->isEnabled(), name);
             QVERIFY2(button(console, name)->toolTip().contains(QStringLiteral("History is read-only")), name);
         }
