@@ -80,8 +80,8 @@ void addRemovals(QMenu& menu, const feed::Context& context, const Faults& armed,
 
 // The delay exceeds the time that a coordinator waits by default.
 FaultPreset lateVotes(const QString& bank, const QString& leader) {
-    return {FaultMenu::tr("Delay the votes of %1").arg(bank), FaultMenu::tr("Each vote takes 6 s, until you remove the fault."),
-            QStringLiteral("delay 6s YES from %1 to %2").arg(bank, leader)};
+    return {FaultMenu::tr("Delay the votes of %1").arg(bank), FaultMenu::tr("Each vote takes 12 s, until you remove the fault."),
+            QStringLiteral("delay 12s YES from %1 to %2").arg(bank, leader)};
 }
 
 // Each of these triggers once, on the next matching payment.

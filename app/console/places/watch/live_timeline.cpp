@@ -108,6 +108,7 @@ void LiveTimeline::showHead() {
     m_reference->setToolTip(m_reference->accessibleName());
     m_reference->setVisible(payment != nullptr);
     m_follow->setChecked(m_context.selection->xid().empty());
+    m_follow->setText(m_follow->isChecked() ? tr("Following") : tr("Follow"));
     emit paymentChanged(payment ? m_panel->payment()->model() : nullptr);
 }
 

@@ -41,7 +41,7 @@ using M = PaymentsModel;
 namespace {
 
 // Widens its column for a long text. Less important columns are hidden to make room. Names can have any length, so the parties get at most
-// a third of the table.
+// a share of what the fixed columns leave.
 class GrowingDelegate : public widgets::RowDelegate {
   public:
     explicit GrowingDelegate(widgets::DataTable* table) : RowDelegate(table), m_table(table) {}
@@ -49,7 +49,7 @@ class GrowingDelegate : public widgets::RowDelegate {
   protected:
     void paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index, const theme::Tokens& tokens) const override {
         const int whole = wholeWidth(index);
-        const int wanted = index.column() == PaymentsModel::Parties ? std::min(whole, m_table->viewport()->width() / 3) : whole;
+        const int wanted = index.column() == PaymentsModel::Parties ? std::min(whole, (m_table->viewport()->width() - 500) * 2 / 5) : whole;
         if (wanted > option.rect.width()) m_table->needRoom(index.column(), wanted);
         RowDelegate::paintCell(painter, cell, option, index, tokens);
     }

@@ -45,7 +45,7 @@ namespace indoubt::console::watch {
 
 namespace {
 constexpr int half_least = 648, timeline_from = 940;  // Between these widths, the problems take the place of the timeline.
-constexpr int left_width = 400, left_width_small = 352, top_height = 280, top_least = 240;
+constexpr int left_width = 400, left_width_small = 352, top_height = 288, top_least = 240;
 }
 
 WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : Place(context, parent), m_file(file) {

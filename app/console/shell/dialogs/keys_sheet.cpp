@@ -55,7 +55,7 @@ KeysSheet::KeysSheet(QWidget* parent) : QDialog(parent) {
     right->addWidget(block(tr("Timeline and lists (when focused)"), {{tr("j k"), tr("Next or previous row")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
                                                                             {tr("x"), tr("Axis: folded, order, clock")}, {tr("m"), tr("Mark")}, {tr("Enter"), tr("Open the timeline")}}, this));
     right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("Go from the list to the recommended action")}, {tr("Ctrl+Shift+K"), tr("Claim, release or take over the selection")}}, this));
-    right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
+    right->addWidget(block(tr("Faults"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
     left->addStretch();
     right->addStretch();
     columns->addLayout(left);

@@ -112,7 +112,7 @@ QList<ManualEntry> searchManual(const QString& words, bool withInternals) {
 
 ManualEntry manualEntryFor(const QString& place) {
     static const QHash<QString, QString> links{{"story", "tour.md"},
-                                               {"watch", "reference/console.md#watch-during-an-incident"},
+                                               {"watch", "reference/console.md#watch"},
                                                {"desk", "guides/resolve-a-stuck-payment.md"},
                                                {"timeline", "reference/console.md#the-timeline"},
                                                {"log", "guides/reports-and-audit.md"},

@@ -31,7 +31,7 @@ struct Tokens {
     QColor accent, accentHover, accentPressed, onAccent, disabled, onDisabled;
     // states; each is always drawn with its shape and its word
     QColor active, inDoubt, blocked, committed, aborted, heuristic;
-    // tints: alert bar, in-doubt diamond, vote square
+    // tints: alert bar, in-doubt diamond, late vote
     QColor blockedTint, inDoubtTint, activeTint;
     QColor lock;  // text at 45 %
 

@@ -85,12 +85,12 @@ class WatchLiveTest : public QObject {
             const auto* part = console.find<QWidget>(name);
             QVERIFY2(part && part->visibleRegion().boundingRect() == part->rect(), name);
         }
-        film(20);
-        QVERIFY(console.chooseOnMap("injectFault", "delay 6s YES from B to T"));
-        QTRY_COMPARE(console.faultTags(), QStringList{"YES delayed 6 s"});
+        film(4);
+        QVERIFY(console.chooseOnMap("injectFault", "delay 12s YES from B to T"));
+        QTRY_COMPARE(console.faultTags(), QStringList{"YES delayed 12 s"});
         QTRY_VERIFY2(lateEverywhere(console), qPrintable(console.map() + rows(console)));
         QTRY_VERIFY2(rows(console).contains("B: YES, not arrived"), qPrintable(rows(console)));
-        film(14);
+        film(20);
         QTRY_VERIFY2(requests(console).contains("timed out waiting for Banque du Lac"), qPrintable(requests(console)));
         QCOMPARE(tests::cutTexts(console.window()), QStringList());
         QVERIFY(console.chooseOnMap("watch.nextSteps", "drill.stuck"));
