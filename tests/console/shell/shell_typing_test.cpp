@@ -104,10 +104,11 @@ class ShellTypingTest : public QObject {
     }
 
     void typing_after_removing_a_fault_presses_no_other_button() {
-        QVERIFY(run("open.watch"));
+        QVERIFY(run("open.watch") && m_console->client().clear_faults(std::nullopt, "test").ok());
+        QTRY_COMPARE(m_console->faultTags().size(), 0);
         for (const char* rule : {"cut A and B", "cut A and C"}) QVERIFY(m_console->client().add_fault(rule, "test").ok());
         QTRY_COMPARE(m_console->faultTags().size(), 2);
-        auto* tag = m_console->window().findChild<console::widgets::FaultTag*>();
+        auto* tag = m_console->window().findChildren<console::widgets::FaultTag*>().last();
         tag->setFocus();
         QTest::keyClick(tag, Qt::Key_Space);
         QTRY_COMPARE(m_console->faultTags().size(), 1);

@@ -24,6 +24,7 @@
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/wrapping_row.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::console::watch {
 
@@ -289,8 +290,9 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
         // What would be best next is asked of now: of then, only what was wrong is told.
         // Muted figures share what lines they need: each on its own would push the last one out of sight.
         const QString figures = words.due.isEmpty() || words.detail.isEmpty() ? words.due + words.detail : words.due + u'\n' + words.detail;
-        const std::uint64_t failed = past || cause.kind == view::Cause::Kind::damage ? 0 : std::exchange(failures[troubledNode(view, cause)], 0);
-        const QString size = failed == 0 ? words.size : feed::counted(failed, tr("1 request failed in the last minute"), tr("%1 requests failed in the last minute")) + u'\n' + words.size;
+        std::uint64_t failed = view::turns_payments_away(view, cause) ? std::exchange(failures[{}], 0) : 0;
+        if (const base::NodeId node = troubledNode(view, cause); !node.empty() && cause.kind != view::Cause::Kind::damage) failed += std::exchange(failures[node], 0);
+        const QString size = failed == 0 || past ? words.size : feed::counted(failed, tr("1 request failed in the last minute"), tr("%1 requests failed in the last minute")) + u'\n' + words.size;
         entry.text = {words.glyph, words.title, words.age, size, figures, {}, past ? QString() : words.best, past ? QString() : words.remark, words.spare, {}};
         QStringList lines{entry.text.bestStep, entry.text.remark, size, figures};
         lines.removeAll(QString());
@@ -363,7 +365,7 @@ void CausesPane::setRequests(const rpcs::RequestHealth* requests) {
     std::map<base::NodeId, std::uint64_t> failures;
     if (requests != nullptr)
         for (const rpcs::FailureReason& reason : requests->reasons)
-            if (!reason.node.empty()) failures[reason.node] += reason.requests;
+            if (!reason.node.empty() || reason.code == "unavailable" || reason.code == "outcome-unknown") failures[reason.node] += reason.requests;
     if (std::exchange(m_failures, failures) != failures && !m_entries.empty()) m_context.feed->countAnew();
 }
 

@@ -68,7 +68,7 @@ class CausesPane : public QWidget {
     QVBoxLayout *m_list, *m_rows;
     FiringAlerts* m_alerts;
     std::map<QString, Entry> m_entries;
-    std::map<base::NodeId, std::uint64_t> m_failures;
+    std::map<base::NodeId, std::uint64_t> m_failures;  // without a node: those that found no coordinator
     int m_neededHeight = 0;
     QString m_selected, m_alerted;
     QString m_lastIncident;

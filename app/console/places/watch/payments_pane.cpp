@@ -40,7 +40,7 @@ using M = PaymentsModel;
 
 namespace {
 
-// Widens its column for a long text. Less important columns are hidden to make room. Names can have any length, so the parties get at most
+// Widens its column for a long text. Less important columns are hidden to make room. Names and reasons can have any length, so each gets at most
 // a share of what the fixed columns leave.
 class GrowingDelegate : public widgets::RowDelegate {
   public:
@@ -49,7 +49,7 @@ class GrowingDelegate : public widgets::RowDelegate {
   protected:
     void paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index, const theme::Tokens& tokens) const override {
         const int whole = wholeWidth(index);
-        const int wanted = index.column() == PaymentsModel::Parties ? std::min(whole, (m_table->viewport()->width() - 500) * 2 / 5) : whole;
+        const int wanted = index.column() == PaymentsModel::LastEvent ? whole : std::min(whole, (m_table->viewport()->width() - 500) * 2 / 5);
         if (wanted > option.rect.width()) m_table->needRoom(index.column(), wanted);
         RowDelegate::paintCell(painter, cell, option, index, tokens);
     }
@@ -121,7 +121,7 @@ void PaymentsPane::makeTable() {
     m_table->setStretchMinimum(120);
     m_table->setItemDelegateForColumn(M::Amount, new widgets::AmountDelegate(m_table));
     m_table->setItemDelegateForColumn(M::OnHold, new widgets::AmountDelegate(m_table));
-    for (const int column : {M::Parties, M::LastEvent}) m_table->setItemDelegateForColumn(column, new GrowingDelegate(m_table));
+    for (const int column : {M::State, M::Parties, M::LastEvent}) m_table->setItemDelegateForColumn(column, new GrowingDelegate(m_table));
     m_table->setItemDelegateForColumn(M::Votes, new widgets::VotesDelegate(m_table));
     m_table->describe(m_model->columns(), countedPaymentColumns());
 }

@@ -45,7 +45,7 @@ class WatchAlertsTest : public QObject {
         show(all, made);
         Open watch(all);
         QTRY_VERIFY(!watch.alert->isCalm());
-        QVERIFY2(watch.alert->text().contains(QStringLiteral(" EUR). A decision has not reached B (")), qPrintable(watch.alert->text()));
+        QVERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision has not reached B (")), qPrintable(watch.alert->text()));
         emit watch.alert->acknowledged();
         QVERIFY(watch.alert->isCalm());
         for (int i = 0; i < 3; ++i) {
@@ -109,18 +109,18 @@ class WatchAlertsTest : public QObject {
         made.passMs(5000);
         show(all, made);
         watch.place.activate();
-        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral(" EUR). A decision has not reached B (")),
-                     qPrintable(watch.alert->text()));
+        QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision has not reached B (")), qPrintable(watch.alert->text()));
     }
 
     // At the end of a long line it would be cut off.
-    void the_impact_comes_before_the_cause_and_the_rejection_of_new_payments() {
+    void the_rejection_of_new_payments_follows_the_cause() {
         auto made = undetermined();
         Surroundings all;
         show(all, *made);
         Open watch(all);
-        QTRY_VERIFY2(watch.alert->text().contains(QRegularExpression(R"(^1 stuck .* T is down .* New payments are rejected)")),
+        QTRY_VERIFY2(watch.alert->text().contains(QRegularExpression(R"(^Coordinator T is down .*\. New payments are rejected)")),
                      qPrintable(watch.alert->text()));
+        QCOMPARE(watch.alert->accessibleDescription(), QStringLiteral("1 payment is stuck"));
     }
 
     void in_the_past_the_bar_shows_the_present_and_names_the_causes_of_that_time() {

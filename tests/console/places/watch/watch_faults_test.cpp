@@ -70,7 +70,7 @@ class WatchFaultsTest : public QObject {
 
     void a_custom_rule_is_composed_or_typed_and_a_wrong_one_says_why() {
         QVERIFY(openCustom() && m_console->type("customFault.rule", "drop TEA from T to B") && m_console->press("dialog.act"));
-        QTRY_VERIFY2(m_console->text("customFault.result").contains("TEA"), qPrintable(m_console->text("customFault.result")));
+        QTRY_VERIFY2(m_console->text("job.result").contains("TEA"), qPrintable(m_console->text("job.result")));
         QCOMPARE(rules(), QStringList());
         QVERIFY(m_console->choose("customFault.kind", "partition") && m_console->press("dialog.act"));
         QTRY_COMPARE(m_console->faultTags(), QStringList{"partition"});

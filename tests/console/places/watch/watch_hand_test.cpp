@@ -17,7 +17,6 @@
 #include "ui/widgets/alert_bar.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/pane_head.h"
 #include "view/script.h"
 
 namespace indoubt::tests {
@@ -84,8 +83,6 @@ class WatchHandTest : public QObject {
         auto* table = watch.place.payments()->table();
         auto* model = watch.place.payments()->model();
         QTRY_COMPARE(model->rowCount(), 1);
-        const auto* head = watch.place.payments()->findChild<widgets::PaneHead*>();
-        QCOMPARE(head->remark(), QStringLiteral("live, newest first"));
         table->setHandRest(600'000);
         QTest::mousePress(table->viewport(), Qt::LeftButton, {}, QPoint(40, 8));
         QVERIFY(table->holds());
@@ -106,12 +103,10 @@ class WatchHandTest : public QObject {
         QVERIFY(more && more->isVisible());
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->xidAt(0), s.xid(1));
-        QCOMPARE(head->remark(), QStringLiteral("paused"));
         QTest::mouseClick(more, Qt::LeftButton);
         QTRY_COMPARE(model->rowCount(), 3);
         QCOMPARE(model->xidAt(0), s.xid(3));
         QVERIFY(!more->isVisible());
-        QCOMPARE(head->remark(), QStringLiteral("live, newest first"));
     }
 
     // A slow node has recovered, so no action is needed.

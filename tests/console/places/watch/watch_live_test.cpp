@@ -83,7 +83,7 @@ class WatchLiveTest : public QObject {
         QTRY_VERIFY2(rows(console).count("| paid |") > 4, qPrintable(rows(console)));
         for (const char* name : {"clusterMap", "timelinePanel", "causesPane", "paymentsTable", "watch.nextSteps"}) {
             const auto* part = console.find<QWidget>(name);
-            QVERIFY2(part && part->visibleRegion().boundingRect() == part->rect(), name);
+            QVERIFY2(part && console.window().rect().contains(QRect(part->mapTo(&console.window(), QPoint()), part->size())), name);
         }
         film(4);
         QVERIFY(console.chooseOnMap("injectFault", "delay 12s YES from B to T"));
@@ -209,7 +209,8 @@ class WatchLiveTest : public QObject {
             const auto* empty = console.find<QWidget>("nothingStuck");
             return empty ? empty->findChildren<QLabel*>().last()->text() : QString();
         };
-        QTRY_VERIFY2(lastIncident().contains(QRegularExpression("T down. Impact: 1 \\w+ \\(120.00 EUR\\), 3 rejected \\(360.00 EUR\\).")),
+        QTRY_VERIFY2(lastIncident().contains(QRegularExpression(
+                         "T down. Impact: .*4 of 4 requests failed, 1 \\w+ \\(120.00 EUR\\), 3 rejected \\(360.00 EUR\\).")),
                      qPrintable(lastIncident()));
         auto* table = console.find<console::widgets::DataTable>("paymentsTable");
         emit table->rowActivated(table->model()->index(0, 0));

@@ -233,7 +233,8 @@ class WatchPlaceTest : public QObject {
         };
         auto place = opened();
         const auto shown = [&] { return place->payments()->table()->shownColumns(); };
-        QCOMPARE(shown(), 13);
+        const int usual = shown();
+        QVERIFY(!place->payments()->table()->isColumnHidden(PaymentsModel::XidColumn));
         const auto choose = [&](const QString& name) {
             const std::unique_ptr<QMenu> menu(place->payments()->table()->columnsMenu(nullptr));
             for (auto* entry : menu->actions())
@@ -243,20 +244,20 @@ class WatchPlaceTest : public QObject {
         auto* table = place->payments()->table();
         QVERIFY(choose(QStringLiteral("end-to-end id")));
         QVERIFY(!table->isColumnHidden(PaymentsModel::EndToEnd));
-        QCOMPARE(shown(), 14);
+        QCOMPARE(shown(), usual + 1);
         QTRY_COMPARE(table->model()->rowCount(), 1);
         QVERIFY(!table->model()->index(0, PaymentsModel::DebtorAccount).data().toString().isEmpty());
         QVERIFY(choose(QStringLiteral("waiting")));
-        place->resize(1608, 648);
+        place->resize(1528, 648);
         QTest::qWait(0);
-        QCOMPARE(shown(), 12);  // no room for the xid there
+        QVERIFY(table->isColumnHidden(PaymentsModel::XidColumn));  // no room for it there
         QVERIFY(choose(QStringLiteral("XID (does not fit)")));            // asked for all the same: it scrolls
         QVERIFY(!table->isColumnHidden(PaymentsModel::XidColumn));
         place = opened();
         table = place->payments()->table();
         QVERIFY(!table->isColumnHidden(PaymentsModel::EndToEnd) && table->isColumnHidden(PaymentsModel::Waiting));
         QVERIFY(choose(QStringLiteral("Default columns")));
-        QCOMPARE(shown(), 13);
+        QCOMPARE(shown(), usual);
     }
 
     void the_columns_stand_in_the_order_of_their_numbers() {

@@ -12,7 +12,8 @@ class WatchSortTest : public QObject {
 
   private slots:
     void every_column_sorts_by_the_field_of_its_name() {
-        const QMap<QString, QString> other{{"started", "begun"}, {"waits_behind", "behind"}, {"claimed_by", "claimed"}};
+        const QMap<QString, QString> other{
+            {"started", "begun"}, {"decision", "state"}, {"waits_behind", "behind"}, {"claimed_by", "claimed"}};
         const auto columns = PaymentsModel::describe();
         for (int column = 0; column < columns.size(); ++column) {
             const QString id = QString::fromLatin1(columns[column].id);

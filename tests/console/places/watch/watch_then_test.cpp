@@ -3,6 +3,7 @@
 // Watch shows a past time with traffic as it did then, even after the cluster and the console have restarted and hold other payments.
 // Anything that is in no log is shown as unknown.
 #include <QLabel>
+#include <QSettings>
 
 #include "places/watch/cluster_map.h"
 #include "places/watch/watch_place.h"
@@ -74,6 +75,7 @@ class WatchThenTest : public QObject {
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light)->setReducedMotion(true); }
 
     void a_moment_with_traffic_is_shown_as_it_was_shown_then() {
+        QSettings().setValue("watch/charts", true);
         tests::LiveCluster cluster;
         auto options = cluster.options();
         options.retold_events_max = 1000;  // as after a start of large logs
