@@ -18850,7 +18850,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>The alert needs at least %1 requests in a minute. It is only a warning if a lack of funds causes it.</source>
-        <translation>一分钟内至少有 %1 个请求才会触发该告警。若由余额不足引起，则仅为警告。</translation>
+        <translation>一分钟内至少有 %1 个请求才会触发该告警。若由余额不足引起，则告警级别较低。</translation>
     </message>
     <message>
         <source>Threshold in percent</source>

@@ -976,6 +976,10 @@
         <translation>%1 %2</translation>
     </message>
     <message>
+        <source>%1 of %2 requests (%3 %) failed within a minute: %4</source>
+        <translation>一分钟内 %2 个请求中有 %1 个（%3 %）失败：%4</translation>
+    </message>
+    <message>
         <source>requests now fail mostly for lack of funds</source>
         <translation>目前请求主要因余额不足而失败</translation>
     </message>

@@ -317,7 +317,8 @@ class Trouble:
                 eventually(lambda: equal(stuck(), figure([one for one in transfers[healthy:] if tally([one], "abort")["payments"] == 0])))
         resolved = site.webhook.expect(self.alert, "firing", "resolved")
         failing = ["failing-commits"] if self.harm not in ("", "none") else []  # It fires whatever else does.
-        eventually(lambda: site.json("status", codes=(0, 1))["healthy"])
+        with payments(site, transfers) if failing else ExitStack():  # Without new payments, that alert would last for a minute.
+            eventually(lambda: site.json("status", codes=(0, 1))["healthy"])
         equal({one["cause"] for one in site.webhook.received} - {self.alert.split(".")[0], *self.also, *failing}, set())
         eventually(lambda: equal(sum(row["actor"] == f"rule {self.alert}" for row in site.json("audit")["orders"]), 2))
         if self.harm == "none":

@@ -7,12 +7,12 @@ import socket
 import sys
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from hosts.harness import running_cluster
+from hosts.harness import Cluster
 from hosts.workload import DAEMON_OPTIONS, Transfer, pay
 from service.subscriptions.end_to_end_test import MonitoredDaemon
 from support.api import SERVICE, operator
@@ -85,8 +85,8 @@ def a_frozen_merchant_notifies_until_payments_succeed_again(shop):
         eventually(lambda: equal(shop.listed(shop.reasons()[code]), keys(name, shop.tally[code])))
     fired = shop.webhook.expect(FAILING, "firing")
     equal(fired["severity"], "critical")
-    equal(fired["detail"], "27 of 32 requests (84 %) failed in the last minute: 25 declined (account frozen), 2 had insufficient funds")
-    eventually(lambda: matches(r"^.*\n\nRequests: 27 of 32 requests \(84 %\) failed.*\n  25 declined \(account frozen\)(?s:.*)27 of 32 requests failed",
+    equal(fired["detail"], "27 of 32 requests (84 %) failed within a minute: 25 declined (account frozen), 2 had insufficient funds")
+    eventually(lambda: matches(r"^.*\n\nPayment API: 27 of 32 requests \(84 %\) failed.*\n  25 declined \(account frozen\)(?s:.*)27 of 32 requests failed",
                                shop.ctl("status", codes=(1,))))
     shop.ctl("account", "unfreeze", MERCHANT, "--reason", "test")
     shop.submit("again", 20, payee=MERCHANT)
@@ -213,6 +213,41 @@ def alerts_say_that_traffic_has_stopped(shop):
     matches("traffic has stopped", shop.json("audit"))
 
 
+def an_alert_about_a_silent_bank_says_that_traffic_has_stopped(shop):
+    shop.ctl("fault", "add", "drop any from T to B always")
+    with ThreadPoolExecutor(25) as pool:
+        while not shop.webhook.of("no-answer.B"):
+            list(pool.map(lambda number: shop.submit(f"{shop.tally.total()}-{number}", payer=f"A-{number:06}"), range(1, 26)))
+    ended = eventually(lambda: [one for one in shop.webhook.of("no-answer.B") if one["status"] == "resolved"])[0]
+    matches(r"^\[NO TRAFFIC\].*traffic has stopped", ended["text"])
+
+
+@contextmanager
+def two_gateways(programs):
+    with Cluster(programs, daemon_options=DAEMON_OPTIONS, init_options=("--gateways", 2)) as cluster:
+        cluster.start()
+        yield cluster
+
+
+def a_new_primary_has_counted_the_requests_that_failed_in_the_failover(cluster):
+    primary, standby, answers = cluster.primary(), cluster.standby(), []
+    cluster.retry("fault", "add", "drop ACK from B to T always")
+    with ThreadPoolExecutor(1) as pool:
+        forwarded = pool.submit(Transfer.between("held", "AB", random.Random(1)).submit, standby.client, 120, operator.WAIT_APPLIED)
+        eventually(lambda: cluster.ctl("tx", "list").json["transactions"])
+        primary.kill()
+    answers.append(forwarded.result())
+
+    def submit():
+        answers.append(Transfer.between(f"p{len(answers)}", "AB", random.Random(1)).submit(standby.client))
+        return "requests" in (status := cluster.ctl("status", via=standby.name).json) and status["requests"]
+
+    requests = eventually(submit, retrying=TRANSIENT)
+    unanswered = [answer.detail for answer in answers if "primary gateway" in answer.detail]
+    matches("did not respond", unanswered)
+    assert len(unanswered) <= requests["failed"] <= requests["answered"] <= len(answers), (requests, answers)
+
+
 def a_forwarded_request_counts_once_at_every_gateway(cluster):
     pay(cluster.primary().client, "first")
     counts = lambda gateway: [cluster.retry("status", via=gateway.name, retrying=TRANSIENT).json["requests"][name] for name in ("answered", "failed")]
@@ -228,5 +263,5 @@ if __name__ == "__main__":
               daemon=(Shop, [a_frozen_merchant_notifies_until_payments_succeed_again, a_dead_coordinator_counts_each_answer_and_refused_connections_apart,
                              a_timeout_names_its_bank_and_an_open_request_is_not_counted, every_entrance_is_counted_once,
                              a_lack_of_funds_only_warns_and_the_threshold_is_kept]),
-              idle=(Shop, [alerts_say_that_traffic_has_stopped]),
-              hosts=(running_cluster, [a_forwarded_request_counts_once_at_every_gateway]))
+              idle=(Shop, [alerts_say_that_traffic_has_stopped, an_alert_about_a_silent_bank_says_that_traffic_has_stopped]),
+              hosts=(two_gateways, [a_forwarded_request_counts_once_at_every_gateway, a_new_primary_has_counted_the_requests_that_failed_in_the_failover]))

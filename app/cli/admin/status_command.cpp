@@ -36,7 +36,7 @@ base::Result<std::optional<OpenIncident>> open_incident(client::OperatorClient& 
 void print_requests(const rpcs::RequestHealth& health) {
     std::vector<std::string> sums;
     for (const base::Amount& amount : health.failed_amounts) sums.push_back(base::total_text(amount));
-    say("Requests: {}{}.\n", rules::failed_share_text(health), sums.empty() ? "" : ", for " + join(sums, " + "));
+    say("Payment API: {}{}.\n", rules::failed_share_text(health), sums.empty() ? "" : ", for " + join(sums, " + "));
     for (const rpcs::FailureReason& reason : health.reasons) {
         say("  {} {}\n", count_text(reason.requests), reason.text);
         if (!reason.filter.empty()) say("    indoubtctl payment list --filter {}\n", shell_quoted(reason.filter));

@@ -11,12 +11,14 @@ constexpr std::size_t recovery_seconds_min = 10;
 constexpr std::uint64_t recovery_margin = 4;  // A small sample is often below the threshold by chance, but rarely this far.
 constexpr std::ptrdiff_t idle_seconds = 4;    // shorter than the delay before an alert resolves
 
+// This text is logged and shown for as long as the alert fires, so it does not speak of the last minute.
 Text request_finding_text(const rpcs::RequestHealth& health) {
     constexpr std::size_t reasons_max = 3;
     std::vector<Text> reasons;
     for (const rpcs::FailureReason& reason : health.reasons)
         if (reasons.size() < reasons_max) reasons.push_back(msg("%1 %2", reason.requests, reason.text));
-    return msg("%1: %2", failed_share_text(health), base::join(reasons));
+    return msg("%1 of %2 requests (%3 %) failed within a minute: %4", health.failed, health.answered, health.failed * 100 / health.answered,
+               base::join(reasons));
 }
 
 }  // namespace

@@ -97,7 +97,7 @@ std::string RequestWindow::Group::filter(const RequestFailure& why) const {
     const std::string range = " at:" + time(from_ns) + ".." + time(until_ns);
     if (why.kind == RequestFailure::Kind::aborted) {
         const std::string refusal = "refusal:\"" + std::string(events::word(why.refusal)) + "\"";
-        if (why.refusal == events::Refusal::none) return "state:aborted " + refusal + range;
+        if (why.refusal == events::Refusal::none) return "result:unpaid -state:rejected " + refusal + range;
         if (why.node.empty()) return refusal + range;
         const std::string first = "\"no vote from " + why.node.name();
         return refusal + " reason:" + first + " within\"," + first + ",\"" + range;

@@ -3,6 +3,8 @@
 
 #include <grpcpp/client_context.h>
 #include <grpcpp/generic/generic_stub.h>
+#include <array>
+#include <functional>
 
 #include <grpcpp/impl/codegen/proto_utils.h>
 #include <algorithm>
@@ -29,8 +31,12 @@ bool is_broken_forward(const grpc::Status& status) {
 // On the wire, every kind of call is a pair of streams. Each direction has one message in flight, which preserves flow control.
 class ForwardedCall final : public grpc::ServerGenericBidiReactor {
   public:
-    ForwardedCall(const grpc::GenericCallbackServerContext& caller, const std::shared_ptr<grpc::Channel>& channel, std::string address)
-        : m_address(std::move(address)), m_method(caller.method()), m_context(grpc::ClientContext::FromCallbackServerContext(caller)) {
+    ForwardedCall(const grpc::GenericCallbackServerContext& caller, const std::shared_ptr<grpc::Channel>& channel, std::string address,
+                  std::function<void()> lost = {})
+        : m_address(std::move(address)),
+          m_method(caller.method()),
+          m_lost(std::move(lost)),
+          m_context(grpc::ClientContext::FromCallbackServerContext(caller)) {
         const std::string header(security::token_header);
         if (const auto token = caller.client_metadata().find(header); token != caller.client_metadata().end()) {
             // gRPC aborts the process when it is asked to send a value that is not printable ASCII.
@@ -78,6 +84,7 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
         }
         void OnDone(const grpc::Status& status) override {
             if (!is_broken_forward(status)) return m_call.Finish(status);
+            if (m_call.m_lost) m_call.m_lost();
             m_call.Finish(
                 transport::to_status(base::unavailable(msg("the primary gateway at %1 did not respond, so it is unknown whether the "
                                                            "request took effect; repeat the request to get its result",
@@ -98,6 +105,7 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
     }
 
     const std::string m_address, m_method;
+    const std::function<void()> m_lost;                    // called if the primary does not respond
     const std::unique_ptr<grpc::ClientContext> m_context;  // inherits the caller's deadline
     Primary m_primary{*this};
     grpc::ByteBuffer m_request, m_reply;
@@ -169,16 +177,24 @@ grpc::ServerGenericBidiReactor* Forwarder::forward(grpc::GenericCallbackServerCo
     std::string address = m_address;
     Text cause = m_no_primary_cause;
     lock.unlock();
+    // The messages are not decoded, so a call counts as one request. The primary itself counts a call that its client has cancelled.
+    const auto count_unanswered = [this, context] {
+        const auto is_called = [context](const char* method) { return context->method().ends_with(method); };
+        if (std::ranges::any_of(std::array{"/Submit", "/Pay", "/Enqueue"}, is_called) && !context->IsCancelled() &&
+            m_gate.admit(*context).status.ok())
+            m_host.requests().failed(rejected_request(base::ErrorCode::unavailable));
+    };
     // Two gateways can each take the other for the primary, so a call is forwarded only once.
     if (context->client_metadata().contains(forwarded_header))
         cause = msg("a failover is in progress");
     else if (channel)
-        return relay_call(*context, channel, std::move(address));
+        return new ForwardedCall(*context, channel, std::move(address), count_unanswered);
     if (const Admission admitted = m_gate.admit(*context); !admitted.status.ok()) return new Rejected(admitted.status);
     const grpc::Status status = transport::to_status(
         base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause), base::ReasonCode::no_primary));
     if (context->method().ends_with("/Submit")) return new RejectedPayments<v1::SubmitRequest>(m_gate, m_host, *context, status);
     if (context->method().ends_with("/Pay")) return new RejectedPayments<v1::PayRequest>(m_gate, m_host, *context, status);
+    count_unanswered();
     return new Rejected(status);
 }
 

@@ -93,7 +93,7 @@ class RequestAlertsTest : public QObject {
         service.threshold = 50;
         QCOMPARE(service.run(1, 51, 49), "");
         QCOMPARE(service.run(1, 0, 2), "failing-commits");
-        QCOMPARE(service.found.front().text.english(), "51 of 102 requests (50 %) failed in the last minute: 51 declined (account frozen)");
+        QCOMPARE(service.found.front().text.english(), "51 of 102 requests (50 %) failed within a minute: 51 declined (account frozen)");
     }
 
     void a_share_that_needs_the_lack_of_funds_is_a_warning() {
