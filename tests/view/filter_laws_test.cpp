@@ -66,6 +66,26 @@ class FilterLawsTest : public QObject {
                  QString());
     }
 
+    void the_state_of_an_attempt_accepts_both_vocabularies() {
+        const auto matches = [](const char* text, view::PaymentState state, std::int64_t age_s = 0) {
+            view::Transaction attempt = *transaction(0);
+            attempt.state = state;
+            attempt.decision = state == view::PaymentState::committed ? events::Outcome::commit : events::Outcome::none;
+            attempt.decision_durable = state == view::PaymentState::committed;
+            attempt.begun_hlc = 1;
+            view::FilterContext context;
+            context.now_hlc = 1 + age_s * 1'000'000'000;
+            return view::Filter::parse(text).value().matches(attempt, context);
+        };
+        using enum view::PaymentState;
+        QVERIFY(matches("state:in-progress", in_doubt, 1) && !matches("state:in-progress", in_doubt, 3));
+        QVERIFY(matches("state:stuck", in_doubt, 3) && matches("state:stuck", blocked) && !matches("state:stuck", in_doubt, 1));
+        QVERIFY(matches("state:paid", committed) && !matches("state:paid", aborted) && matches("state:failed", aborted));
+        QVERIFY(matches("state:paid,in-doubt", in_doubt) && !matches("state:paid,in-doubt", preparing));
+        QVERIFY(view::Filter::parse("state:forced,damaged").ok());
+        QVERIFY(!view::Filter::parse("state:scheduled").ok());  // no attempt has this status
+    }
+
     void scheduled_payments() {
         QCOMPARE(violation({"state:waiting", "state:held", "state:cancelled", "state:withdrawn,started", "status:rejected", "state:refused",
                             "state:expired", "state:scheduled", "node:B", "by:ana", "ref:S-1", "amount>300", "Mara"},

@@ -28,9 +28,11 @@ Result<PaymentList> PaymentList::open(Host& host, ListQuery query, const read_mo
     const bool whole = query.scope == view::Scope::payments;
     auto reading = host.history().read(whole ? PaymentHistory::Needs::actions : PaymentHistory::Needs::payments, cancelled);
     if (!reading) return reading.error();
+    const view::Scope listed = view::names_past_rejections(query.filter) ? view::Scope::rows
+                               : view::names_attempt(query.filter)       ? view::Scope::attempts
+                                                                         : query.scope;
     if (whole)
-        if (auto grouped = reading->group(view::names_attempt(query.filter) ? view::Scope::attempts : query.scope); !grouped)
-            return grouped.error();
+        if (auto grouped = reading->group(listed); !grouped) return grouped.error();
     PaymentList list(std::move(reading).value(), std::move(query));
     ListQuery& own = list.m_query;
     if (own.after && own.order.field == view::SortField::age) {

@@ -94,7 +94,10 @@ CREATE TABLE position(node INTEGER NOT NULL, lsn INTEGER NOT NULL, hlc INTEGER N
 CREATE TABLE progress(cluster INTEGER NOT NULL, watermark INTEGER NOT NULL, follower BLOB NOT NULL);
 )";
 
-std::int64_t hidden_flag(view::Scope scope) { return scope == view::Scope::attempts ? flag::request : flag::superseded; }
+std::int64_t hidden_flag(view::Scope scope) {
+    if (scope == view::Scope::rows) return 0;
+    return scope == view::Scope::attempts ? flag::request : flag::superseded;
+}
 
 PaymentColumns columns_of(const view::Transaction& payment) {
     const base::Amount amount = payment.payment ? payment.payment->amount : base::Amount{};

@@ -186,7 +186,8 @@ OwnFields fields_of(Scope scope) {
         for (int i = 0; i < payment_statuses; ++i) all.push_back({word(static_cast<PaymentStatus>(i + 1)), meanings[i]});
         for (const FilterChoice& state : filter_choices(FilterField::state)) all.push_back(state);
         all.insert(all.end(), {{"waiting", translatable("scheduled or held")}, {"started", translatable("it has an attempt")},
-                               {"in-review", meanings[1]}, {"refused", meanings[2]}, {"withdrawn", meanings[3]}});
+                               {"in-review", meanings[1]}, {"refused", meanings[2]}, {"withdrawn", meanings[3]},
+                               {"was-rejected", translatable("rejected, even if it was submitted again")}});
         return all;
     }();
     static const FilterFieldInfo fields[] = {{FilterField::status, "state", FilterType::choice, "state:", translatable("state of the payment"), choices},

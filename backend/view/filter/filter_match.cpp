@@ -124,7 +124,8 @@ bool status_matches(const FilterNode& term, const Transaction& tx, const FilterC
            (!request && names_choice(term, payment_statuses + static_cast<std::size_t>(tx.state))) ||
            names(RequestState::waiting, is_waiting(status)) || names(RequestState::started, !request || is_paid(status)) ||
            names(RequestState::in_review, status == PaymentStatus::held) || names(RequestState::refused, status == PaymentStatus::rejected) ||
-           names(RequestState::withdrawn, status == PaymentStatus::cancelled);
+           names(RequestState::withdrawn, status == PaymentStatus::cancelled) ||
+           names(RequestState::was_rejected, status == PaymentStatus::rejected);
 }
 
 // A request without a deadline is due on its execution date.

@@ -102,7 +102,7 @@ struct FilterNode {
 using OwnFields = std::span<const FilterFieldInfo>;
 enum class OtherFields : std::uint8_t { accepted, rejected, offered };  // offered: `own` only replaces some of them
 // For payments, the choices of state: are their statuses, then the states of their last attempts, and then these.
-enum class RequestState : std::uint8_t { waiting, started, in_review, refused, withdrawn };
+enum class RequestState : std::uint8_t { waiting, started, in_review, refused, withdrawn, was_rejected };
 OwnFields fields_of(Scope scope);
 base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others = OtherFields::accepted);
 

@@ -17,6 +17,19 @@ std::string names_of_fields(OwnFields fields) {
 
 bool is_operator(std::string_view word) { return word.find_first_not_of("<>=!:") == std::string_view::npos; }
 
+// An attempt has a status too, so its state accepts every status that is not reserved for requests: state:stuck, state:paid.
+const FilterFieldInfo& field_for_values(const FilterFieldInfo& field, const std::vector<FilterPiece>& pieces) {
+    if (field.field != FilterField::state) return field;
+    const FilterFieldInfo& status = *std::ranges::find(fields_of(Scope::payments), FilterField::status, &FilterFieldInfo::field);
+    constexpr std::uint64_t of_attempts = (std::uint64_t{1} << payment_statuses) - (std::uint64_t{1} << (static_cast<int>(PaymentStatus::in_progress) - 1));
+    const auto is_status = [&](const FilterPiece& piece) {
+        FilterValue value;
+        Text why;
+        return !piece.text.empty() && read_filter_value(status, Compare::has, piece, value, why) && (value.bits & of_attempts) != 0;
+    };
+    return std::ranges::any_of(pieces, is_status) ? status : field;
+}
+
 constexpr int depth_max = 64;
 
 class Parser {
@@ -144,23 +157,24 @@ class Parser {
         const auto is_own = [&](const FilterFieldInfo& own) { return &own == token.field; };
         if (!token.field || (m_others == OtherFields::rejected && std::ranges::none_of(m_own, is_own))) return fail(token.from, token.op_at, no_field(token));
         if (!token.closed) return fail(token.value_at, token.to, msg("missing closing quote"));
-        node->field = token.field->field;
-        node->info = token.field;
-        node->compare = token.compare;
         const auto pieces = filter_pieces(m_text, token);
+        const FilterFieldInfo& field = m_own.empty() ? field_for_values(*token.field, pieces) : *token.field;
+        node->field = field.field;
+        node->info = &field;
+        node->compare = token.compare;
         for (const FilterPiece& piece : pieces) {
             if (piece.text.empty() && token.to < m_text.size() && m_text[token.to] == '(')
                 return fail(token.to, token.to + 1, msg("separate multiple values with commas, without parentheses"));
             if (piece.text.empty()) return fail(piece.from, piece.to, msg("a value is missing after %1", m_text.substr(token.from, token.value_at - token.from)));
             FilterValue value;
             Text why;
-            if (!read_filter_value(*token.field, token.compare, piece, value, why)) return fail(piece.from, piece.to, why);
+            if (!read_filter_value(field, token.compare, piece, value, why)) return fail(piece.from, piece.to, why);
             node->values.push_back(std::move(value));
         }
         if (const auto one = filter_pieces_as_one(token, pieces)) {
             FilterValue value;
             Text why;
-            if (read_filter_value(*token.field, token.compare, *one, value, why)) node->values.push_back(std::move(value));
+            if (read_filter_value(field, token.compare, *one, value, why)) node->values.push_back(std::move(value));
         }
         return token.negated ? negated(node) : node;
     }

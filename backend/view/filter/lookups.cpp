@@ -39,6 +39,14 @@ bool asks_for_xid(const FilterNodePtr& node) {
     return word.search && word.search->may_be_xid() && (word.text.size() >= digits_min || word.text.find("..") != std::string::npos);
 }
 
+bool requires_past_rejection(const FilterNodePtr& node) {
+    if (node->op != FilterNode::Op::term)
+        return node->op == FilterNode::Op::all_of && std::ranges::any_of(node->children, requires_past_rejection);
+    const std::size_t first = payment_statuses + filter_choices(FilterField::state).size();
+    return node->field == FilterField::status && node->values.size() == 1 &&
+           names_choice(*node, first + static_cast<std::size_t>(RequestState::was_rejected));
+}
+
 }  // namespace
 
 Filter with_reference(const std::string& text) { return lookup_filter(FilterField::ref, {text}, true); }
@@ -50,6 +58,8 @@ Filter with_account(const std::string& part) {
 }
 
 bool names_attempt(const Filter& filter) { return filter.root() && asks_for_xid(filter.root()); }
+
+bool names_past_rejections(const Filter& filter) { return filter.root() && requires_past_rejection(filter.root()); }
 
 bool depends_on_caller(const Filter& filter) { return filter.root() && names_caller(filter.root()); }
 

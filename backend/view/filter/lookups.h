@@ -18,6 +18,8 @@ Filter with_account(const std::string& part);
 
 // Whether the filter asks for an XID. It then finds that attempt even if another row stands for its payment.
 bool names_attempt(const Filter& filter);
+// Whether the filter requires state:was-rejected. It then finds a rejected request even if another row stands for its payment.
+bool names_past_rejections(const Filter& filter);
 // Whether the filter contains is:mine or is:watched.
 bool depends_on_caller(const Filter& filter);
 

@@ -121,8 +121,11 @@ static std::string first_unlogged_term(const FilterNode& node, bool open_payment
     if (open_payments && is(FilterIs::blocked)) return "is:blocked";
     if (open_payments && is(FilterIs::waiting)) return "is:waiting";
     // A payment that is blocked is in doubt in the logs, so a term that names both states has the same answer there.
-    const bool blocked = node.field == FilterField::state && names_choice(node, PaymentState::blocked);
-    if (open_payments && blocked && !names_choice(node, PaymentState::in_doubt)) return "state:blocked";
+    const auto names = [&](PaymentState state) {
+        if (node.field == FilterField::status) return names_choice(node, payment_statuses + static_cast<std::size_t>(state));
+        return node.field == FilterField::state && names_choice(node, state);
+    };
+    if (open_payments && names(PaymentState::blocked) && !names(PaymentState::in_doubt)) return "state:blocked";
     for (const FilterNodePtr& child : node.children)
         if (std::string term = first_unlogged_term(*child, open_payments); !term.empty()) return term;
     return {};

@@ -57,7 +57,7 @@ struct PaymentFacts {
     friend bool operator==(const PaymentFacts&, const PaymentFacts&) = default;
 };
 
-// What a list or a filter is about.
-enum class Scope : std::uint8_t { attempts, payments };
+// What a list or a filter is about. `rows` is only for lists: every attempt and request, whether or not it leads.
+enum class Scope : std::uint8_t { attempts, payments, rows };
 
 }  // namespace indoubt::view

@@ -28,7 +28,9 @@ constexpr bool is_paid(PaymentStatus status) { return status >= PaymentStatus::p
 inline constexpr NodeId request_issuer = NodeId::of("-request");
 inline bool is_request(const Xid& id) { return id.coordinator == request_issuer; }
 inline bool is_superseded(const Transaction& row) { return row.whole && row.whole->superseded; }
-inline bool is_listed(const Transaction& row, Scope scope) { return scope == Scope::attempts ? !is_request(row.xid) : !is_superseded(row); }
+inline bool is_listed(const Transaction& row, Scope scope) {
+    return scope == Scope::rows || (scope == Scope::attempts ? !is_request(row.xid) : !is_superseded(row));
+}
 std::uint32_t attempts_of(const Transaction& row);
 std::int64_t submitted_hlc(const Transaction& row);
 // What free text in a filter matches: the state of an attempt, or the status of a request.
