@@ -3,6 +3,7 @@
 
 #include <QRegularExpression>
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <limits>
 #include <memory>
@@ -20,6 +21,7 @@ namespace {
 constexpr int page_rows_min = 100, page_rows_max = 1000;
 constexpr int rows_read_ahead = 30;
 constexpr int rows_resident = 1000;  // on either side of the visible ones
+constexpr int early_rows_max = 100, early_pause_ms = 100;
 
 }  // namespace
 
@@ -39,6 +41,9 @@ PaymentPages::PaymentPages(const Context& context, QObject* parent, view::Scope 
     connect(context.feed, &Feed::secondPassed, this, &PaymentPages::onSecond);
     for (const auto signal : {&Session::watchedChanged, &Session::personChanged, &Session::preferencesChanged})
         connect(context.session, signal, this, &PaymentPages::refresh);
+    m_earlyPause.setSingleShot(true);
+    m_earlyPause.setInterval(early_pause_ms);
+    connect(&m_earlyPause, &QTimer::timeout, this, &PaymentPages::listEarly);
 }
 
 PaymentPages::~PaymentPages() {
@@ -52,6 +57,9 @@ void PaymentPages::ask(const QString& filter, view::PaymentOrder order, const QS
     m_nearFilters = view::near_filters(search.toStdString(), m_context.feed->nowHlc(), clockOf(m_context.session->zone()));
     m_order = order;
     m_ages = filter.contains(relativeTime);
+    m_parsed.reset();
+    if (m_listsEarly && order == view::PaymentOrder{})
+        if (auto parsed = view::Filter::parse(filter.toStdString(), m_scope)) m_parsed = std::move(*parsed);
     m_asked = true;
     restart();
 }
@@ -102,11 +110,13 @@ void PaymentPages::setCounting(bool counting) {
 
 void PaymentPages::setActive(bool active) {
     m_active = active;
+    listEarly();
     next();
 }
 
 void PaymentPages::setHeld(bool held) {
-    if (std::exchange(m_held, held) == held || held || (!m_waiting && m_pending == 0)) return;
+    if (std::exchange(m_held, held) == held || held) return;
+    if (!m_waiting && m_pending == 0) return listEarly();
     m_pending = 0;
     if (m_reading.poller.busy()) {  // its row numbers are about to change
         m_reading.stop.request_stop();
@@ -137,6 +147,11 @@ int PaymentPages::rowOf(const base::Xid& xid) const {
     return place == m_places.end() ? -1 : place->second;
 }
 
+std::optional<std::uint64_t> PaymentPages::total() const {
+    if (!m_total || m_rows.empty() || !m_rows.front().early) return m_total;
+    return std::max<std::uint64_t>(*m_total, m_rows.size());
+}
+
 bool PaymentPages::settled() const { return m_answered && !counting() && firstUnread() < 0; }
 
 QString PaymentPages::notice() const {
@@ -153,6 +168,8 @@ PaymentSource PaymentPages::source() const {
 void PaymentPages::onFeed(bool restarted) {
     if (restarted || m_pastHlc != m_context.feed->pastHlc()) return restart();
     m_lateRefreshes = 2;  // a change to an old payment reaches the feed before it reaches the read model
+    m_earlyDue = true;
+    listEarly();
     refresh();
 }
 
@@ -225,11 +242,14 @@ void PaymentPages::read(int row, bool refreshing) {
     if (refreshing || !m_answered) m_reading.due = false;
     const auto stop = (m_reading.stop = {}).get_token();
     const PaymentSource asked = source();
-    const auto done = [this, asked, start, refreshing](const base::Result<Range>& answer) {
+    m_readingFrom = start;
+    const std::int64_t askedHlc = m_context.feed->view().last_hlc();
+    const auto done = [this, asked, start, refreshing, askedHlc](const base::Result<Range>& answer) {
         if (answer) {
             m_fromService = !asked.local();
             Range range = *answer;
             range.start = start;
+            range.askedHlc = askedHlc;
             if (start == 0 && std::exchange(m_near, range.near) != range.near) {
                 m_counting.cancel();
                 m_total.reset();
@@ -331,11 +351,20 @@ void PaymentPages::replace(Range range) {
     m_totalShown = m_total;
     const bool first = !std::exchange(m_answered, true);
     const bool toEnd = range.rows.empty() || range.rows.back().next.empty();
-    const int joint = first || toEnd ? -1 : rowOf(range.rows.back().xid);
+    int joint = first || toEnd ? -1 : rowOf(range.rows.back().xid);
+    if (joint >= 0 && m_rows[static_cast<std::size_t>(joint)].early) joint = -1;  // rows may be missing below it
     std::unordered_set<base::Xid, base::IdHash> fresh;
     for (const Row& row : range.rows) fresh.insert(row.xid);
 
     std::vector<Row> rows;
+    if (range.start == 0) {
+        m_confirmedHlc = range.askedHlc;
+        const std::int64_t newest = range.rows.empty() ? 0 : range.rows.front().payment->begun_hlc;
+        for (const Row& row : m_rows) {  // An early row stays only if this answer is too old to know it.
+            if (!row.early || !fresh.insert(row.xid).second || first || !row.payment) continue;
+            if (row.payment->begun_hlc > std::max(m_confirmedHlc, newest)) rows.push_back(row);
+        }
+    }
     const auto keep = [&](int row) {
         if (Row& old = m_rows[static_cast<std::size_t>(row)]; !fresh.contains(old.xid)) rows.push_back(std::move(old));
     };
@@ -349,7 +378,46 @@ void PaymentPages::replace(Range range) {
         for (; row < size() && (std::ssize(rows) <= enough || rows.back().next.empty()); ++row) keep(row);
         if (row == size() && row > joint + 1) m_more = hadMore;
     }
+    if (range.start == 0) addEarly(rows);
     setRows(std::move(rows), first);
+}
+
+void PaymentPages::listEarly() {
+    // A call for rows further down names them by their numbers, which must not change.
+    if (!m_earlyDue || !m_parsed || m_earlyPause.isActive() || (m_reading.poller.busy() && m_readingFrom > 0) || m_held || !m_active)
+        return;
+    m_earlyDue = false;
+    std::vector<Row> rows = m_rows;
+    if (!addEarly(rows)) return;
+    setRows(std::move(rows), false);
+    emit changed();
+}
+
+// Puts the newest payments of the feed that the service had not been asked about above `rows`. False: there are none.
+bool PaymentPages::addEarly(std::vector<Row>& rows) const {
+    const Feed& feed = *m_context.feed;
+    if (!m_parsed || !m_answered || !m_fromService || near() || m_first > 0 || feed.isPast() || feed.reading()) return false;
+    const view::View& view = feed.view();
+    const std::string actor = m_context.session->actor();
+    const auto watched = m_context.session->watched();
+    const view::FilterContext context{&view, feed.nowHlc(), clockOf(m_context.session->zone()), actor, watched.get()};
+    const auto keyOf = [](const Row& row) { return std::pair(row.payment ? row.payment->begun_hlc : 0, row.xid); };
+    const auto confirmed = std::ranges::find(rows, false, &Row::early);
+    std::vector<Row> early(rows.begin(), confirmed);
+    bool added = false;
+    for (std::size_t i = view.size() - std::min<std::size_t>(view.size(), early_rows_max); i < view.size(); ++i) {
+        const view::Transaction& payment = view.at(i);
+        if (payment.begun_hlc <= m_confirmedHlc || !payment.whole_payment || std::ranges::count(rows, payment.xid, &Row::xid) > 0) continue;
+        Row row{payment.xid, view.find(payment.xid), {}, true};
+        if ((confirmed != rows.end() && keyOf(row) < keyOf(*confirmed)) || !m_parsed->matches(payment, context)) continue;
+        early.push_back(std::move(row));
+        added = true;
+    }
+    if (!added) return false;
+    std::ranges::sort(early, std::greater(), keyOf);
+    early.resize(std::min<std::size_t>(early.size(), early_rows_max));
+    rows.insert(rows.erase(rows.begin(), confirmed), early.begin(), early.end());
+    return true;
 }
 
 void PaymentPages::setRows(std::vector<Row> rows, bool first) {
@@ -360,6 +428,7 @@ void PaymentPages::setRows(std::vector<Row> rows, bool first) {
         m_places.emplace(listed.xid, row);
         if (row < m_first - rows_resident || row > m_last + rows_resident) listed.payment.reset();
     }
+    if (m_parsed) m_earlyPause.start();
     emit rowsChanged(first);
 }
 

@@ -3,6 +3,7 @@
 // are read again, and only the rows near them hold their payments; the others keep their XIDs. GUI thread.
 #pragma once
 #include <QObject>
+#include <QTimer>
 #include <cstdint>
 #include <optional>
 #include <stop_token>
@@ -32,6 +33,9 @@ class PaymentPages : public QObject {
     void setCounting(bool counting);  // false: the total is not requested
     void refreshSlowly();             // about once a second, for a query that runs in the background
     void setActive(bool active);      // false: the list is hidden, and is not refreshed
+    // While the top of the default order is visible, a new payment is listed as soon as the feed has its first event. The next answer that
+    // was requested after that event confirms or removes the row.
+    void listFromFirstEvent() { m_listsEarly = true; }
     // While held, rows keep their places and are updated in place; new ones are counted in pending() until the release.
     void setHeld(bool held);
     int pending() const { return m_pending; }
@@ -49,7 +53,7 @@ class PaymentPages : public QObject {
     bool answered() const { return m_answered; }                                      // the rows belong to the current query
     bool hasMore() const { return m_more; }                                           // further rows follow the last one
     bool settled() const;                                                             // answered and counted, and the visible rows are read
-    std::optional<std::uint64_t> total() const { return m_total; }                    // all matches; absent until they are counted
+    std::optional<std::uint64_t> total() const;                                       // all matches; absent until they are counted
     bool counting() const { return m_asked && m_counts && !m_counted && !failed(); }  // an older service may never give a total
     view::CompleteUntil completeUntil() const { return view::earlier_of(m_reading.bound, m_counting.bound); }
     bool exact() const { return m_answered && notice().isEmpty(); }
@@ -66,13 +70,15 @@ class PaymentPages : public QObject {
     struct Row {
         base::Xid xid;
         view::TransactionPtr payment;
-        std::string next;  // of the last row of a page: the cursor of the following one
+        std::string next;    // of the last row of a page: the cursor of the following one
+        bool early = false;  // it is from the feed, and no answer has listed it yet
     };
     struct Range {
         int start = 0;  // replaces the rows from here on
         std::vector<Row> rows;
         view::CompleteUntil bound;
         QString near = {};
+        std::int64_t askedHlc = 0;  // the newest event of the feed when it was requested
     };
     struct Lane {
         explicit Lane(std::function<void()> next) : poller(100, std::move(next)) {}
@@ -99,11 +105,14 @@ class PaymentPages : public QObject {
     void fail(Lane& lane, const base::Error& error);
     void take(Range range, bool refreshing);
     void replace(Range range);
+    void listEarly();
+    bool addEarly(std::vector<Row>& rows) const;
     void setRows(std::vector<Row> rows, bool first);
 
     Context m_context;
     const view::Scope m_scope;
     QString m_filter;
+    std::optional<view::Filter> m_parsed;  // only if the list has early rows
     std::vector<std::string> m_nearFilters;
     QString m_near;  // the one of them that found the rows
     view::PaymentOrder m_order;
@@ -112,6 +121,10 @@ class PaymentPages : public QObject {
     std::optional<Range> m_waiting;                      // the answer that is applied on release
     std::optional<std::uint64_t> m_total, m_totalShown;  // the second: when the rows last changed
     Lane m_reading, m_counting;
+    QTimer m_earlyPause;              // runs after each change of the rows, so that early rows do not make changes more frequent
+    std::int64_t m_confirmedHlc = 0;  // the top rows were requested after the events up to this time
+    int m_readingFrom = 0;            // the first row of the call in progress
+    bool m_listsEarly = false, m_earlyDue = false;
     std::int64_t m_pastHlc = 0;
     int m_first = 0, m_last = 0, m_deepest = 0, m_pending = 0;
     int m_freshFrom = 0, m_freshTo = 0;  // the rows read since the last refresh began
