@@ -26,6 +26,9 @@ PaymentSource::PaymentSource(const Context& context, const QString& filter, view
     if (!fromView && !feed.isPast() && context.executor->hasClient()) return;
     m_view = feed.view();
     m_partOfHistory = feed.view().dropped() > 0 || feed.hasOlder() || feed.partly() || (feed.outOfTouch() && !feed.isPast());
+    if (!feed.isPast() || fromView || scope != view::Scope::payments || !feed.connected() || !context.executor->hasClient()) return;
+    m_rejections = std::make_shared<Rejections>();
+    if (m_partOfHistory) m_rejections->fromHlc = feed.isFar() ? feed.stretch().fromHlc : feed.windowHlc();
 }
 
 PaymentSource PaymentSource::withFilter(std::string filter) const {
@@ -49,13 +52,42 @@ view::FilterContext PaymentSource::filterContext() const {
     return {m_view ? &*m_view : nullptr, m_nowHlc, m_zone, m_actor, m_watched.get()};
 }
 
-base::Result<std::vector<view::TransactionPtr>> PaymentSource::selectLocally(const std::string& from) const {
+// A rejected payment may have been submitted again since, so the rows are grouped as they were at that time.
+void PaymentSource::addRejections(client::OperatorClient& client, std::vector<view::TransactionPtr>& rows,
+                                  const std::stop_token& stop) const {
+    constexpr std::size_t page_rows = 1000, pages_max = 10;
+    client::PageRequest asked;
+    asked.filter = "state:was-rejected";
+    asked.scope = view::Scope::payments;
+    asked.wanted = client::PageRequest::Wanted::rows;
+    asked.limit = page_rows;
+    asked.from = view::page_token({false, {}, m_nowHlc + 1, base::Xid(view::request_issuer, 1, 1)});
+    const std::size_t before = rows.size();
+    for (std::size_t pages = 0; !asked.from.empty() && pages < pages_max; ++pages) {
+        const auto page = client.page(asked, stop);
+        if (!page) break;
+        asked.from = page->next;
+        for (const view::TransactionPtr& row : page->transactions) {
+            if (row->begun_hlc < m_rejections->fromHlc)
+                asked.from.clear();
+            else if (row->stored && row->stored->outage && row->begun_hlc <= m_nowHlc)
+                rows.push_back(row);
+        }
+    }
+    m_rejections->incomplete = !asked.from.empty();
+    if (rows.size() == before) return;
+    rows = view::regroup(rows, {[](const std::string&) { return false; }, [](const std::string&) { return view::Rows(); }}).value().rows;
+}
+
+base::Result<std::vector<view::TransactionPtr>> PaymentSource::selectLocally(client::OperatorClient* client, const std::string& from,
+                                                                             const std::stop_token& stop) const {
     const auto filter = view::Filter::parse(m_filter, m_scope);
     if (!filter) return filter.error();
     if (!m_view) return base::unavailable(msg("not connected to a cluster"));
     std::vector<view::TransactionPtr> payments;
     if (m_scope == view::Scope::payments && !view::names_attempt(*filter)) {
         payments = view::rows_of_payments(*m_view);
+        if (m_rejections && client != nullptr) addRejections(*client, payments, stop);
         std::erase_if(payments, [](const view::TransactionPtr& row) { return view::is_superseded(*row); });
     } else {
         payments.reserve(m_view->size());
@@ -74,7 +106,7 @@ base::Result<client::TransactionList> PaymentSource::page(client::OperatorClient
         return client->page(asked, stop);
     }
     if (stop.stop_requested()) return client::TransactionList{};
-    const auto found = selectLocally(from);
+    const auto found = selectLocally(client, from, stop);
     if (!found) return found.error();
     client::TransactionList list;
     if (limit == 0) list.matched = found->size();
@@ -87,7 +119,7 @@ base::Result<client::TransactionList> PaymentSource::page(client::OperatorClient
 base::Result<client::TransactionList> PaymentSource::all(client::OperatorClient* client, const client::TakePayments& take,
                                                          const std::stop_token& stop) const {
     if (!local() && client != nullptr) return client->export_payments(request(), take, stop);
-    const auto found = selectLocally({});
+    const auto found = selectLocally(client, {}, stop);
     if (!found) return found.error();
     take(*found);
     client::TransactionList list;
@@ -97,6 +129,7 @@ base::Result<client::TransactionList> PaymentSource::all(client::OperatorClient*
 
 QString PaymentSource::incompleteText(const view::CompleteUntil& bound) const {
     if (m_partOfHistory) return tr("Only the payments in the console's memory are included; others may match.");
+    if (m_rejections && m_rejections->incomplete) return tr("Some rejected payments could not be loaded.");
     return localized(view::incomplete_text(bound, m_zone));
 }
 

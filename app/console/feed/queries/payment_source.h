@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A payment query that can be run on a worker. The service answers it; without a service (a past point in time, a recording, a simulation)
-// a copy of the shown view does. Constructed on the GUI thread, then usable on any.
+// a copy of the shown view does. No log has the payments that were rejected during an outage, so for a past time the service adds them.
+// Constructed on the GUI thread, then usable on any.
 #pragma once
 #include <QCoreApplication>
 #include <QString>
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -39,7 +41,7 @@ class PaymentSource {
     // Runs `work(client)`, which returns a base::Result, on a worker, and `done(result)` on the GUI thread.
     template <class Work, class Done>
     void run(Executor& executor, QObject* receiver, const Work& work, Done done) const {
-        if (local())
+        if (local() && !m_rejections)
             executor.background(
                 receiver, {}, [work] { return work(nullptr); }, std::move(done));
         else
@@ -50,7 +52,9 @@ class PaymentSource {
   private:
     client::PageRequest request() const;
     view::FilterContext filterContext() const;
-    base::Result<std::vector<view::TransactionPtr>> selectLocally(const std::string& from) const;
+    base::Result<std::vector<view::TransactionPtr>> selectLocally(client::OperatorClient* client, const std::string& from,
+                                                                  const std::stop_token& stop) const;
+    void addRejections(client::OperatorClient& client, std::vector<view::TransactionPtr>& rows, const std::stop_token& stop) const;
 
     std::string m_filter, m_actor;
     view::PaymentOrder m_order;
@@ -60,6 +64,11 @@ class PaymentSource {
     std::int64_t m_nowHlc;
     std::optional<view::View> m_view;
     bool m_partOfHistory = false;  // m_view lacks older payments
+    struct Rejections {
+        std::int64_t fromHlc = 0;
+        std::atomic<bool> incomplete = false;  // set by the worker
+    };
+    std::shared_ptr<Rejections> m_rejections;  // null: they are not requested
 };
 
 }  // namespace indoubt::console::feed
