@@ -1415,10 +1415,6 @@
         <translation>已丢失</translation>
     </message>
     <message>
-        <source>undetermined</source>
-        <translation>未定</translation>
-    </message>
-    <message>
         <source>injected fault</source>
         <translation>注入的故障</translation>
     </message>
@@ -1549,6 +1545,10 @@
     <message>
         <source>no vote</source>
         <translation>未投票</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -1898,10 +1898,6 @@
         <translation>未支付</translation>
     </message>
     <message>
-        <source>Not paid: rejected or aborted</source>
-        <translation>未支付：被拒绝或已中止</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -2011,12 +2007,20 @@
         <source>%1, submit %2 for review</source>
         <translation>%1，送审 %2 笔</translation>
     </message>
+    <message>
+        <source>Not paid: rejected or failed</source>
+        <translation>未支付：被拒绝或失败</translation>
+    </message>
 </context>
 <context>
     <name>PaymentSource</name>
     <message>
         <source>Only the payments in the console&apos;s memory are included; others may match.</source>
         <translation>仅包含控制台内存中的支付；可能还有其他匹配项。</translation>
+    </message>
+    <message>
+        <source>Some rejected payments could not be loaded.</source>
+        <translation>部分被拒绝的支付无法加载。</translation>
     </message>
 </context>
 <context>
@@ -2533,10 +2537,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>Wording</name>
     <message>
-        <source>contradictory</source>
-        <translation>记录矛盾</translation>
-    </message>
-    <message>
         <source>d MMM</source>
         <comment>a date as Qt writes it: 21 Nov</comment>
         <translation>M月d日</translation>
@@ -2567,14 +2567,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>历时 %1 结束</translation>
     </message>
     <message>
-        <source>damage</source>
-        <translation>启发式不一致</translation>
-    </message>
-    <message>
-        <source>forced, mixed</source>
-        <translation>强制结果不一</translation>
-    </message>
-    <message>
         <source>not yet seen</source>
         <translation>尚未收到</translation>
     </message>
@@ -2584,36 +2576,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>。</translation>
     </message>
     <message>
-        <source>%1, compensated</source>
-        <translation>%1，已补偿</translation>
-    </message>
-    <message>
-        <source>forced COMMIT</source>
-        <translation>强制 COMMIT</translation>
-    </message>
-    <message>
-        <source>forced ROLLBACK</source>
-        <translation>强制 ROLLBACK</translation>
-    </message>
-    <message>
         <source>Replica %1</source>
         <translation>副本 %1</translation>
     </message>
     <message>
         <source>Acceptor %1</source>
         <translation>接受者 %1</translation>
-    </message>
-    <message>
-        <source>ended externally</source>
-        <translation>已在外部结束</translation>
-    </message>
-    <message>
-        <source>closed as paid</source>
-        <translation>已按已支付结案</translation>
-    </message>
-    <message>
-        <source>closed as unpaid</source>
-        <translation>已按未支付结案</translation>
     </message>
     <message>
         <source>for %1 · %2</source>
@@ -3052,10 +3020,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 恢复响应时通知我</translation>
     </message>
     <message>
-        <source>Every reachable branch is prepared and must not commit or roll back on its own. </source>
-        <translation>所有可达的分支都已准备，不得自行提交或回滚。</translation>
-    </message>
-    <message>
         <source>%1 may have decided COMMIT after receiving every YES vote, or it may have crashed first. No available record rules out either.</source>
         <translation>%1 可能在收齐 YES 票后决定了 COMMIT，也可能在此之前已宕机。现有记录无法排除任何一种情况。</translation>
     </message>
@@ -3180,16 +3144,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>向 %2 个分支送达 %1</translation>
     </message>
     <message>
-        <source>Undetermined</source>
-        <translation>未定</translation>
-    </message>
-    <message>
         <source>Ask %1 now</source>
         <translation>立即询问 %1</translation>
-    </message>
-    <message>
-        <source>Aborted</source>
-        <translation>已中止</translation>
     </message>
     <message>
         <source>The forced outcome matches the decision: no damage. %1</source>
@@ -3198,10 +3154,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Nothing was posted, and no funds are on hold for this payment.</source>
         <translation>这笔支付未入账，也没有冻结资金。</translation>
-    </message>
-    <message>
-        <source>Abort reason: %1.</source>
-        <translation>中止原因：%1。</translation>
     </message>
     <message>
         <source>%1 has not received the decision from %2 yet. Forgetting now could hide heuristic damage.</source>
@@ -3226,10 +3178,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The decision is %1.</source>
         <translation>决定是 %1。</translation>
-    </message>
-    <message>
-        <source>Committed</source>
-        <translation>已提交</translation>
     </message>
     <message>
         <source>Forget the forced branch at %1</source>
@@ -3820,22 +3768,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>较早的支付，详情未加载。</translation>
     </message>
     <message>
-        <source>1 had already aborted.</source>
-        <translation>1 笔此前已中止。</translation>
-    </message>
-    <message>
-        <source>%1 had already aborted.</source>
-        <translation>%1 笔此前已中止。</translation>
-    </message>
-    <message>
-        <source>1 had already committed.</source>
-        <translation>1 笔此前已提交。</translation>
-    </message>
-    <message>
-        <source>%1 had already committed.</source>
-        <translation>%1 笔此前已提交。</translation>
-    </message>
-    <message>
         <source>1 had already finished.</source>
         <translation>1 笔此前已结束。</translation>
     </message>
@@ -4095,6 +4027,38 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1; heuristic damage is recorded under your name</source>
         <translation>%1；启发式不一致将记录在您的名下</translation>
     </message>
+    <message>
+        <source>Every reachable branch is in doubt and must not commit or roll back on its own. </source>
+        <translation>所有可达的分支都处于存疑状态，不得自行提交或回滚。</translation>
+    </message>
+    <message>
+        <source>Decided: %1</source>
+        <translation>已决定：%1</translation>
+    </message>
+    <message>
+        <source>Reason: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>1 had already failed.</source>
+        <translation>1 笔此前已失败。</translation>
+    </message>
+    <message>
+        <source>%1 had already failed.</source>
+        <translation>%1 笔此前已失败。</translation>
+    </message>
+    <message>
+        <source>1 had already been paid.</source>
+        <translation>1 笔此前已支付。</translation>
+    </message>
+    <message>
+        <source>%1 had already been paid.</source>
+        <translation>%1 笔此前已支付。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -4184,10 +4148,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The decision is known: deliver it instead</source>
         <translation>决定已知，请直接送达</translation>
-    </message>
-    <message>
-        <source>No reachable branch is prepared</source>
-        <translation>没有可达且已准备的分支</translation>
     </message>
     <message>
         <source>the payment has finished</source>
@@ -4353,6 +4313,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Show actions for single banks</source>
         <translation>显示针对单个银行的操作</translation>
     </message>
+    <message>
+        <source>No reachable branch is in doubt</source>
+        <translation>没有可达的存疑分支</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AnswerDialog</name>
@@ -4501,10 +4465,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Refreshed: no change.</source>
         <translation>已刷新：没有变化。</translation>
-    </message>
-    <message>
-        <source>Refreshed: the state is now %1.</source>
-        <translation>已刷新：当前状态为%1。</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -4844,6 +4804,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>outside Indoubt: %1</source>
         <translation>Indoubt 之外：%1</translation>
     </message>
+    <message>
+        <source>Refreshed: the status is now %1.</source>
+        <translation>已刷新：当前状态为%1。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::CausesBox</name>
@@ -4880,18 +4844,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有滞留的支付。</translation>
     </message>
     <message>
-        <source>Oldest in doubt: %1.</source>
-        <translation>最长存疑时间：%1。</translation>
-    </message>
-    <message>
-        <source>Nothing was in doubt.</source>
-        <translation>当时没有存疑的支付。</translation>
-    </message>
-    <message>
-        <source>Nothing is in doubt.</source>
-        <translation>没有存疑的支付。</translation>
-    </message>
-    <message>
         <source>%1 more causes...</source>
         <translation>另有 %1 个原因…</translation>
     </message>
@@ -4915,6 +4867,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No common cause.</source>
         <translation>没有共同原因。</translation>
+    </message>
+    <message>
+        <source>Longest wait for a decision: %1.</source>
+        <translation>等待决定的最长时间：%1。</translation>
+    </message>
+    <message>
+        <source>No bank was waiting for a decision.</source>
+        <translation>当时没有银行在等待决定。</translation>
+    </message>
+    <message>
+        <source>No bank is waiting for a decision.</source>
+        <translation>没有银行在等待决定。</translation>
     </message>
 </context>
 <context>
@@ -5333,10 +5297,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>表格不完整：这笔支付的部分账户未知。</translation>
     </message>
     <message>
-        <source>Cannot force an outcome: this branch is no longer prepared.</source>
-        <translation>无法强制结果：该分支已不处于已准备状态。</translation>
-    </message>
-    <message>
         <source>The evidence has changed: it is now safe to commit. Close this dialog and deliver the decision.</source>
         <translation>证据已变化：现在可以安全提交。请关闭此对话框并送达决定。</translation>
     </message>
@@ -5367,6 +5327,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>posted balance, %1</source>
         <translation>已入账余额（%1）</translation>
+    </message>
+    <message>
+        <source>Cannot force an outcome: this branch is no longer in doubt.</source>
+        <translation>无法强制结果：此分支已不再存疑。</translation>
     </message>
 </context>
 <context>
@@ -5946,10 +5910,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>到期</translation>
     </message>
     <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
         <source>reference</source>
         <translation>参考号</translation>
     </message>
@@ -5977,6 +5937,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Near matches cannot be selected together. Open the right payment, or correct the search.</source>
         <translation>近似结果不能批量选择。请打开正确的支付，或修改搜索内容。</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>
@@ -6878,30 +6842,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::feed::Session</name>
     <message>
-        <source>owner</source>
-        <translation>所有者</translation>
-    </message>
-    <message>
-        <source>operator</source>
-        <translation>操作员</translation>
-    </message>
-    <message>
-        <source>approver</source>
-        <translation>审批人</translation>
-    </message>
-    <message>
-        <source>read-only</source>
-        <translation>只读</translation>
-    </message>
-    <message>
-        <source>support</source>
-        <translation>客服</translation>
-    </message>
-    <message>
-        <source>trainer</source>
-        <translation>培训师</translation>
-    </message>
-    <message>
         <source>act</source>
         <translation>操作</translation>
     </message>
@@ -6941,9 +6881,64 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Permission denied: the %1 or the act permission is required; %2 and the cluster owner have it</source>
         <translation>权限不足：需要%1或操作权限，%2 和集群所有者拥有该权限</translation>
     </message>
+</context>
+<context>
+    <name>indoubt::console::feed::Traffic</name>
     <message>
-        <source>administrator</source>
-        <translation>管理员</translation>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>not available in production</source>
+        <translation>生产环境中不可用</translation>
+    </message>
+    <message>
+        <source>traffic is already running</source>
+        <translation>已在生成流量</translation>
+    </message>
+    <message>
+        <source>no traffic is running</source>
+        <translation>未在生成流量</translation>
+    </message>
+    <message>
+        <source>Generate traffic</source>
+        <translation>生成流量</translation>
+    </message>
+    <message>
+        <source>20 payments per second</source>
+        <translation>每秒 20 笔支付</translation>
+    </message>
+    <message>
+        <source>Generate 2,000 payments</source>
+        <translation>生成 2,000 笔支付</translation>
+    </message>
+    <message>
+        <source>40 payments per second</source>
+        <translation>每秒 40 笔支付</translation>
+    </message>
+    <message>
+        <source>Stop traffic</source>
+        <translation>停止流量</translation>
+    </message>
+    <message>
+        <source>Double the traffic rate</source>
+        <translation>流量速率加倍</translation>
+    </message>
+    <message>
+        <source>Halve the traffic rate</source>
+        <translation>流量速率减半</translation>
+    </message>
+    <message>
+        <source>Traffic: %1. See Watch for the cause.</source>
+        <translation>流量：%1。请在监控中查看原因。</translation>
+    </message>
+    <message>
+        <source>Traffic: %1</source>
+        <translation>流量：%1</translation>
+    </message>
+    <message>
+        <source>Traffic finished: %1 paid, %2 failed.</source>
+        <translation>流量已结束：%1 笔已支付，%2 笔失败。</translation>
     </message>
 </context>
 <context>
@@ -7113,10 +7108,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>%1 has %2, but this file debits %3. Payments that exceed the funds will be aborted.</source>
-        <translation>%1 现有 %2，但此文件需扣款 %3。超出可用资金的支付将被中止。</translation>
-    </message>
-    <message>
         <source>The same applies to 1 more account.</source>
         <translation>另有 1 个账户资金不足。</translation>
     </message>
@@ -7186,10 +7177,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>支付 %1</translation>
     </message>
     <message>
-        <source>The payments in the preview will be submitted. A committed payment cannot be cancelled.</source>
-        <translation>将发起预览中的支付。已提交的支付无法取消。</translation>
-    </message>
-    <message>
         <source>Ask again</source>
         <translation>重新询问</translation>
     </message>
@@ -7204,6 +7191,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Rows whose payee differs from the holder of the account: %1</source>
         <translation>收款方与账户户名不一致的行：%1</translation>
+    </message>
+    <message>
+        <source>%1 has %2, but this file debits %3. Payments that exceed the funds will fail.</source>
+        <translation>%1 有 %2，但此文件要扣款 %3。超出余额的支付将失败。</translation>
+    </message>
+    <message>
+        <source>The payments in the preview will be submitted. Once paid, a payment cannot be cancelled.</source>
+        <translation>将发起预览中的支付。支付完成后无法取消。</translation>
     </message>
 </context>
 <context>
@@ -10849,10 +10844,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::money::ScheduledRows</name>
     <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
         <source>reference</source>
         <translation>参考号</translation>
     </message>
@@ -10887,6 +10878,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 payments</source>
         <translation>%1 笔支付</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>状态</translation>
     </message>
 </context>
 <context>
@@ -11111,10 +11106,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>设置</translation>
     </message>
     <message>
-        <source>A payment is aborted if it would make %1 owe the other banks more than this amount. Existing debts are not affected. Enter 0 to allow no further debt, or leave the field empty to remove the cap.</source>
-        <translation>若某笔支付会使 %1 对其他银行的欠款超过此金额，该支付将被中止。已有欠款不受影响。输入 0 表示不允许新增欠款，留空表示取消上限。</translation>
-    </message>
-    <message>
         <source>Set cap</source>
         <translation>设置上限</translation>
     </message>
@@ -11133,10 +11124,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>pays %1, shortfall %2</source>
         <translation>应付 %1，缺口 %2</translation>
-    </message>
-    <message>
-        <source>With this shortfall, the settlement will be aborted and no money will move.</source>
-        <translation>由于存在缺口，结算将被中止，不会划转资金。</translation>
     </message>
     <message>
         <source>Cover %1 from the guarantee fund, which holds %2</source>
@@ -11201,6 +11188,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Choose the account that is wrong</source>
         <translation>请选择有误的账户</translation>
+    </message>
+    <message>
+        <source>A payment fails if it would make %1 owe the other banks more than this amount. Existing debts are not affected. Enter 0 to allow no further debt, or leave the field empty to remove the cap.</source>
+        <translation>如果一笔支付会使 %1 对其他银行的欠款超过此金额，该支付将失败。现有欠款不受影响。输入 0 表示不允许新增欠款，留空则取消限额。</translation>
+    </message>
+    <message>
+        <source>With this shortfall, the settlement will fail and no money will move.</source>
+        <translation>存在此缺口时，结算将失败，资金不会转移。</translation>
     </message>
 </context>
 <context>
@@ -11286,10 +11281,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有支付在等待锁。</translation>
     </message>
     <message>
-        <source>A payment waits if other payments have the funds that it needs on hold. It is aborted if the wait times out.</source>
-        <translation>所需资金被其他支付冻结时，支付会等待；等待超时则被中止。</translation>
-    </message>
-    <message>
         <source>%1 at %2</source>
         <comment>an account, a bank</comment>
         <translation>%2 的 %1</translation>
@@ -11309,6 +11300,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>behind %1</source>
         <translation>排在 %1 之后</translation>
+    </message>
+    <message>
+        <source>A payment waits if other payments have the funds that it needs on hold. It fails if the wait times out.</source>
+        <translation>如果所需资金被其他支付冻结，支付就会等待。等待超时则支付失败。</translation>
     </message>
 </context>
 <context>
@@ -11545,14 +11540,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>停止集群</translation>
     </message>
     <message>
-        <source>1 payment stays in doubt</source>
-        <translation>1 笔支付将保持存疑</translation>
-    </message>
-    <message>
-        <source>%1 payments stay in doubt</source>
-        <translation>%1 笔支付将保持存疑</translation>
-    </message>
-    <message>
         <source>%1 until then. Holds and locks stay in place.</source>
         <translation>在此之前，%1。冻结和锁保持不变。</translation>
     </message>
@@ -11571,6 +11558,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Keep it running in the background</source>
         <translation>在后台继续运行</translation>
+    </message>
+    <message>
+        <source>1 payment stays stuck</source>
+        <translation>1 笔支付将继续滞留</translation>
+    </message>
+    <message>
+        <source>%1 payments stay stuck</source>
+        <translation>%1 笔支付将继续滞留</translation>
     </message>
 </context>
 <context>
@@ -11624,20 +11619,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>不会强制结果</translation>
     </message>
     <message>
-        <source>Deliver all pending decisions</source>
-        <translation>送达所有未送达的决定</translation>
-    </message>
-    <message>
         <source>Ask the coordinator about the selected payment</source>
         <translation>向协调者查询所选支付</translation>
     </message>
     <message>
         <source>safe while votes are being collected</source>
         <translation>在收集投票期间可安全执行</translation>
-    </message>
-    <message>
-        <source>its state is %1</source>
-        <translation>当前状态：%1</translation>
     </message>
     <message>
         <source>%1 crashed. Writes that were not on disk are lost.</source>
@@ -11758,6 +11745,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>this cluster does not allow faults</source>
         <translation>此集群不允许注入故障</translation>
+    </message>
+    <message>
+        <source>Deliver all known decisions</source>
+        <translation>送达所有已知的决定</translation>
+    </message>
+    <message>
+        <source>its status is %1</source>
+        <translation>其状态为%1</translation>
     </message>
 </context>
 <context>
@@ -11933,61 +11928,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未连接到 %1</translation>
     </message>
     <message>
-        <source>1 node</source>
-        <translation>1 个节点</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 个节点</translation>
-    </message>
-    <message>
         <source>fault injection off</source>
         <translation>故障注入已关闭</translation>
-    </message>
-    <message>
-        <source>loading</source>
-        <translation>加载中</translation>
-    </message>
-    <message>
-        <source>disconnected</source>
-        <translation>连接中断</translation>
-    </message>
-    <message>
-        <source>node up</source>
-        <translation>节点正常</translation>
-    </message>
-    <message>
-        <source>all %1 nodes up</source>
-        <translation>%1 个节点均正常</translation>
-    </message>
-    <message>
-        <source>%1 is not responding</source>
-        <translation>%1 无响应</translation>
-    </message>
-    <message>
-        <source>%1 are not responding</source>
-        <translation>%1 无响应</translation>
-    </message>
-    <message>
-        <source>%1: reconstructed from the logs</source>
-        <translation>%1：根据日志还原</translation>
-    </message>
-    <message>
-        <source>%1: node up</source>
-        <translation>%1：节点正常</translation>
-    </message>
-    <message>
-        <source>%1: all %2 nodes up</source>
-        <translation>%1：%2 个节点均正常</translation>
-    </message>
-    <message>
-        <source>%1: %2 not responding</source>
-        <comment>a time, then nodes</comment>
-        <translation>%1：%2 无响应</translation>
-    </message>
-    <message>
-        <source>offline</source>
-        <translation>连接中断</translation>
     </message>
     <message>
         <source>The cluster denied access:</source>
@@ -12014,43 +11956,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1，截至 %2</translation>
     </message>
     <message>
-        <source>this view is %1 s behind the cluster</source>
-        <translation>视图落后集群 %1 秒</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>live</source>
-        <translation>实时</translation>
-    </message>
-    <message>
-        <source>%1 is down</source>
-        <translation>%1 已宕机</translation>
-    </message>
-    <message>
-        <source>%1 are down</source>
-        <translation>%1 已宕机</translation>
-    </message>
-    <message>
-        <source>%1: %2 down</source>
-        <comment>a time, then nodes</comment>
-        <translation>%1：%2 宕机</translation>
-    </message>
-    <message>
-        <source>? of %1 up</source>
-        <translation>? / %1 正常</translation>
-    </message>
-    <message>
-        <source>%1 of %2 up</source>
-        <translation>%1 / %2 正常</translation>
-    </message>
-    <message>
-        <source>%1 unreachable</source>
-        <translation>%1 不可达</translation>
-    </message>
-    <message>
         <source>no cluster is open</source>
         <translation>未打开集群</translation>
     </message>
@@ -12065,6 +11970,70 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Colleagues cannot connect:</source>
         <translation>同事无法连接：</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>回到实时</translation>
+    </message>
+    <message>
+        <source>Disconnected</source>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>Loading</source>
+        <translation>正在加载</translation>
+    </message>
+    <message>
+        <source>%1 s behind</source>
+        <translation>落后 %1 秒</translation>
+    </message>
+    <message>
+        <source>This view is behind the cluster.</source>
+        <translation>此视图落后于集群。</translation>
+    </message>
+    <message>
+        <source>full tracing</source>
+        <translation>全量跟踪</translation>
+    </message>
+    <message>
+        <source>tracing off</source>
+        <translation>跟踪已关闭</translation>
+    </message>
+    <message>
+        <source>traces sampled</source>
+        <translation>采样跟踪</translation>
+    </message>
+    <message>
+        <source>1 event missing</source>
+        <translation>缺失 1 个事件</translation>
+    </message>
+    <message>
+        <source>%1 events missing</source>
+        <translation>缺失 %1 个事件</translation>
+    </message>
+    <message>
+        <source>history loaded up to %1</source>
+        <translation>历史已加载至 %1</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more</source>
+        <translation>%1，另有 %2 个</translation>
+    </message>
+    <message>
+        <source>Traffic %1/s</source>
+        <translation>流量 %1 笔/秒</translation>
+    </message>
+    <message>
+        <source>1 fault</source>
+        <translation>1 个故障</translation>
+    </message>
+    <message>
+        <source>%1 faults</source>
+        <translation>%1 个故障</translation>
     </message>
 </context>
 <context>
@@ -13696,14 +13665,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>查看</translation>
     </message>
     <message>
-        <source>%1 was aborted.</source>
-        <translation>%1 已中止。</translation>
-    </message>
-    <message>
-        <source>%1 was aborted: %2.</source>
-        <translation>%1 已中止：%2。</translation>
-    </message>
-    <message>
         <source>%1 is stuck.</source>
         <translation>%1 已滞留。</translation>
     </message>
@@ -13712,12 +13673,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>处置</translation>
     </message>
     <message>
-        <source>%1 was committed.</source>
-        <translation>%1 已提交。</translation>
-    </message>
-    <message>
         <source>The decision for %1 is COMMIT. Some branches have not acknowledged it yet.</source>
         <translation>%1 的决定为 COMMIT，部分分支尚未确认。</translation>
+    </message>
+    <message>
+        <source>%1 failed.</source>
+        <translation>%1 失败。</translation>
+    </message>
+    <message>
+        <source>%1 failed: %2.</source>
+        <translation>%1 失败：%2。</translation>
+    </message>
+    <message>
+        <source>%1 was paid.</source>
+        <translation>%1 已支付。</translation>
     </message>
 </context>
 <context>
@@ -14418,14 +14387,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>生成的流量将停止，已注入的故障将被移除，其他客户端将断开连接。预约支付要等到切换回来后才会执行。</translation>
     </message>
     <message>
-        <source>1 payment stays in doubt until you switch back.</source>
-        <translation>在切换回来之前，1 笔支付将保持存疑。</translation>
-    </message>
-    <message>
-        <source>%1 payments stay in doubt until you switch back.</source>
-        <translation>在切换回来之前，%1 笔支付将保持存疑。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -14436,6 +14397,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Not available: %1.</source>
         <translation>不可用：%1。</translation>
+    </message>
+    <message>
+        <source>1 payment stays stuck until you switch back.</source>
+        <translation>在切换回来之前，1 笔支付将继续滞留。</translation>
+    </message>
+    <message>
+        <source>%1 payments stay stuck until you switch back.</source>
+        <translation>在切换回来之前，%1 笔支付将继续滞留。</translation>
     </message>
 </context>
 <context>
@@ -14937,50 +14906,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>新增 %1 个事件</translation>
     </message>
     <message>
-        <source>%1 as of %2, others lag %3 s</source>
-        <translation>%1 截至 %2，其余落后 %3 秒</translation>
-    </message>
-    <message>
-        <source>%1 s behind</source>
-        <translation>落后 %1 秒</translation>
-    </message>
-    <message>
-        <source>history loaded up to %1</source>
-        <translation>历史已加载至 %1</translation>
-    </message>
-    <message>
-        <source>%1 events missing</source>
-        <translation>缺失 %1 个事件</translation>
-    </message>
-    <message>
-        <source>1 event missing</source>
-        <translation>缺失 1 个事件</translation>
-    </message>
-    <message>
-        <source>full tracing</source>
-        <translation>全量跟踪</translation>
-    </message>
-    <message>
-        <source>tracing off</source>
-        <translation>跟踪已关闭</translation>
-    </message>
-    <message>
-        <source>No data yet</source>
-        <translation>暂无数据</translation>
-    </message>
-    <message>
-        <source>traces sampled</source>
-        <translation>采样跟踪</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>As of %1</source>
-        <translation>截至 %1</translation>
-    </message>
-    <message>
         <source>all</source>
         <comment>the whole history</comment>
         <translation>全部</translation>
@@ -15002,10 +14927,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>来自磁盘：%1 至 %2</translation>
     </message>
     <message>
-        <source>%1 as of %2</source>
-        <translation>%1 截至 %2</translation>
-    </message>
-    <message>
         <source>That point in time is no longer in memory. Showing the earliest available one.</source>
         <translation>该时间点已不在内存中，现显示最早的可用时间点。</translation>
     </message>
@@ -15014,21 +14935,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>无法从集群日志加载该时间点。%1</translation>
     </message>
     <message>
-        <source>%1 as of %2 or later</source>
-        <translation>%1 截至 %2 或更晚</translation>
-    </message>
-    <message>
         <source>%1: down from %2 to %3</source>
         <translation>%1：%2 至 %3 不可用</translation>
-    </message>
-    <message>
-        <source>%1 as of %2; %3 as of %4</source>
-        <comment>nodes, time, nodes, time</comment>
-        <translation>%1 截至 %2；%3 截至 %4</translation>
-    </message>
-    <message>
-        <source>%1 nodes as of %2 or later</source>
-        <translation>%1 个节点截至 %2 或更晚</translation>
     </message>
 </context>
 <context>
@@ -15152,69 +15060,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>and %1 more</source>
         <translation>另有 %1 个</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::Traffic</name>
-    <message>
-        <source>not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>not available in production</source>
-        <translation>生产环境中不可用</translation>
-    </message>
-    <message>
-        <source>Generate traffic</source>
-        <translation>生成流量</translation>
-    </message>
-    <message>
-        <source>20 payments per second</source>
-        <translation>每秒 20 笔支付</translation>
-    </message>
-    <message>
-        <source>traffic is already running</source>
-        <translation>已在生成流量</translation>
-    </message>
-    <message>
-        <source>Generate 2,000 payments</source>
-        <translation>生成 2,000 笔支付</translation>
-    </message>
-    <message>
-        <source>40 payments per second</source>
-        <translation>每秒 40 笔支付</translation>
-    </message>
-    <message>
-        <source>Stop traffic</source>
-        <translation>停止流量</translation>
-    </message>
-    <message>
-        <source>no traffic is running</source>
-        <translation>未在生成流量</translation>
-    </message>
-    <message>
-        <source>Double the traffic rate</source>
-        <translation>流量速率加倍</translation>
-    </message>
-    <message>
-        <source>Halve the traffic rate</source>
-        <translation>流量速率减半</translation>
-    </message>
-    <message>
-        <source>Traffic: %1. See Watch for the cause.</source>
-        <translation>流量：%1。请在监控中查看原因。</translation>
-    </message>
-    <message>
-        <source>Traffic finished: %1 committed, %2 aborted.</source>
-        <translation>流量已结束：%1 笔已提交，%2 笔已中止。</translation>
-    </message>
-    <message>
-        <source>Traffic: %1 payments per second.</source>
-        <translation>流量：每秒 %1 笔支付。</translation>
-    </message>
-    <message>
-        <source>Traffic: %1</source>
-        <translation>流量：%1</translation>
     </message>
 </context>
 <context>
@@ -17574,10 +17419,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>吞吐量</translation>
     </message>
     <message>
-        <source>abort</source>
-        <translation>中止</translation>
-    </message>
-    <message>
         <source>Latency</source>
         <translation>延迟</translation>
     </message>
@@ -17588,10 +17429,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>p50</source>
         <translation>p50</translation>
-    </message>
-    <message>
-        <source>Oldest in doubt</source>
-        <translation>最长存疑时间</translation>
     </message>
     <message>
         <source>oldest</source>
@@ -17605,10 +17442,6 @@ All views will show that point in time. The history starts at %1.</source>
         <source>since %1</source>
         <comment>the last commit; after: none</comment>
         <translation>（自 %1 起）</translation>
-    </message>
-    <message>
-        <source>no commits yet</source>
-        <translation>尚无提交</translation>
     </message>
     <message>
         <source>then</source>
@@ -17628,24 +17461,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>commits/s, was %1</source>
-        <translation>笔提交/秒，曾为 %1</translation>
-    </message>
-    <message>
-        <source>commits/s</source>
-        <translation>笔提交/秒</translation>
-    </message>
-    <message>
-        <source>%1 p50 of commits</source>
-        <translation>%1（提交 p50）</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>no commits</source>
-        <translation>没有提交</translation>
     </message>
     <message>
         <source>ms</source>
@@ -17664,20 +17481,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>结果</translation>
     </message>
     <message>
-        <source>In doubt</source>
-        <translation>存疑</translation>
-    </message>
-    <message>
         <source>Chart</source>
         <translation>图表</translation>
-    </message>
-    <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>aborted</source>
-        <translation>已中止</translation>
     </message>
     <message>
         <source>rejected</source>
@@ -17686,6 +17491,42 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>up to %1</source>
         <translation>至 %1</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>paid</source>
+        <translation>已支付</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Longest wait for a decision</source>
+        <translation>等待决定的最长时间</translation>
+    </message>
+    <message>
+        <source>paid/s, was %1</source>
+        <translation>笔已支付/秒，此前为 %1</translation>
+    </message>
+    <message>
+        <source>paid/s</source>
+        <translation>笔已支付/秒</translation>
+    </message>
+    <message>
+        <source>%1 p50 of paid payments</source>
+        <translation>%1，已支付的 p50</translation>
+    </message>
+    <message>
+        <source>nothing paid</source>
+        <translation>没有完成的支付</translation>
+    </message>
+    <message>
+        <source>nothing paid yet</source>
+        <translation>尚无完成的支付</translation>
     </message>
 </context>
 <context>
@@ -17762,14 +17603,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>每秒支付数</translation>
     </message>
     <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>aborted</source>
-        <translation>已中止</translation>
-    </message>
-    <message>
         <source>rejected</source>
         <translation>被拒绝</translation>
     </message>
@@ -17843,10 +17676,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>开始</translation>
     </message>
     <message>
-        <source>committed in the time shown</source>
-        <translation>所示时段内已提交</translation>
-    </message>
-    <message>
         <source>impact</source>
         <translation>影响</translation>
     </message>
@@ -17869,6 +17698,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>select it to see</source>
         <translation>选中后查看</translation>
+    </message>
+    <message>
+        <source>paid</source>
+        <translation>已支付</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>paid in the time shown</source>
+        <translation>笔在所示时间内已支付</translation>
     </message>
 </context>
 <context>
@@ -19215,8 +19056,28 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>环境未知：%1</translation>
     </message>
     <message>
-        <source>User: %1, %2</source>
-        <translation>用户：%1，%2</translation>
+        <source>Show in Watch</source>
+        <translation>在监控中显示</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Pause view</source>
+        <translation>暂停视图</translation>
+    </message>
+    <message>
+        <source>Resume (F8)</source>
+        <translation>继续（F8）</translation>
+    </message>
+    <message>
+        <source>Pause the view, or go back in time (F8)</source>
+        <translation>暂停视图或回看历史（F8）</translation>
+    </message>
+    <message>
+        <source>User: %1</source>
+        <translation>用户：%1</translation>
     </message>
 </context>
 <context>
@@ -19342,10 +19203,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Time range: %1</source>
         <translation>时间范围：%1</translation>
-    </message>
-    <message>
-        <source>Disconnected</source>
-        <translation>连接已断开</translation>
     </message>
     <message>
         <source>PAST %1, read-only</source>

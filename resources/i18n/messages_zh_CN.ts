@@ -52,8 +52,40 @@
         <translation>未连接到集群</translation>
     </message>
     <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>already paid</source>
+        <translation>此前已支付</translation>
+    </message>
+    <message>
+        <source>already failed</source>
+        <translation>已失败</translation>
+    </message>
+    <message>
+        <source>it had already been paid</source>
+        <translation>此前已支付</translation>
+    </message>
+    <message>
+        <source>it had already failed</source>
+        <translation>此前已失败</translation>
+    </message>
+    <message>
+        <source>it had already failed: %1</source>
+        <translation>此前已失败：%1</translation>
+    </message>
+    <message>
         <source>%1 µs</source>
         <translation>%1 µs</translation>
+    </message>
+    <message>
+        <source>forced</source>
+        <translation>已强制</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>存疑</translation>
     </message>
     <message>
         <source>Coordinator %1</source>
@@ -2596,12 +2628,12 @@
         <translation>超过 2 秒</translation>
     </message>
     <message>
-        <source>Committed attempts per hour</source>
-        <translation>每小时已提交的尝试</translation>
+        <source>Successful attempts per hour</source>
+        <translation>每小时成功的尝试</translation>
     </message>
     <message>
-        <source>Committed %1 per hour</source>
-        <translation>每小时已提交的金额（%1）</translation>
+        <source>%1 per hour in successful attempts</source>
+        <translation>每小时成功尝试的金额（%1）</translation>
     </message>
     <message>
         <source>The peak was %1, in the hour from %2.</source>
@@ -2624,8 +2656,8 @@
         <translation>支付：%1 笔，其中 %2 笔已支付。</translation>
     </message>
     <message>
-        <source>Attempts: %1 committed, %2 aborted, %3 in progress.</source>
-        <translation>尝试：%1 次已提交，%2 次已中止，%3 次进行中。</translation>
+        <source>Attempts: %1 successful, %2 failed, %3 in progress.</source>
+        <translation>尝试：%1 次成功，%2 次失败，%3 次进行中。</translation>
     </message>
     <message>
         <source>Dismissed attempts: %1.</source>
@@ -2656,8 +2688,8 @@
         <translation>因时钟调整，%1 的时长为 %2。</translation>
     </message>
     <message>
-        <source>No payment was committed.</source>
-        <translation>没有已提交的支付。</translation>
+        <source>No attempt was successful.</source>
+        <translation>没有成功的尝试。</translation>
     </message>
     <message>
         <source>Median %1, p99 %2, longest %3; %4 over 2 s.</source>
@@ -2670,6 +2702,26 @@
     <message>
         <source>Daily report</source>
         <translation>日报</translation>
+    </message>
+    <message>
+        <source>stuck before the vote</source>
+        <translation>滞留，尚未投票</translation>
+    </message>
+    <message>
+        <source>stuck, waiting for votes</source>
+        <translation>滞留，等待投票</translation>
+    </message>
+    <message>
+        <source>stuck, waiting for the decision</source>
+        <translation>滞留，等待决定</translation>
+    </message>
+    <message>
+        <source>stuck, decision unavailable</source>
+        <translation>滞留，无法获得决定</translation>
+    </message>
+    <message>
+        <source>stuck, delivering %1</source>
+        <translation>滞留，正在送达 %1</translation>
     </message>
     <message>
         <source>accepted by the rules</source>
@@ -2716,16 +2768,16 @@
         <translation>历史数据不可用</translation>
     </message>
     <message>
-        <source>Committed, by payer's bank</source>
-        <translation>已提交（按付款方银行）</translation>
+        <source>Successful, by payer's bank</source>
+        <translation>成功（按付款方银行）</translation>
     </message>
     <message>
         <source>Bank</source>
         <translation>银行</translation>
     </message>
     <message>
-        <source>Committed, by payee's bank</source>
-        <translation>已提交（按收款方银行）</translation>
+        <source>Successful, by payee's bank</source>
+        <translation>成功（按收款方银行）</translation>
     </message>
     <message>
         <source>Attempts</source>
@@ -2752,8 +2804,12 @@
         <translation>没有已支付的款项。</translation>
     </message>
     <message>
-        <source>aborted</source>
-        <translation>已中止</translation>
+        <source>successful</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
     </message>
     <message>
         <source>in progress</source>
@@ -2768,16 +2824,16 @@
         <translation>结果</translation>
     </message>
     <message>
-        <source>Every retry, authorisation and release counts here, and in the tables of committed and aborted attempts.</source>
-        <translation>每次重试、预授权和预授权解除都计入此表，也计入已提交和已中止尝试的各表。</translation>
+        <source>Every retry, authorisation and release counts here, and in the tables of successful and failed attempts.</source>
+        <translation>每次重试、预授权和预授权解除都计入此表，也计入成功和失败尝试的各表。</translation>
     </message>
     <message>
-        <source>Committed, by currency</source>
-        <translation>已提交（按币种）</translation>
+        <source>Successful, by currency</source>
+        <translation>成功（按币种）</translation>
     </message>
     <message>
-        <source>Committed, by type</source>
-        <translation>已提交（按类型）</translation>
+        <source>Successful, by type</source>
+        <translation>成功（按类型）</translation>
     </message>
     <message>
         <source>Type</source>
@@ -2792,16 +2848,16 @@
         <translation>原因未知</translation>
     </message>
     <message>
-        <source>Aborted, by reason</source>
-        <translation>已中止（按原因）</translation>
+        <source>Failed, by reason</source>
+        <translation>失败（按原因）</translation>
     </message>
     <message>
-        <source>Abort reason</source>
-        <translation>中止原因</translation>
+        <source>Reason</source>
+        <translation>理由</translation>
     </message>
     <message>
-        <source>No payment was aborted.</source>
-        <translation>没有已中止的支付。</translation>
+        <source>No attempt failed.</source>
+        <translation>没有失败的尝试。</translation>
     </message>
     <message>
         <source>%1.</source>
@@ -2810,10 +2866,6 @@
     <message>
         <source>Stuck now</source>
         <translation>当前滞留</translation>
-    </message>
-    <message>
-        <source>in doubt</source>
-        <translation>存疑</translation>
     </message>
     <message>
         <source>uncorrected heuristic damage</source>
@@ -2936,8 +2988,8 @@
         <translation>一笔支付会分别计入它命中的每条规则。</translation>
     </message>
     <message>
-        <source>Committed, by hour</source>
-        <translation>已提交（按小时）</translation>
+        <source>Successful, by hour</source>
+        <translation>成功（按小时）</translation>
     </message>
     <message>
         <source>incident</source>
@@ -2956,8 +3008,8 @@
         <translation>按结果统计的支付</translation>
     </message>
     <message>
-        <source>Committed: %1, aborted: %2.</source>
-        <translation>已提交 %1 笔，已中止 %2 笔。</translation>
+        <source>Paid: %1, failed: %2.</source>
+        <translation>已支付 %1 笔，失败 %2 笔。</translation>
     </message>
     <message>
         <source>The chart runs from %1 until %2.</source>
@@ -2968,12 +3020,12 @@
         <translation>被拒绝：%1。</translation>
     </message>
     <message>
-        <source>1 committed payment has not been posted at all participants yet.</source>
-        <translation>1 笔已提交的支付尚未在所有参与者处入账。</translation>
+        <source>1 of the paid payments has not been posted at all participants yet.</source>
+        <translation>已支付的款项中有 1 笔尚未在所有参与者处入账。</translation>
     </message>
     <message>
-        <source>%1 committed payments have not been posted at all participants yet.</source>
-        <translation>%1 笔已提交的支付尚未在所有参与者处入账。</translation>
+        <source>%1 of the paid payments have not been posted at all participants yet.</source>
+        <translation>已支付的款项中有 %1 笔尚未在所有参与者处入账。</translation>
     </message>
     <message>
         <source>Commit latency: median %1, p99 %2.</source>
@@ -3016,8 +3068,8 @@
         <translation>延迟超过 2 秒或被强制处置的支付</translation>
     </message>
     <message>
-        <source>Payments that aborted within two seconds are not included.</source>
-        <translation>两秒内中止的支付不计入。</translation>
+        <source>Payments that failed within two seconds are not included.</source>
+        <translation>两秒内失败的支付不计入。</translation>
     </message>
     <message>
         <source>Affected payments</source>
@@ -3120,8 +3172,8 @@
         <translation>此时间范围内开始的尝试</translation>
     </message>
     <message>
-        <source>aborted: %1</source>
-        <translation>已中止：%1</translation>
+        <source>failed: %1</source>
+        <translation>失败：%1</translation>
     </message>
     <message>
         <source>These counts and sums are lower bounds.</source>
@@ -3134,6 +3186,10 @@
     <message>
         <source>Aborted by a failure: %1, totalling %2.</source>
         <translation>因故障中止：%1，合计 %2。</translation>
+    </message>
+    <message>
+        <source>Failed because of a problem: %1, totalling %2.</source>
+        <translation>因故障失败：%1，合计 %2。</translation>
     </message>
     <message>
         <source>at the end</source>
@@ -3184,12 +3240,8 @@
         <translation>滞留</translation>
     </message>
     <message>
-        <source>aborted by a failure</source>
-        <translation>因故障中止</translation>
-    </message>
-    <message>
-        <source>committed late</source>
-        <translation>延迟提交</translation>
+        <source>paid late</source>
+        <translation>延迟支付</translation>
     </message>
     <message>
         <source>and %1 more</source>
@@ -3524,10 +3576,6 @@
         <translation>操作</translation>
     </message>
     <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
         <source>Ticket</source>
         <translation>工单</translation>
     </message>
@@ -3750,10 +3798,6 @@
     <message>
         <source>pending</source>
         <translation>处理中</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
     </message>
     <message>
         <source>withheld</source>
@@ -5376,6 +5420,10 @@
         <translation>中止中</translation>
     </message>
     <message>
+        <source>aborted</source>
+        <translation>已中止</translation>
+    </message>
+    <message>
         <source>heuristic</source>
         <translation>启发式</translation>
     </message>
@@ -6390,10 +6438,6 @@
     <message>
         <source>lock queue full</source>
         <translation>锁等待队列已满</translation>
-    </message>
-    <message>
-        <source>already paid</source>
-        <translation>此前已支付</translation>
     </message>
     <message>
         <source>ambiguous bank</source>
@@ -16804,6 +16848,10 @@
         <translation>已有一次尝试</translation>
     </message>
     <message>
+        <source>rejected, even if it was submitted again</source>
+        <translation>曾被拒绝，即使之后重新发起</translation>
+    </message>
+    <message>
         <source>a word of a name, perhaps misspelt</source>
         <translation>姓名中的一个词，可能有错字</translation>
     </message>
@@ -17776,12 +17824,16 @@
         <translation>%1 笔滞留</translation>
     </message>
     <message>
+        <source>%1 failed</source>
+        <translation>%1 笔失败</translation>
+    </message>
+    <message>
         <source>%1 rejected</source>
         <translation>%1 笔被拒绝</translation>
     </message>
     <message>
-        <source>%1 committed late</source>
-        <translation>%1 笔延迟提交</translation>
+        <source>%1 paid late</source>
+        <translation>%1 笔延迟支付</translation>
     </message>
     <message>
         <source>the daemon was started</source>
@@ -17826,6 +17878,10 @@
     <message>
         <source>mixed outcome</source>
         <translation>分支结果不一致</translation>
+    </message>
+    <message>
+        <source>%1, forced outcome kept</source>
+        <translation>%1，已保留强制结果</translation>
     </message>
     <message>
         <source>heuristic damage compensated</source>
@@ -18966,6 +19022,10 @@
     <message>
         <source>%1 of %2 payments failed within %3 s</source>
         <translation type="vanished">%3 秒内 %2 笔支付中有 %1 笔失败</translation>
+    </message>
+    <message>
+        <source>%1 committed late</source>
+        <translation type="vanished">%1 笔延迟提交</translation>
     </message>
     <message>
         <source>settle_as: name the corrections that it applies to</source>

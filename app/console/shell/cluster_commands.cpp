@@ -39,7 +39,7 @@ ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) 
                          },
                          [this] { return past(); }});
     commands->add(this, {QStringLiteral("cause.retry"), tr("Retry all stuck payments"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return whyNotResolve(m_context); }});
-    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver all pending decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return whyNotResolve(m_context); }});
+    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver all known decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return whyNotResolve(m_context); }});
     const auto selected = [this] {
         if (const QString several = desk::whyNotOne(m_context); !several.isEmpty()) return several;
         return m_context.selection->xid().empty() ? tr("no payment is selected") : whyNotResolve(m_context);
@@ -50,7 +50,7 @@ ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) 
                          [this] { confirmAbort(m_context.selection->xid()); },
                          [this, selected] {
                              const auto t = m_context.feed->view().find(m_context.selection->xid());
-                             return t && !t->open() ? tr("its state is %1").arg(feed::stateWord(*t)) : selected();
+                             return t && !t->open() ? tr("its status is %1").arg(feed::statusWord(*t, 0)) : selected();
                          }});
 }
 

@@ -75,7 +75,7 @@ widgets::PaletteItem PaymentProvider::itemOf(const view::Transaction& t) const {
                       .arg(t.payment ? feed::amountText(t.payment->amount.minor, t.payment->amount.currency) : QString(), feed::partiesText(t), feed::statusWord(t, m_context.feed->nowHlc()),
                            t.begun_hlc ? feed::timeText(t.begun_hlc, m_context.session->zone(), feed::Precision::Seconds) : QString(), t.stored ? QString() : feed::qs(t.xid.short_text()));
     if (t.payment && types::type_of(*t.payment) != types::transfer) item.detail.prepend(feed::localized(types::title(t.payment->type)) + QStringLiteral("  "));
-    item.glyph = feed::statusGlyph(t);
+    item.glyph = feed::statusGlyph(t, m_context.feed->nowHlc());
     return item;
 }
 

@@ -54,8 +54,8 @@ QString SandboxRestart::consequences(const std::string& protocol) const {
         "wait until you switch back.");
     const auto counters = m_parts.feed.newest().counters(m_parts.feed.liveHlc());
     if (const auto payments = std::max({counters.stuck, counters.blocked, counters.not_delivered}); payments > 0)
-        paragraphs << feed::counted(payments, tr("1 payment stays in doubt until you switch back."),
-                                    tr("%1 payments stay in doubt until you switch back."));
+        paragraphs << feed::counted(payments, tr("1 payment stays stuck until you switch back."),
+                                    tr("%1 payments stay stuck until you switch back."));
     return paragraphs.join(QStringLiteral("\n\n"));
 }
 

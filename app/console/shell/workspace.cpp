@@ -55,7 +55,10 @@ Workspace::Workspace(Parts& parts, ClusterConnection& cluster, QMainWindow* wind
     m_timeBar = new widgets::TimeBar(root);
     outer->addWidget(m_timeBar);
     window->setCentralWidget(root);
+    m_timeBar->hide();
     m_timeLink = new TimeBarLink(m_context, m_timeBar, window);
+    connect(m_timeLink, &TimeBarLink::neededChanged, this,
+            [this] { m_timeBar->setVisible(m_front->currentWidget() == m_body && m_timeLink->needed()); });
     buildPalette(window);
     buildNotices(notificationRoom);
     m_front->setCurrentWidget(m_startPage);
@@ -177,10 +180,9 @@ void Workspace::showStartPage() {
 }
 
 void Workspace::showCluster() {
-    m_timeLink->setTrace(feed::qs(m_cluster.host()->info().trace));
     m_rail->setItemVisible(QStringLiteral("lab"), m_context.session->faultsAllowed());
     m_front->setCurrentWidget(m_body);
-    m_timeBar->show();
+    m_timeBar->setVisible(m_timeLink->needed());
     m_band->setSearchVisible(true);
     m_status->showEnvironment();
 }

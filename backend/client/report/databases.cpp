@@ -20,7 +20,7 @@ std::string servers_of(const view::View& view, const view::Transaction& t) {
 std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {
     const auto advice = xa_advice(known.view, t);
     std::vector<Fact> facts{{msg("created by"), made_by(t)},
-                            {msg("state"), state_text(t)},
+                            {msg("state"), state_text(t, reader)},
                             {msg("prepared at"), servers_of(known.view, t)},
                             {msg("since"), time_text(t.begun_hlc, reader.zone)},
                             {t.open() ? msg("age") : msg("duration"), base::duration_text(t.age_ns(reader.now_hlc))},
@@ -91,7 +91,7 @@ Table transactions_table(const std::vector<view::Transaction>& first, std::uint6
     for (const view::Transaction& t : first) {
         table.rows.push_back({verbatim(t.payment ? events::best_reference(*t.payment) : t.xid.short_text()), made_by(t),
                               verbatim(servers_of(nodes, t)), verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)),
-                              state_text(t), base::duration_text(t.age_ns(reader.now_hlc))});
+                              state_text(t, reader), base::duration_text(t.age_ns(reader.now_hlc))});
     }
     if (all > table.rows.size()) table.remarks.push_back(msg("And %1 more.", count_text(all - table.rows.size())));
     return table;

@@ -74,7 +74,8 @@ Plot volume_plot(const DayReport& report, base::Currency currency) {
         return currency.empty() ? base::WideSum{summary::figure_of(volumes).count} : summary::volume_in(volumes, currency).sum.minor;
     };
     const double unit = currency.empty() ? 1 : std::pow(10, currency.minor_digits());
-    Plot plot = hourly_plot(currency.empty() ? msg("Committed attempts per hour") : msg("Committed %1 per hour", currency.code()));
+    Plot plot =
+        hourly_plot(currency.empty() ? msg("Successful attempts per hour") : msg("%1 per hour in successful attempts", currency.code()));
     plot.series = {{verbatim(report.day.date()), Series::Look::full, {}}, {msg("Last week"), Series::Look::line, {}}};
     const std::vector<DayRow>& rows = report.section("hours").rows;
     for (std::size_t hour = 0; hour < rows.size(); ++hour) {
@@ -134,7 +135,7 @@ std::vector<Text> day_headlines(const DayReport& report) {
             msg("Payments: %1, of which %2 paid (%3).", payments, count_text(value.count), summary::sums_text(value.money)));
     else if (!all.empty() || report.figures.groups.empty())
         sentences.push_back(msg("Payments: %1, of which %2 paid.", payments, count_text(value.count)));
-    sentences.push_back(msg("Attempts: %1 committed, %2 aborted, %3 in progress.", count(0), count(1), count(2)));
+    sentences.push_back(msg("Attempts: %1 successful, %2 failed, %3 in progress.", count(0), count(1), count(2)));
     if (report.section("outcomes").rows.size() > 3) sentences.push_back(msg("Dismissed attempts: %1.", count(3)));
     const std::uint64_t rejected = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected}) +
                                    summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected_in_review});
@@ -157,7 +158,7 @@ std::vector<Text> day_headlines(const DayReport& report) {
 }
 
 std::vector<Text> latency_sentences(const summary::Latency& now, const summary::Latency& before) {
-    if (now.count == 0) return {msg("No payment was committed.")};
+    if (now.count == 0) return {msg("No attempt was successful.")};
     std::vector<Text> sentences{msg("Median %1, p99 %2, longest %3; %4 over 2 s.", latency_cell(now.p50_us), latency_cell(now.p99_us),
                                     latency_cell(now.longest_us), count_text(now.slow))};
     if (before.count > 0)

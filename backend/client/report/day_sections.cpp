@@ -30,7 +30,16 @@ DayRow& row_like(DaySection& section, const DayRow& row) {
     return found != section.rows.end() ? *found : section.rows.emplace_back(row);
 }
 
-DaySection largest_first(DaySection section, const Text& if_empty = msg("No payment was committed.")) {
+// `state` is the protocol state, which remains the key of the row.
+Text stuck_label(const std::string& state) {
+    if (state == "active" || state == "preparing")
+        return state == "active" ? msg("stuck before the vote") : msg("stuck, waiting for votes");
+    if (state == "in-doubt") return msg("stuck, waiting for the decision");
+    if (state == "blocked") return msg("stuck, decision unavailable");
+    return msg("stuck, delivering %1", state == "committing" ? "COMMIT" : "ABORT");
+}
+
+DaySection largest_first(DaySection section, const Text& if_empty = msg("No attempt was successful.")) {
     std::ranges::sort(section.rows, {}, &DayRow::key);
     std::ranges::stable_sort(section.rows, std::greater(), [](const DayRow& row) { return summary::figure_of(row.volumes).count; });
     if (section.rows.empty()) section.remarks.push_back(if_empty);
@@ -105,8 +114,8 @@ class DaySections {
                 outcomes(),
                 currencies(),
                 types(),
-                banks({"payer_banks", msg("Committed, by payer's bank"), msg("Bank")}, &Group::payer_node, "payer-node"),
-                banks({"payee_banks", msg("Committed, by payee's bank"), msg("Bank")}, &Group::payee_node, "payee-node"),
+                banks({"payer_banks", msg("Successful, by payer's bank"), msg("Bank")}, &Group::payer_node, "payer-node"),
+                banks({"payee_banks", msg("Successful, by payee's bank"), msg("Bank")}, &Group::payee_node, "payee-node"),
                 failures(),
                 stuck(),
                 settlement(),
@@ -163,14 +172,14 @@ class DaySections {
     DayRow outcome_row(events::Outcome outcome, const std::string& filter, bool dismissed = false) const {
         if (dismissed) return {"dismissed", view::label(view::PaymentStatus::dismissed), filter + " result:dismissed"};
         const std::string selected = filter + outcome_terms(m_report, outcome);
-        if (outcome == events::Outcome::commit) return {"committed", msg("committed"), selected};
-        if (outcome == events::Outcome::abort) return {"aborted", msg("aborted"), selected};
+        if (outcome == events::Outcome::commit) return {"committed", msg("successful"), selected};
+        if (outcome == events::Outcome::abort) return {"aborted", msg("failed"), selected};
         return {"open", msg("in progress"), selected};
     }
 
     DaySection outcomes() const {
         DaySection section{"outcomes", msg("Attempts by outcome"), msg("Outcome")};
-        section.remarks = {msg("Every retry, authorisation and release counts here, and in the tables of committed and aborted attempts.")};
+        section.remarks = {msg("Every retry, authorisation and release counts here, and in the tables of successful and failed attempts.")};
         for (const auto outcome : {events::Outcome::commit, events::Outcome::abort, events::Outcome::none})
             section.rows.push_back(outcome_row(outcome, m_all));
         return grouped(std::move(section), [&](const Group& group) {
@@ -179,7 +188,7 @@ class DaySections {
     }
 
     DaySection currencies() const {
-        DaySection section{"currencies", msg("Committed, by currency"), msg("Currency")};
+        DaySection section{"currencies", msg("Successful, by currency"), msg("Currency")};
         const DayRow committed = outcomes().rows.front();
         for (const auto& [figures, volumes] : days())
             for (const summary::Volume& one : committed.*volumes)
@@ -201,7 +210,7 @@ class DaySections {
             if (group.type.empty()) return {{}, msg("unknown"), {}};
             return {group.type, verbatim(group.type), m_committed + type_terms(group.type)};
         };
-        return largest_first(grouped({"types", msg("Committed, by type"), msg("Type")}, events::Outcome::commit, row_of));
+        return largest_first(grouped({"types", msg("Successful, by type"), msg("Type")}, events::Outcome::commit, row_of));
     }
 
     DaySection banks(DaySection section, base::NodeId Group::*side, const std::string& field) const {
@@ -220,9 +229,8 @@ class DaySections {
             return {word, group.refusal == events::Refusal::none ? no_reason : view::refusal_text(group.refusal),
                     outcome_row(events::Outcome::abort, m_all).filter + day_term("refusal", word)};
         };
-        DaySection section =
-            largest_first(grouped({"failures", msg("Aborted, by reason"), msg("Abort reason")}, events::Outcome::abort, row_of),
-                          msg("No payment was aborted."));
+        DaySection section = largest_first(grouped({"failures", msg("Failed, by reason"), msg("Reason")}, events::Outcome::abort, row_of),
+                                           msg("No attempt failed."));
         for (const summary::Count& rejected : m_report.range.rejected)
             section.remarks.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
         return section;
@@ -232,8 +240,7 @@ class DaySections {
         const summary::DaySummary& figures = m_report.figures;
         DaySection section{"stuck", msg("Stuck now"), msg("State"), false};
         for (const summary::Stuck& one : figures.stuck)
-            section.rows.push_back({one.state, one.state == "in-doubt" ? msg("in doubt") : base::term(one.state),
-                                    "state:" + one.state + " age>2s", one.volumes});
+            section.rows.push_back({one.state, stuck_label(one.state), "state:" + one.state + " age>2s", one.volumes});
         if (!figures.damaged.empty())
             section.rows.push_back({"damaged", msg("uncorrected heuristic damage"), "is:uncorrected", figures.damaged});
         section.remarks.push_back(figures.stuck.empty()
@@ -337,7 +344,7 @@ class DaySections {
     }
 
     DaySection hours() const {
-        DaySection section{"hours", msg("Committed, by hour"), msg("Hour")};
+        DaySection section{"hours", msg("Successful, by hour"), msg("Hour")};
         section.counted = msg("Attempts");
         for (std::size_t hour = 0; hour < CalendarDay::hours; ++hour)
             section.rows.push_back({hour_text(hour), verbatim(hour_text(hour)),

@@ -71,12 +71,12 @@ Text bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s)
 
 Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
     plot.title = msg("Payments by outcome");
-    plot.series = {{msg("committed"), Series::Look::full, {}}, {msg("aborted"), Series::Look::hollow, {}}};
+    plot.series = {{msg("paid"), Series::Look::full, {}}, {msg("failed"), Series::Look::hollow, {}}};
     for (const summary::Bar& bar : flow.bars) {
         plot.series[0].values.push_back(static_cast<double>(bar.committed));
         plot.series[1].values.push_back(static_cast<double>(bar.aborted));
     }
-    plot.caption = {msg("Committed: %1, aborted: %2.", count_text(flow.all.committed), count_text(flow.all.aborted)),
+    plot.caption = {msg("Paid: %1, failed: %2.", count_text(flow.all.committed), count_text(flow.all.aborted)),
                     msg("The chart runs from %1 until %2.", clock(flow.from_s), clock(flow.until_s)),
                     bars_text(flow.from_s, flow.until_s, flow.bucket_s)};
     if (flow.all.rejected > 0) {
@@ -85,9 +85,9 @@ Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
         plot.caption.push_back(msg("Rejected: %1.", count_text(flow.all.rejected)));
     }
     // The tables count these as open.
-    if (flow.unbooked == 1) plot.caption.push_back(msg("1 committed payment has not been posted at all participants yet."));
+    if (flow.unbooked == 1) plot.caption.push_back(msg("1 of the paid payments has not been posted at all participants yet."));
     if (flow.unbooked > 1)
-        plot.caption.push_back(msg("%1 committed payments have not been posted at all participants yet.", count_text(flow.unbooked)));
+        plot.caption.push_back(msg("%1 of the paid payments have not been posted at all participants yet.", count_text(flow.unbooked)));
     return plot;
 }
 

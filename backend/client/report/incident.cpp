@@ -68,7 +68,7 @@ Table alerts_table(const RangeSummary& range, Span span, const Reader& reader) {
 Table outcomes_table(const RangeSummary& range) {
     Table table = figures_table(msg("Payments delayed over 2 s or forced"));
     for (const summary::StateTotal& state : range.waited) add_row(table, state.state, state.figure);
-    if (!table.rows.empty()) table.remarks.push_back(msg("Payments that aborted within two seconds are not included."));
+    if (!table.rows.empty()) table.remarks.push_back(msg("Payments that failed within two seconds are not included."));
     return table;
 }
 
@@ -88,7 +88,7 @@ Table payments_table(const RangeSummary& range, Span span, const Reader& reader)
         table.rows.push_back({verbatim(t.payment ? events::best_reference(paid) : t.xid.short_text()),
                               verbatim(party_name(paid.debtor, reader)), verbatim(party_name(paid.creditor, reader)),
                               verbatim(t.payment ? events::amounts_text(paid) : ""),
-                              verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
+                              verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t, reader),
                               base::duration_text(t.age_ns(reader.now_hlc))});
     }
     std::set<std::string> keys;
@@ -171,8 +171,8 @@ Table totals_table(const RangeSummary& range) {
     }
     Table table = figures_table(msg("Attempts started in this time range"));
     table.columns.at(1).title = msg("Attempts");
-    add_row(table, msg("committed"), committed);
-    for (const auto& [why, figure] : refusals) add_row(table, msg("aborted: %1", why), figure);
+    add_row(table, msg("successful"), committed);
+    for (const auto& [why, figure] : refusals) add_row(table, msg("failed: %1", why), figure);
     if (dismissed.count > 0) add_row(table, view::label(view::PaymentStatus::dismissed), dismissed);
     add_row(table, msg("in progress"), open);
     if (!range.complete_until.exact()) table.remarks.push_back(msg("These counts and sums are lower bounds."));
@@ -187,7 +187,7 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
     if (const Text requests = summary::requests_text(range.impact.requests); !requests.empty())
         report.summary.push_back(msg("Payment API: %1.", requests));
     if (const Figure& aborted = range.impact.aborted; aborted.count > 0)
-        report.summary.push_back(msg("Aborted by a failure: %1, totalling %2.", count_text(aborted.count), sum_of(aborted)));
+        report.summary.push_back(msg("Failed because of a problem: %1, totalling %2.", count_text(aborted.count), sum_of(aborted)));
     if (Text pause = pause_text(range.pause, span, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));
     report.facts.push_back({msg("at the end"), end_text(range.lasting)});
     std::vector<Trouble> troubles;
@@ -261,9 +261,9 @@ base::Result<Report> of_shift(client::OperatorClient& client, Span span, const R
 Table impact_table(const summary::Impact& impact) {
     Table table = figures_table(msg("Impact"));
     add_row(table, msg("stuck"), impact.stuck);
-    add_row(table, msg("aborted by a failure"), impact.aborted);
+    add_row(table, msg("failed"), impact.aborted);
     add_row(table, msg("rejected"), impact.rejected);
-    add_row(table, msg("committed late"), impact.delayed);
+    add_row(table, msg("paid late"), impact.delayed);
     return table;
 }
 

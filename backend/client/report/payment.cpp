@@ -60,7 +60,7 @@ void add_others(OperatorClient& client, const Transaction& t, std::vector<events
 
 void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& reader) {
     const std::int64_t since = view::stands_since(t);
-    facts.push_back({msg("state"), state_text(t)});
+    facts.push_back({msg("state"), state_text(t, reader)});
     facts.push_back({msg("start time"), time_text(t.begun_hlc, reader.zone)});
     facts.push_back({msg("since"), since == t.begun_hlc ? "" : time_beside(since, t.begun_hlc, reader.zone)});
     facts.push_back(

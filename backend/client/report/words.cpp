@@ -55,7 +55,9 @@ std::string party_name(const events::Party& party, const Reader& reader) {
     return party.name.empty() ? account_text(party.account, reader) : party.name;
 }
 
-Text state_text(const view::Transaction& t) { return summary::state_text(t, amounts_text(t.damages())); }
+Text state_text(const view::Transaction& t, const Reader& reader) {
+    return summary::state_text(t, amounts_text(t.damages()), reader.now_hlc);
+}
 
 void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts) {
     report.facts.push_back({msg("cluster"), view.shape() ? events::stored_name(view.shape()->name) : Text()});

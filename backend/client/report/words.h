@@ -34,9 +34,9 @@ std::string count_text(std::uint64_t count);         // "5,569"
 std::string amounts_text(const events::Sums& sums);  // "119.40 EUR + 100 JPY"
 std::string joined(const std::vector<std::string>& parts, const std::string& between);
 std::string account_text(std::string_view account, const Reader& reader);
-std::string party_text(const events::Party& party, const Reader& reader);  // "Mara Lindholm, DE37 .. 1108, HAFBDEH0XXX"
-std::string party_name(const events::Party& party, const Reader& reader);  // "Mara Lindholm"
-Text state_text(const view::Transaction& transaction);                     // "in doubt", "committed, damage of 120.00 EUR"
+std::string party_text(const events::Party& party, const Reader& reader);     // "Mara Lindholm, DE37 .. 1108, HAFBDEH0XXX"
+std::string party_name(const events::Party& party, const Reader& reader);     // "Mara Lindholm"
+Text state_text(const view::Transaction& transaction, const Reader& reader);  // see summary::state_text()
 // Adds the cluster, the creation time and the user to the report.
 void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts = true);
 // only the first sentence is labelled with `name`

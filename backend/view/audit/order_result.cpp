@@ -29,8 +29,8 @@ Text result_label(const Text& result) {
     constexpr std::pair<Became, std::string_view> labels[] = {
         {became::refused, translatable("rejected")},    {became::awaited, translatable("awaiting approval")},
         {became::invalidated, translatable("expired")}, {became::no_effect, translatable("no effect")},
-        {became::pending, translatable("in progress")}, {became::paid, translatable("committed")},
-        {became::not_paid, translatable("aborted")},    {became::not_known, translatable("unknown")}};
+        {became::pending, translatable("in progress")}, {became::paid, translatable("paid")},
+        {became::not_paid, translatable("failed")},     {became::not_known, translatable("unknown")}};
     for (const auto& [value, label] : labels)
         if (result == value) return base::term(label);
     return result;

@@ -66,9 +66,9 @@ Text impact_text(const Impact& impact, bool exact) {
         if (figure.count > 0) parts.push_back(figure.money.empty() ? counted : msg("%1 (%2)", counted, sums_text(figure.money)));
     };
     add(impact.stuck, msg("%1 stuck", impact.stuck.count));
-    add(impact.aborted, msg("%1 aborted", impact.aborted.count));
+    add(impact.aborted, msg("%1 failed", impact.aborted.count));
     add(impact.rejected, msg("%1 rejected", impact.rejected.count));
-    add(impact.delayed, msg("%1 committed late", impact.delayed.count));
+    add(impact.delayed, msg("%1 paid late", impact.delayed.count));
     Text payments = exact || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
     Text requests = requests_text(impact.requests);
     if (requests.empty()) return payments;

@@ -16,6 +16,7 @@
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/outcomes/result.h"
 #include "view/fold/xa.h"
+#include "view/queries/payment_status.h"
 #include "view/queries/waited.h"
 #include "view/summary/action_lines.h"
 #include "view/summary/alerts.h"
@@ -83,7 +84,7 @@ class PaymentPass {
         if (!alerts) return alerts.error();
         add_causes(std::move(*alerts));
         for (const auto& [key, state] : m_states)
-            m_result.waited.push_back({state_text(*state.sample, sums_text(state.damage)), state.figure});
+            m_result.waited.push_back({state_text(*state.sample, sums_text(state.damage), m_now_hlc), state.figure});
         m_result.flow = m_flow.flow();
         m_result.flow.unbooked = m_unbooked;
         m_result.pause = m_flow.pause(m_result.lasting > 0);
@@ -164,7 +165,7 @@ class PaymentPass {
     }
 
     void add_waited(const view::TransactionPtr& payment) {
-        State& state = m_states[state_text(*payment, {})];
+        State& state = m_states[state_text(*payment, {}, m_now_hlc)];
         state.sample = payment;
         state.figure.add(*payment);
         if (payment->damage)
@@ -313,11 +314,12 @@ base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Spa
     return result;
 }
 
-Text state_text(const view::Transaction& payment, const std::string& damage) {
-    const Text state = payment.contradictory()                         ? msg("mixed outcome")
+Text state_text(const view::Transaction& payment, const std::string& damage, std::int64_t now_hlc) {
+    const Text state = !view::is_xa(payment.xid)                       ? view::label(view::status_of(payment, now_hlc))
+                       : payment.contradictory()                       ? msg("mixed outcome")
                        : payment.state == view::PaymentState::in_doubt ? msg("in doubt")
                                                                        : base::term(view::word(payment.state));
-    if (view::was_kept(payment)) return view::is_paid(payment) ? msg("closed as paid") : msg("closed as unpaid");
+    if (view::was_kept(payment)) return msg("%1, forced outcome kept", state);
     const Text harm = view::compensated(payment) ? msg("heuristic damage compensated")
                       : payment.damage           ? msg("heuristic damage of %1", damage)
                                                  : view::forced_text(payment);

@@ -13,7 +13,8 @@ namespace indoubt::summary {
 // The caller sets complete_until.
 base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc);
 
-// "in doubt", "committed, damage of 120.00 EUR". `damage` is the amount to name, if the payment has damage.
-Text state_text(const view::Transaction& payment, const std::string& damage);
+// The status of a payment and what was forced: "stuck", "damaged, heuristic damage of 120.00 EUR". An XA transaction is no payment, and has
+// its protocol state instead. `damage` is the amount to name, if there is damage.
+Text state_text(const view::Transaction& payment, const std::string& damage, std::int64_t now_hlc);
 
 }  // namespace indoubt::summary

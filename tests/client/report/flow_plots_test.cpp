@@ -52,7 +52,7 @@ class FlowPlotsTest : public QObject {
         QCOMPARE(outcomes.series[0].values.size(), std::size_t{60});
         QCOMPARE(outcomes.series[0].values[9], 5.0);
         QCOMPARE(outcomes.series[0].values[10], 0.0);
-        QCOMPARE(words(outcomes), QString("Committed: 200, aborted: 1. The chart runs from 08:15:00 until 08:16:00. Each bar covers 1 s."));
+        QCOMPARE(words(outcomes), QString("Paid: 200, failed: 1. The chart runs from 08:15:00 until 08:16:00. Each bar covers 1 s."));
         QCOMPARE(outcomes.troubles, (std::vector<std::pair<double, double>>{{10, 30}}));
         QCOMPARE(plots[1].series[0].values[10], -1.0);
         QVERIFY2(words(plots[1]).contains("Commit latency: median 2 ms") && words(plots[1]).contains("finished at 08:15:30 and took 20 s"),
@@ -76,14 +76,14 @@ class FlowPlotsTest : public QObject {
 
     void an_hour_has_wider_bars_and_the_same_sum() {
         const auto plots = plots_of(paused_flow(), {(at_s - 3000) * second, (at_s + 60) * second}, {});
-        QVERIFY2(words(plots.at(0)).startsWith("Committed: 200, aborted: 1. ") && words(plots.at(0)).contains("Each bar covers 24 s"),
+        QVERIFY2(words(plots.at(0)).startsWith("Paid: 200, failed: 1. ") && words(plots.at(0)).contains("Each bar covers 24 s"),
                  qPrintable(words(plots.at(0))));
     }
 
     void a_month_has_bars_that_do_not_run_together() {
         const auto plots = plots_of(paused_flow(), {(at_s - 30 * 86'400) * second, (at_s + 60) * second}, {});
         QVERIFY2(plots.at(0).series[0].values.size() <= 400, qPrintable(QString::number(plots.at(0).series[0].values.size())));
-        QVERIFY2(words(plots.at(0)).startsWith("Committed: 200, aborted: 1. "), qPrintable(words(plots.at(0))));
+        QVERIFY2(words(plots.at(0)).startsWith("Paid: 200, failed: 1. "), qPrintable(words(plots.at(0))));
     }
 
     void percentiles_are_rounded_up_and_the_caption_says_so() {
@@ -123,7 +123,7 @@ class FlowPlotsTest : public QObject {
                  qPrintable(page));
         QCOMPARE(QString::fromStdString(report::html(report, report::Pictures::named)).count("<img src=\"plot"), 2);
         const QString text = QString::fromStdString(report::plain_text(report));
-        QVERIFY2(text.contains("Payments by outcome\n  Committed: 200, aborted: 1."), qPrintable(text));
+        QVERIFY2(text.contains("Payments by outcome\n  Paid: 200, failed: 1."), qPrintable(text));
     }
 };
 

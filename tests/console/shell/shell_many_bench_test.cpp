@@ -83,7 +83,7 @@ class ShellManyBenchTest : public QObject {
         qInfo("%s: %.1f s, the summary %.1f s of them; window's thread busy p99 %.1f ms, worst %.1f ms", qPrintable(words), seconds,
               summary, busy.p99Ms, busy.worstMs);
     }
-    // The rows of the summary, such as "Undetermined: 100".
+    // The rows of the summary, such as "Outcome unknown: 100".
     QStringList verdicts() const {
         QStringList lines;
         if (const auto* table = find<console::widgets::DataTable>("manyVerdicts"))
@@ -167,7 +167,7 @@ class ShellManyBenchTest : public QObject {
         press(QStringLiteral("Roll back %1").arg(stuck.none + stuck.held), stuck.none + stuck.held);
         if (QTest::currentTestFailed()) return;
         QTRY_COMPARE(verdicts(), (QStringList{QStringLiteral("Finished: %1").arg(stuck.all - stuck.late),
-                                              QStringLiteral("Undetermined: %1").arg(stuck.late)}));
+                                              QStringLiteral("Outcome unknown: %1").arg(stuck.late)}));
 
         // After its restart T has no decision for them, so they were never committed.
         QCOMPARE(stuck.daemon.ctl({"node", "restart", "T"}).code, 0);

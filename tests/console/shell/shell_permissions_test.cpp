@@ -79,9 +79,9 @@ class ShellPermissionsTest : public QObject {
         auto& session = *console.context().session;
         const view::Users owner = session.people();
         const view::Users looker{{{"Ben Roth", true, false, false}, {"Chen Li"}}, {}, {"Chen Li"}, false, false};
-        QCOMPARE(session.roleWord(), QStringLiteral("owner"));
+        QVERIFY(owner.owner);
         session.setUsers(looker);
-        QCOMPARE(session.roleWord(), QStringLiteral("read-only"));
+        QVERIFY(!session.people().owner);
         // The window polls the permissions, and finds each time that the user is the owner.
         const auto stays =
             connect(&session, &console::feed::Session::personChanged, this, [&session, looker] { session.setUsers(looker); });

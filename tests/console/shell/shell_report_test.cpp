@@ -153,7 +153,7 @@ class ShellReportTest : public QObject {
         QVERIFY(!stuck(console, "INV-8").empty());
         const auto causes = console.feed().view().causes(console.feed().nowHlc());
         QVERIFY(!causes.empty());
-        QVERIFY(console.press(QStringLiteral("timebar.report")));
+        QVERIFY(console.context().commands->run(QStringLiteral("report.incident")));
         ReportWindow* window = made(console);
         QVERIFY(window);
         const QString text = textOf(*window->report());
@@ -218,6 +218,9 @@ class ShellReportTest : public QObject {
         QVERIFY(grabbed() >= 0);
         QVERIFY(console.press(QStringLiteral("reportClose")));
         QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+        QVERIFY(!strip->isVisible());
+        QVERIFY(console.press(QStringLiteral("band.pause")));
+        strip->unsetCursor();
         QCOMPARE(grabbed(), -1);
         QCOMPARE(bar->range(), 15);  // as before
 
@@ -247,7 +250,7 @@ class ShellReportTest : public QObject {
                    marks.back().kind == console::feed::TimeBarMark::Kind::Restart;
         };
         QTRY_VERIFY_WITH_TIMEOUT(seen(), 20'000);
-        QVERIFY(console.press(QStringLiteral("timebar.report")));
+        QVERIFY(console.context().commands->run(QStringLiteral("report.incident")));
         const ReportWindow* window = made(console);
         QVERIFY(window);
         const QString text = textOf(*window->report());

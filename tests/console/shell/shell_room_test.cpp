@@ -204,8 +204,9 @@ class ShellRoomTest : public QObject {
         QTRY_VERIFY(console.find<DataTable>(QStringLiteral("timelineEvents"))->width() >= 340);
         const auto saysWho = [&] {
             const auto texts = tests::paintedTexts(console.window());
-            return std::any_of(texts.begin(), texts.end(),
-                               [](const auto& one) { return one.text.endsWith(QStringLiteral("are not responding")); });
+            return std::any_of(texts.begin(), texts.end(), [](const auto& one) {
+                return one.by->objectName() == QLatin1String("band.problem") && one.text.contains(QStringLiteral(" down"));
+            });
         };
         QTRY_VERIFY(saysWho());
     }

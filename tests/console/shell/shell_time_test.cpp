@@ -156,6 +156,7 @@ class ShellTimeTest : public QObject {
         widgets::TimeBar bar;
         bar.resize(1440, 40);
         shell::TimeBarLink link(parts.context, &bar, nullptr);
+        bar.show();
         parts.feed.attach(cluster);
         QTRY_VERIFY(parts.feed.newest().last_hlc() == s.log.back().hlc && parts.feed.span().first_hlc != 0);
         auto* range = bar.findChild<QPushButton*>(QStringLiteral("timebar.range"));
@@ -210,37 +211,6 @@ class ShellTimeTest : public QObject {
         QVERIFY(traffic(22, 28) && traffic(47, 58));
         QVERIFY(!traffic(0, 18));
         QVERIFY(!traffic(32, 43));
-    }
-
-    // Regression test: C was down for longer than T, but C's time was shown for both.
-    void each_node_that_is_down_has_its_own_time() {
-        const tests::MiddayZone zone;
-        tests::Script s(false);
-        s.now = (QDateTime::currentMSecsSinceEpoch() / 1000 - 60) * a_second;  // today, so no date is shown
-        s.start();
-        s.commit(s.xid(1), s.payment("INV-1", 1000));
-        const std::size_t from = s.log.size();
-        const auto after = [&](std::int64_t ns, base::NodeId node) {
-            s.wait_ns(ns);
-            s.crash(node);
-            return s.log.back().hlc;
-        };
-        const std::int64_t cWent = after(a_second, s.C), tWent = after(46 * a_second, s.T);
-        s.wait_ns(a_second);
-        s.sync(s.A);
-        auto cluster = std::make_shared<tests::PastCluster>(s.log, from);
-        shell::Parts parts;
-        parts.feed.setWallClock([now = s.now] { return now; });
-        widgets::TimeBar bar;
-        bar.resize(1440, 40);
-        shell::TimeBarLink link(parts.context, &bar, nullptr);
-        parts.feed.attach(cluster);
-        QTRY_COMPARE(parts.feed.newest().last_hlc(), s.log.back().hlc);
-        const auto time = [&](std::int64_t hlc) { return feed::timeText(hlc, parts.context.session->zone(), feed::Precision::Seconds); };
-        const QString said = QStringLiteral("C as of %1; T as of %2").arg(time(cWent), time(tWent));
-        QTRY_COMPARE(bar.lag(), said);
-        for (const auto& text : tests::paintedTexts(bar))
-            QVERIFY2(!text.text.contains(QChar(0x2026)), qPrintable(text.text));  // not elided
     }
 };
 

@@ -10,7 +10,6 @@
 #include "shell/startup/gui_stats.h"
 #include "shell/startup/parts.h"
 #include "shell/startup/start_page.h"
-#include "shell/frame/time_bar_link.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/widgets/command_palette.h"
@@ -70,7 +69,7 @@ class ShellWindowTest : public QObject {
         QVERIFY(console.type(QStringLiteral("newPayment.amount"), QStringLiteral("999999")) && console.type(QStringLiteral("newPayment.reference"), QStringLiteral("BIG-1")));
         QVERIFY(console.press(QStringLiteral("newPayment.pay")));
         QTRY_VERIFY_WITH_TIMEOUT(!console.said().isEmpty(), 8000);
-        QVERIFY2(console.said().startsWith(QStringLiteral("BIG-1 was aborted: ")) && console.said().contains(QStringLiteral("2480.00 EUR available, 999999.00 EUR requested")), qPrintable(console.said()));
+        QVERIFY2(console.said().startsWith(QStringLiteral("BIG-1 failed: ")) && console.said().contains(QStringLiteral("2480.00 EUR available, 999999.00 EUR requested")), qPrintable(console.said()));
         QVERIFY(!console.find<QWidget>(QStringLiteral("newPayment")));
         const auto refused = console.context().selection->xid();
         QTRY_COMPARE(console.feed().newest().find(refused)->state, view::PaymentState::aborted);  // the cluster answers before its events come
@@ -160,13 +159,6 @@ class ShellWindowTest : public QObject {
         QVERIFY2(!newer.retry && !newer.elsewhere.isEmpty(), "a second try ends as the first");
         const auto port = startFailure(base::failed_precondition("port 7300 is in use by another program", base::ReasonCode::port_in_use), {}, data);
         QVERIFY2(port.retry && port.elsewhere.isEmpty(), "another directory frees no port");
-    }
-
-    void a_bar_without_contact_does_not_say_live() {
-        console::shell::Parts parts;
-        console::widgets::TimeBar bar;
-        console::shell::TimeBarLink link(parts.context, &bar, nullptr);
-        QCOMPARE(bar.accessibleDescription(), QStringLiteral("Disconnected"));
     }
 };
 

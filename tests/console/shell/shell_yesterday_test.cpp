@@ -58,6 +58,7 @@ class ShellYesterdayTest : public QObject {
     void the_time_bar_shows_when_the_daemon_was_down() {
         console::widgets::TimeBar bar;
         const console::shell::TimeBarLink link(m_parts->context, &bar, nullptr);
+        bar.show();
         const auto* strip = bar.findChild<QWidget*>(QStringLiteral("timebar.strip"));
         QTRY_COMPARE_WITH_TIMEOUT(strip->accessibleDescription().count(QStringLiteral("Daemon stopped: down from ")), 1, 15000);
     }
@@ -83,6 +84,7 @@ class ShellYesterdayTest : public QObject {
         const auto detach = qScopeGuard([&] { parts.feed.detach(); });
         console::widgets::TimeBar bar;
         const console::shell::TimeBarLink link(parts.context, &bar, nullptr);
+        bar.show();
         const auto* strip = bar.findChild<QWidget*>(QStringLiteral("timebar.strip"));
         QTRY_COMPARE_WITH_TIMEOUT(strip->accessibleDescription().count(QStringLiteral("Daemon failed: down from ")), 1, 60'000);
         using Mark = console::feed::TimeBarMark;
@@ -101,7 +103,7 @@ class ShellYesterdayTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(), 1, 15000);
         QCOMPARE(model.xidAt(0), m_xid);
         QCOMPARE(model.index(0, PaymentsModel::Reference).data().toString(), QStringLiteral("INV-2042"));
-        QCOMPARE(model.index(0, PaymentsModel::State).data().toString(), QStringLiteral("committed"));
+        QCOMPARE(model.index(0, PaymentsModel::State).data().toString(), QStringLiteral("paid"));
     }
 
     void the_desk_finds_it_data() { quoted(); }

@@ -48,10 +48,9 @@ class ConsoleOracleTest : public QObject {
     static QString line(const QString& reference, const QString& amount, const QString& state, const QString& claimedBy) {
         return QStringList{reference, amount, state, claimedBy}.join(u'|');
     }
-    static QStringList lines(const std::vector<Entry>& entries) {
+    static QStringList lines(const std::vector<Entry>& entries, const char* paid = "paid", const char* failed = "failed") {
         QStringList all;
-        for (const Entry& one : entries)
-            all << line(one.reference, decimal(one.minor), one.committed ? "committed" : "aborted", one.claimedBy);
+        for (const Entry& one : entries) all << line(one.reference, decimal(one.minor), one.committed ? paid : failed, one.claimedBy);
         return all;
     }
     static QStringList xids(const std::vector<Entry>& entries) {
@@ -198,7 +197,7 @@ class ConsoleOracleTest : public QObject {
             const auto cell = [&](const char* head) { return row.split(u',').value(heads.indexOf(QLatin1String(head))); };
             exported << line(cell("reference"), cell("amount"), cell("state"), cell("claimed_by"));
         }
-        QCOMPARE(exported, lines(newestFirst(question)));
+        QCOMPARE(exported, lines(newestFirst(question), "committed", "aborted"));  // CSV keeps the released words.
     }
 
     void compareDesk(const Question& question) {

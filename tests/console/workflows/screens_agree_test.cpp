@@ -18,7 +18,6 @@
 #include "places/desk/many_pane.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/watch_place.h"
-#include "shell/frame/time_bar_link.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/aimed.h"
@@ -26,7 +25,6 @@
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/time_bar.h"
 #include "view/script.h"
 
 namespace indoubt::tests {
@@ -94,7 +92,7 @@ class ScreensAgreeTest : public QObject {
 
     static view::Cause firstCause(Surroundings& all) { return all.feed->view().causes(all.feed->nowHlc()).front(); }
 
-    // "Undetermined: 2", as the pane of a selection groups them.
+    // "Outcome unknown: 2", as the pane of a selection groups them.
     static QMap<QString, int> groups(const QWidget& desk) {
         QMap<QString, int> found;
         const auto* verdicts = desk.findChild<widgets::DataTable*>(QStringLiteral("manyVerdicts"))->model();
@@ -129,7 +127,7 @@ class ScreensAgreeTest : public QObject {
         Desk desk(all);
         all.context().navigator->openCause(key);
         QTRY_COMPARE(groups(desk.place),
-                     (QMap<QString, int>{{QStringLiteral("Undetermined"), 2}, {QStringLiteral("Awaiting a response"), 1}}));
+                     (QMap<QString, int>{{QStringLiteral("Outcome unknown"), 2}, {QStringLiteral("Awaiting a response"), 1}}));
         const QString words = wordsOn(card);
         QVERIFY2(words.contains(QStringLiteral("2 undetermined")), qPrintable(words));
         QVERIFY2(words.contains(QStringLiteral("1 awaiting a response")), qPrintable(words));
@@ -400,19 +398,6 @@ class ScreensAgreeTest : public QObject {
         QTRY_COMPARE(QString(money->text()).replace(QChar::Nbsp, u' '), QStringLiteral("240.00 EUR"));
         pane.setPayments({ids.xid(2), ids.xid(77)});
         QTRY_COMPARE(QString(money->text()).replace(QChar::Nbsp, u' '), QStringLiteral("120.00 EUR, excluding 1 older"));
-    }
-
-    void each_node_that_is_down_is_named() {
-        FedCluster fed;
-        QVERIFY(fed.start());
-        QVERIFY(!fed.pay("INV-1").empty());
-        auto& client = fed.cluster().client();
-        for (const char* node : {"C", "T"}) QVERIFY(client.node(base::NodeId::of(node), client::NodeAction::crash, "Ana").ok());
-        widgets::TimeBar bar;
-        shell::TimeBarLink link(fed.context(), &bar, nullptr);
-        // The two crashes can fall in different seconds.
-        static const QRegularExpression both(QStringLiteral("^((T, C|C, T) as of [0-9:]+, others |[CT] as of [0-9:]+; [CT] as of )"));
-        QTRY_VERIFY2_WITH_TIMEOUT(bar.lag().contains(both), qPrintable(bar.lag()), 10'000);
     }
 
     // T is collecting votes; then another operator ends all the payments.

@@ -111,7 +111,7 @@ class ShiftPicturesTest : public QObject {
         QVERIFY(console.client().clear_faults(std::nullopt, "Ana Ruiz").ok());
 
         // The incident report.
-        QVERIFY(console.press(QStringLiteral("timebar.report")));
+        QVERIFY(console.context().commands->run(QStringLiteral("report.incident")));
         console::shell::ReportWindow* report = nullptr;
         QTRY_VERIFY_WITH_TIMEOUT((report = console.find<console::shell::ReportWindow>(QStringLiteral("reportWindow"))) && report->report(),
                                  20'000);

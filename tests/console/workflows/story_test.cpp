@@ -229,7 +229,7 @@ class StoryTest : public QObject {
         console.go(2);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTRY_COMPARE(console.text(QStringLiteral("caseReference")), QStringLiteral("INV-2043"));
-        QTRY_VERIFY2(says(console, {{"T", "collecting votes"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}), qPrintable(evidence(console)));
+        QTRY_VERIFY2(says(console, {{"T", "collecting votes"}, {"A", "in doubt"}, {"B", "in doubt"}, {"C", "in doubt"}}), qPrintable(evidence(console)));
         const auto xid = console.context().selection->xid();
         console.shoot(QStringLiteral("abort-1-held-back"));
         console.go(5);
@@ -272,10 +272,10 @@ class StoryTest : public QObject {
         console.go(2);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTRY_COMPARE(console.text(QStringLiteral("caseReference")), QStringLiteral("INV-2044"));
-        QTRY_VERIFY2(says(console, {{"T", "not responding"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}), qPrintable(evidence(console)));
-        QCOMPARE(console.text(QStringLiteral("adviceTitle")), QStringLiteral("Undetermined"));
+        QTRY_VERIFY2(says(console, {{"T", "not responding"}, {"A", "in doubt"}, {"B", "in doubt"}, {"C", "in doubt"}}), qPrintable(evidence(console)));
+        QCOMPARE(console.text(QStringLiteral("adviceTitle")), QStringLiteral("Outcome unknown"));
         // In the queue once it is stuck, with what is on hold.
-        QTRY_COMPARE_WITH_TIMEOUT(console.rows(QStringLiteral("queueTable")), QStringList{QStringLiteral("– | blocked | INV-2044 | 120.00 EUR")}, 8000);
+        QTRY_COMPARE_WITH_TIMEOUT(console.rows(QStringLiteral("queueTable")), QStringList{QStringLiteral("– | stuck | INV-2044 | 120.00 EUR")}, 8000);
         const auto xid = console.context().selection->xid();
         console.go(5);
         QVERIFY(holds(console, QStringLiteral("INV-2044")));
@@ -292,7 +292,7 @@ class StoryTest : public QObject {
         QTRY_COMPARE(console.said(), QStringLiteral("Node T (Coordinator) is down; start it first: only the coordinator can abort, and "
                                                     "only while it is collecting votes; it may already have decided. If it stays "
                                                     "unavailable, resolve each in-doubt branch separately, with a reason."));
-        QVERIFY(says(console, {{"T", "not responding"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}));
+        QVERIFY(says(console, {{"T", "not responding"}, {"A", "in doubt"}, {"B", "in doubt"}, {"C", "in doubt"}}));
         console.shoot(QStringLiteral("force-1-undetermined"));
 
         for (const char* node : {"A", "B", "C"}) {
@@ -326,7 +326,7 @@ class StoryTest : public QObject {
             QTest::keyClick(dialog, Qt::Key_Return);
             QVERIFY(tests::drain(*console.context().executor));
             QCOMPARE(sent.size(), 0);
-            QVERIFY2(says(console, {{node, "prepared"}}), qPrintable(evidence(console)));
+            QVERIFY2(says(console, {{node, "in doubt"}}), qPrintable(evidence(console)));
             QVERIFY(console.press(QStringLiteral("forceConfirm")));
             QTRY_VERIFY2(says(console, {{node, "forced ROLLBACK"}}), qPrintable(evidence(console)));
             QTRY_VERIFY(console.find<QWidget>(QStringLiteral("forceDialog")) == nullptr);

@@ -39,20 +39,6 @@ Session::Session(QObject* parent) : QObject(parent), m_person(sandboxPerson()), 
     m_singleKeys = settings.value(QStringLiteral("view/singleKeys"), true).toBool();
 }
 
-QString Session::roleWord() const {
-    if (!m_users.owner) {  // with a token of one's own, what that allows most
-        const view::Person& you = m_users.you;
-        return you.administer ? tr("administrator") : you.approve ? tr("approver") : you.act || you.resolve || you.submit || you.accounts ? tr("operator") : tr("read-only");
-    }
-    switch (m_role) {
-        case Role::Owner: return tr("owner");
-        case Role::Operator: return tr("operator");
-        case Role::Support: return tr("support");
-        case Role::Trainer: return tr("trainer");
-    }
-    return {};
-}
-
 void Session::setPerson(const QString& name, Role role) {
     if (!personCanBeChosen() || (name == m_person && role == m_role)) return;
     m_person = name;

@@ -25,7 +25,6 @@ class Session : public QObject {
   public:
     explicit Session(QObject* parent = nullptr);
     QString person() const { return m_person; }         // the user of this computer; in the sandbox somebody of its story, "Ana Ruiz"
-    QString roleWord() const;                            // "owner"
     Role role() const { return m_role; }
     std::string actor() const { return m_person.toStdString(); }  // who an order is written under
     // In that name, and with a key of its own: to send it again repeats nothing.

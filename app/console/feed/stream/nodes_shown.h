@@ -10,7 +10,5 @@ namespace indoubt::console::feed {
 // For the time before the cluster's last start, the console may have only log records, which do not show which nodes were up. Each node
 // then has its current name and role, and its state is unknown.
 std::vector<view::NodeRow> nodesShown(const Feed& feed);
-// The unresponsive nodes, according to the causes behind the alerts.
-std::vector<base::NodeId> silentNodes(const Feed& feed);
 
 }  // namespace indoubt::console::feed

@@ -34,14 +34,23 @@ const MessagePatterns* translatedPatterns() {
     return &catalog->second;
 }
 
+// The command line keeps these released words.
+constexpr Rewording console_words[] = {{"undetermined", translatable("outcome unknown")},
+                                       {"already committed", translatable("already paid")},
+                                       {"already aborted", translatable("already failed")},
+                                       {"it had already committed", translatable("it had already been paid")},
+                                       {"it had already aborted", translatable("it had already failed")},
+                                       {"it had already aborted: %1", translatable("it had already failed: %1")}};
+
 class MessageCatalog : public base::Catalog {
   public:
     explicit MessageCatalog(std::span<const Rewording> rewordings) : m_rewordings(rewordings) {}
 
     std::optional<std::string> pattern(base::MessageId id, std::string_view english) const override {
-        for (const auto& [original, replacement] : m_rewordings)
-            if (id == base::message_id(original))
-                return m_patterns ? m_patterns->value(base::message_id(replacement), replacement) : std::string(replacement);
+        for (const auto rewordings : {m_rewordings, std::span<const Rewording>(console_words)})
+            for (const auto& [original, replacement] : rewordings)
+                if (id == base::message_id(original))
+                    return m_patterns ? m_patterns->value(base::message_id(replacement), replacement) : std::string(replacement);
         if (const auto shown = events::display_pattern(id))
             return m_patterns ? m_patterns->value(base::message_id(*shown), std::string(*shown)) : std::string(*shown);
         if (!m_patterns) return std::string();  // only its arguments may be reworded

@@ -16,10 +16,6 @@
 #include "events/references.h"
 #include "feed/text/localized.h"
 #include "feed/text/shown_reference.h"
-#include "view/fold/outcomes/damage.h"
-#include "view/fold/accounts/external.h"
-#include "view/fold/outcomes/forced_outcomes.h"
-#include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 
@@ -157,12 +153,12 @@ QString exactDurationText(std::int64_t ns) { return localized(base::exact_durati
 QString endText(const view::Transaction& t, std::int64_t nowHlc) {
     if (t.contradictory()) {
         QStringList ends;
-        for (const view::Branch& branch : t.branches) ends << QStringLiteral("%1 %2").arg(qs(branch.node.name()), localized(base::term(view::word(branch.phase))));
+        for (const view::Branch& branch : t.branches) ends << QStringLiteral("%1 %2").arg(qs(branch.node.name()), branchesText(base::term(view::word(branch.phase))));
         return listed(ends);
     }
     const QString age = ageText(t.age_ns(nowHlc));
     // It became heuristic when somebody forced it, long before all branches had ended.
-    return stateOf(t) == theme::PaymentState::Heuristic ? Wording::tr("finished after %1").arg(age) : Wording::tr("after %1").arg(age);
+    return t.heuristic != events::Heuristic::none ? Wording::tr("finished after %1").arg(age) : Wording::tr("after %1").arg(age);
 }
 
 QString countText(std::uint64_t count) { return QLocale(QLocale::English).toString(static_cast<qulonglong>(count)); }
@@ -192,49 +188,43 @@ QString amountsText(const std::map<base::Currency, std::int64_t>& minor) {
     return parts.isEmpty() ? QStringLiteral("0") : listed(parts);
 }
 
-theme::PaymentState stateOf(const view::Transaction& t) {
-    using P = theme::PaymentState;
-    if (t.contradictory()) return P::Damage;
-    if (view::was_kept(t)) return view::is_paid(t) ? P::Committed : P::Aborted;
-    if (t.damage && !view::compensated(t)) return P::Damage;
-    if (t.heuristic != events::Heuristic::none && !view::compensated(t)) return P::Heuristic;
-    switch (t.state) {
-        case view::PaymentState::active: return P::Active;
-        case view::PaymentState::preparing: return P::Preparing;
-        case view::PaymentState::in_doubt: return P::InDoubt;
-        case view::PaymentState::blocked: return P::Blocked;
-        case view::PaymentState::committing: return P::Committing;
-        case view::PaymentState::committed: return P::Committed;
-        case view::PaymentState::aborting: return P::Aborting;
-        case view::PaymentState::aborted: return P::Aborted;
-    }
-    return P::Active;
-}
-
-QString stateWord(const view::Transaction& t) {
-    if (t.stored) return statusWord(t, 0);
-    if (t.contradictory()) return Wording::tr("contradictory");
-    if (view::was_kept(t)) return view::is_paid(t) ? Wording::tr("closed as paid") : Wording::tr("closed as unpaid");
-    if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
-    if (t.damage) return Wording::tr("damage");
-    if (view::ended_externally(t)) return Wording::tr("ended externally");
-    if (const auto outcomes = view::forced_outcomes(t); !outcomes.empty())  // not Transaction::heuristic: nobody can force "mixed"
-        return outcomes.size() > 1                                  ? Wording::tr("forced, mixed")
-               : outcomes.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")
-                                                                 : Wording::tr("forced ROLLBACK");
-    return theme::stateWord(stateOf(t));
-}
-
 QString statusWord(const view::Transaction& row, std::int64_t nowHlc) {
-    const view::PaymentStatus status = view::status_of(row, nowHlc);
-    return status == view::PaymentStatus::forced ? stateWord(row) : localized(view::label(status));
+    return localized(view::label(view::status_of(row, nowHlc)), {{"forced, decision unknown", translatable("forced")}});
 }
 
-theme::Glyph statusGlyph(const view::Transaction& row) {
-    const view::PaymentStatus status = view::status_of(row, 0);
-    if (view::is_waiting(status)) return status == view::PaymentStatus::held ? theme::Glyph::Pause : theme::Glyph::Clock;
-    return theme::stateGlyph(stateOf(row));
+theme::PaymentState stateOf(const view::Transaction& row, std::int64_t nowHlc) {
+    using enum view::PaymentStatus;
+    using Look = theme::PaymentState;
+    switch (view::status_of(row, nowHlc)) {
+        case none:
+        case scheduled:
+        case held: return Look::Active;
+        case in_progress: return Look::Preparing;
+        case stuck: return Look::Blocked;
+        case forced: return Look::Heuristic;
+        case damaged:
+        case dismissed: return Look::Damage;
+        case rejected:
+        case cancelled:
+        case expired:
+        case failed: return Look::Aborted;
+        case authorised:
+        case captured:
+        case released:
+        case paid:
+        case partly_refunded:
+        case refunded: break;
+    }
+    return Look::Committed;
 }
+
+theme::Glyph statusGlyph(const view::Transaction& row, std::int64_t nowHlc) {
+    const view::PaymentStatus status = view::status_of(row, nowHlc);
+    if (view::is_waiting(status)) return status == view::PaymentStatus::held ? theme::Glyph::Pause : theme::Glyph::Clock;
+    return theme::stateGlyph(stateOf(row, nowHlc));
+}
+
+QString branchesText(const Text& text) { return localized(text, {{"prepared", translatable("in doubt")}}); }
 
 std::int64_t shownDue(const view::Transaction& row) { return row.open() || row.stored ? row.next_due_ns() : row.look_again_ns; }
 

@@ -48,11 +48,13 @@ widgets::Amount amountOf(const events::Amount& amount);                         
 QList<widgets::Amount> amountsOf(const std::map<base::Currency, std::int64_t>& minor);
 QString amountsText(const std::map<base::Currency, std::int64_t>& minor);
 
-theme::PaymentState stateOf(const view::Transaction& transaction);   // heuristic and damage outrank the protocol's state
-QString stateWord(const view::Transaction& transaction);
-// Of the payment that the row leads, and not of the attempt: "paid", "held for review".
+// The view::PaymentStatus of a row, as every list and heading shows it: its word ("stuck", "paid"), its colour and its sign. Nothing else
+// in the console names it (tests/architecture/one_status_test.cpp). An open payment needs `nowHlc`, or it is not stuck until it is blocked.
 QString statusWord(const view::Transaction& row, std::int64_t nowHlc);
-theme::Glyph statusGlyph(const view::Transaction& row);
+theme::PaymentState stateOf(const view::Transaction& row, std::int64_t nowHlc = 0);
+theme::Glyph statusGlyph(const view::Transaction& row, std::int64_t nowHlc = 0);
+// A text about branches, in the words of the timeline's lanes: a branch that has logged PREPARED is "in doubt".
+QString branchesText(const Text& text);
 // When it next needs attention. A finished payment is not due, but may have a reminder. 0: never.
 std::int64_t shownDue(const view::Transaction& row);
 

@@ -320,7 +320,7 @@ void AdvicePane::refresh() {
     if (const auto& story = m_context.selection->story(); story && story->payment->xid == m_xid && !transaction->open())
         if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::failed && status != view::PaymentStatus::dismissed &&
                                                                      (!transaction->damage || (status != view::PaymentStatus::paid && status != view::PaymentStatus::failed)))
-            words.title = capitalized(view::label(status));
+            words.title = statusTitle(*story->payment);
     if (!m_showsBanks) foldBankActions(words.actions, tr("Show actions for single banks"));
     for (auto& action : words.actions)
         if (action.act == Act::Restart && off.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
@@ -343,7 +343,7 @@ void AdvicePane::refresh() {
     mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>%1</span>"), tr("\"%1\"").arg(words.customer)));
     m_informed->show(*transaction);
     m_paymentActions->refresh();
-    mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));
+    mark(m_beside, alsoOpen(view, *transaction, m_context.feed->nowHlc(), theme::tokensOf(this).text));
     put(m_off, transaction->stored ? untouchable : off);
     fillActions(words, !off.isEmpty());
     // Once a request is answered its buttons go, and Enter must not press what comes next.
@@ -644,7 +644,7 @@ QString AdvicePane::whyNotForce(const view::Transaction& transaction, commit::Ve
     if (view::only_awaits_booking(m_context.feed->view(), transaction)) return tr("The branch is waiting for its external accounts");
     if (verdict == commit::Verdict::safe_to_commit || verdict == commit::Verdict::safe_to_roll_back)
         return tr("The decision is known: deliver it instead");
-    return forceable(m_context.feed->view(), transaction).empty() ? tr("No reachable branch is prepared") : QString();
+    return forceable(m_context.feed->view(), transaction).empty() ? tr("No reachable branch is in doubt") : QString();
 }
 
 QString AdvicePane::whyNotWhole(const view::Transaction& transaction, events::Outcome outcome) const {

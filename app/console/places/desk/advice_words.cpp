@@ -160,7 +160,7 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
     if (advice::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::ReadLog, tr("Read %1's log").arg(T), t.xid.coordinator};
     words.actions << AdviceAction{Act::TellMe, tr("Notify me when %1 responds").arg(T), t.xid.coordinator};
     const bool forced = std::any_of(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
-    words.rule = (forced ? tr("A forced outcome is an operator's choice, not evidence of the decision. ") : tr("Every reachable branch is prepared and must not commit or roll back on its own. ")) +
+    words.rule = (forced ? tr("A forced outcome is an operator's choice, not evidence of the decision. ") : tr("Every reachable branch is in doubt and must not commit or roll back on its own. ")) +
                  tr("%1 may have decided COMMIT after receiving every YES vote, or it may have crashed first. No available record rules "
                     "out either.").arg(T);
 }
@@ -291,7 +291,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         words.reason = tr("The decision is %1.").arg(commits ? tr("COMMIT") : tr("ABORT"));
         words.reason.add(damageText(words, view, t, against));
     } else {
-        words.title = commits ? tr("Committed") : tr("Aborted");
+        words.title = t.open() ? tr("Decided: %1").arg(commits ? tr("COMMIT") : tr("ABORT")) : statusTitle(t);
         const auto forced = std::count_if(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
         if (advice.ground == Ground::forced_for_good) {
             words.rule = tr("No decision exists other than the forced outcome. Closing the case removes it from the queues; it stays in the log.");
@@ -300,7 +300,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then close the case.") : QString());
         else if (commits && !needsNoAction) words.reason = tr("Every branch has committed.");
         else words.reason = commits ? tr("Every branch has committed. This payment needs no action.") : tr("Nothing was posted, and no funds are on hold for this payment.");
-        if (!commits && !t.reason.empty()) words.reason.add(tr("Abort reason: %1.").arg(feed::localized(view::why_aborted(t))));
+        if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
     for (const auto& branch : t.branches) {
         if (branch.heuristic == events::Heuristic::none || branch.phase == view::BranchPhase::forgotten || view::compensated(t, branch)) continue;
@@ -386,14 +386,19 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
     return steps;
 }
 
-Markup alsoOpen(const view::View& view, const view::Transaction& t, const QColor& ink) {
+QString statusTitle(const view::Transaction& finished) {
+    const QString word = feed::statusWord(finished, 0);
+    return word.left(1).toUpper() + word.mid(1);
+}
+
+Markup alsoOpen(const view::View& view, const view::Transaction& t, std::int64_t nowHlc, const QColor& ink) {
     constexpr std::size_t named_most = 2;
     const auto others = view::open_of_same_payer(view, t);
     if (others.empty()) return {};
     Markup text = tr("Also open for this customer:");
     for (std::size_t i = 0; i < std::min(others.size(), named_most); ++i) {
         text += i == 0 ? QStringLiteral(" ") : feed::listed({QString(), QString()});
-        text += Markup::of(tr("%1 (%2)"), Markup::link(qs(others[i]->xid.text()), feed::referenceText(*others[i]), ink), feed::stateWord(*others[i]));
+        text += Markup::of(tr("%1 (%2)"), Markup::link(qs(others[i]->xid.text()), feed::referenceText(*others[i]), ink), feed::statusWord(*others[i], nowHlc));
     }
     if (others.size() > named_most)
         text.add(Markup::link(feed::filterTerm("account", t.payment->debtor.account) + QStringLiteral(" is:open"), tr("and %1 more").arg(others.size() - named_most), ink));
@@ -428,7 +433,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
 AdviceWords wordsOfRequest(const view::View& view, const view::Transaction& request, const advice::OtherAttempts& others) {
     AdviceWords words;
     words.glyph = feed::statusGlyph(request);
-    words.title = capitalized(view::label(view::status_of(request, 0)));
+    words.title = statusTitle(request);
     words.reason = feed::localized(advice::payment_advice(view, request, others));
     words.customer = feed::customerWords(view, request, others);
     return words;

@@ -37,8 +37,9 @@ QString startLabel(const view::View& view, base::NodeId node);  // "Resume C"
 // What happens by itself, and when: who asks again, what is sent, the cut-off. Words and a time or an age.
 QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Transaction& transaction, std::int64_t nowHlc, const feed::Session& session);
 // What else of the same payer is not settled, each a link with its xid, of many the rest as one with a filter; empty: nothing.
-widgets::Markup alsoOpen(const view::View& view, const view::Transaction& transaction, const QColor& ink);
+widgets::Markup alsoOpen(const view::View& view, const view::Transaction& transaction, std::int64_t nowHlc, const QColor& ink);
 AdviceWords wordsOf(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice, bool faultsAllowed, const advice::OtherAttempts& others = {});
 AdviceWords wordsOfRequest(const view::View& view, const view::Transaction& request, const advice::OtherAttempts& others);
+QString statusTitle(const view::Transaction& finished);  // "Paid"
 
 }  // namespace indoubt::console::desk

@@ -98,7 +98,7 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
             break;
         }
         case commit::Fact::prepared:
-            says = {feed::localized(base::term(branch.state())), Tone::Text, Glyph::InDoubt};
+            says = {feed::branchesText(base::term(branch.state())), Tone::Text, Glyph::InDoubt};
             record = branch.stand == view::Branch::Stand::none ? recordText(tr("PREPARED"), branch.prepared_lsn) : qs(branch.state()).toUpper();
             means = feed::localized(base::term(view::meaning::prepared));
             if (const Outcome booking = view::awaited_booking(view.node(branch.node), t, branch); booking != Outcome::none) {

@@ -179,7 +179,7 @@ QWidget* CasePane::makeHead() {
     lines->addLayout(first);
     auto* second = new QHBoxLayout;
     second->setSpacing(8);
-    m_state = new widgets::StateChip(theme::PaymentState::Active, head);
+    m_state = new widgets::StateChip(head);
     m_heuristic = new widgets::Chip({}, theme::Glyph::Heuristic, head);
     m_heuristic->setObjectName(QStringLiteral("caseForced"));
     m_due = new widgets::Chip({}, theme::Glyph::Clock, head);
@@ -286,8 +286,7 @@ void CasePane::showRequest(const view::Transaction& request) {
     m_amount->setAmount(feed::amountOf(payment.amount));
     m_parties->setText(feed::partiesText(request));
     m_parties->show();
-    m_state->setState(theme::PaymentState::Active, {});
-    m_state->setText(feed::stateWord(request));
+    m_state->setStatus(feed::stateOf(request), feed::statusWord(request, 0));
     m_state->setGlyph(feed::statusGlyph(request));
     m_due->setText(tr("due %1").arg(feed::dayText(request.stored->due)));
     m_due->setVisible(request.next_due_ns() != 0);
@@ -347,7 +346,7 @@ void CasePane::readAgain() {
         if (!answer.ok()) return m_context.navigator->say(named(xid, feed::errorText(answer.error())), true);
         const auto shown = m_context.feed->newest().find(xid);
         const bool same = shown && *answer && shown->state == (*answer)->state && shown->decision == (*answer)->decision;
-        m_context.navigator->say(named(xid, same ? tr("Refreshed: no change.") : tr("Refreshed: the state is now %1.").arg(*answer ? feed::stateWord(**answer) : tr("unknown"))));
+        m_context.navigator->say(named(xid, same ? tr("Refreshed: no change.") : tr("Refreshed: the status is now %1.").arg(*answer ? feed::statusWord(**answer, m_context.feed->liveHlc()) : tr("unknown"))));
     });
 }
 
@@ -368,16 +367,10 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount));
     m_parties->setText(feed::partiesText(t));
     const bool forced = t.heuristic != events::Heuristic::none;
-    if (feed::stateOf(t) == theme::PaymentState::Heuristic) {  // the next chip says what was forced, so this one shows the payment's progress
-        view::Transaction unforced = t;
-        unforced.heuristic = events::Heuristic::none;
-        m_state->setState(feed::stateOf(unforced), QString());
-    } else {
-        m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
-        // A finished payment has the same word here as in the list.
-        if (const auto& story = m_context.selection->story(); story && story->payment->xid == t.xid && !story->payment->open() && !t.open() && !forced)
-            m_state->setText(feed::statusWord(*story->payment, now));
-    }
+    // Only the story knows the follow-ups of a finished payment, such as a refund.
+    const auto& story = m_context.selection->story();
+    const view::Transaction& row = story && story->payment->xid == t.xid && !story->payment->open() && !t.open() && !forced ? *story->payment : t;
+    m_state->setStatus(feed::stateOf(row, now), feed::statusWord(row, now), forced && t.open() ? QString() : timeline::stateSpan(t, now));
     m_heuristic->setVisible(forced);
     m_heuristic->setText((view::ended_externally(t) ? tr("outside Indoubt: %1") : tr("forced: %1")).arg(forcedOutcomes(t)));
     const auto zone = m_context.session->zone();

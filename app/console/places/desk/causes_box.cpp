@@ -130,9 +130,9 @@ void CausesBox::showNothing(std::int64_t now) {
     }
     if (view.counters(now).stuck > 0) return m_nothing->setText(tr("No common cause."), {}, theme::Glyph::Undetermined);
     m_nothing->setText(past ? tr("Nothing was stuck.") : tr("Nothing is stuck."),
-                       oldest > 0 ? tr("Oldest in doubt: %1.").arg(feed::ageText(oldest))
-                       : past     ? tr("Nothing was in doubt.")
-                                  : tr("Nothing is in doubt."),
+                       oldest > 0 ? tr("Longest wait for a decision: %1.").arg(feed::ageText(oldest))
+                       : past     ? tr("No bank was waiting for a decision.")
+                                  : tr("No bank is waiting for a decision."),
                        theme::Glyph::Check);
 }
 

@@ -317,7 +317,7 @@ void DeskPlace::tellWhoWaits() {
     });
     if (settled == watched->end()) return;
     const auto transaction = feed().newest().find(*settled);
-    context().navigator->tell(tr("%1 has finished: %2.").arg(feed::referenceText(*transaction), feed::stateWord(*transaction)), *settled);
+    context().navigator->tell(tr("%1 has finished: %2.").arg(feed::referenceText(*transaction), feed::statusWord(*transaction, 0)), *settled);
     context().session->watch(*settled, false);
 }
 

@@ -228,7 +228,7 @@ void ForceDialog::review() {
     if (!transaction) return;
     const auto* branch = transaction->branch(m_force.branch);
     if (!branch || branch->phase != view::BranchPhase::prepared || branch->heuristic != events::Heuristic::none)
-        return setBlockedWhy(tr("Cannot force an outcome: this branch is no longer prepared."));
+        return setBlockedWhy(tr("Cannot force an outcome: this branch is no longer in doubt."));
     const auto verdict = advice::advise(view, *transaction).verdict;
     if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_commit) setBlockedWhy(tr("The evidence has changed: it is now safe to commit. Close this dialog and deliver the decision."));
     else if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_roll_back) setBlockedWhy(tr("The evidence has changed: it is now safe to roll back. Close this dialog and deliver the decision."));
@@ -239,7 +239,7 @@ void ForceDialog::sayAsked() {
     const auto& view = m_context.feed->newest();
     const auto transaction = view.find(m_xid);
     const view::Users& people = m_context.session->people();
-    const QString facts = transaction ? feed::localized(events::text(view::evidence_of(*transaction, view.nodes()))) : QString();
+    const QString facts = transaction ? feed::branchesText(events::text(view::evidence_of(*transaction, view.nodes()))) : QString();
     m_context.navigator->say(tr("Approval requested for %1; nothing has been forced yet. Approvers: %2. The request expires if this "
                                 "evidence changes: %3.")
                                  .arg(referenceOf(transaction, m_xid), approversText(people, m_context.session->actor(), people.owner), facts));

@@ -28,7 +28,7 @@ QString titleOf(const batch::Group& group) {
         case batch::Left::over:
             return tr("Finished");
         case batch::Left::undetermined:
-            return tr("Undetermined");
+            return tr("Outcome unknown");
         case batch::Left::out_of_reach:
             return tr("Awaiting a response");
         case batch::Left::claimed:
@@ -183,8 +183,8 @@ QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrd
            : outcome.ended                                ? ended
                                                           : others[outcome.end]);
     QString text = tr("%1 of %2 done.").arg(countText(others[batch::End::done]), countText(results.size() + left));
-    if (aborted > 0) text += u' ' + feed::counted(aborted, tr("1 had already aborted."), tr("%1 had already aborted."));
-    if (committed > 0) text += u' ' + feed::counted(committed, tr("1 had already committed."), tr("%1 had already committed."));
+    if (aborted > 0) text += u' ' + feed::counted(aborted, tr("1 had already failed."), tr("%1 had already failed."));
+    if (committed > 0) text += u' ' + feed::counted(committed, tr("1 had already been paid."), tr("%1 had already been paid."));
     if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had already finished."), tr("%1 had already finished."));
     for (const auto& [end, sentence] : {std::pair{batch::End::in_part, tr("%1 partly done.")},
                                         {batch::End::refused, tr("%1 rejected.")},

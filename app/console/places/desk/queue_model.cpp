@@ -359,7 +359,7 @@ QueueModel::Columns QueueModel::describe() const {
     };
     // The design gives the queue 360 px: each column begins with what its head needs, and grows with what is listed.
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
-            {{"state", tr("state"), 80}, [this](const view::Transaction& t) { return m_text.isEmpty() ? feed::stateWord(t) : feed::statusWord(t, m_context.feed->nowHlc()); }},
+            {{"state", tr("status"), 80}, [this](const view::Transaction& t) { return feed::statusWord(t, m_context.feed->nowHlc()); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
             {{"held", tr("amount"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : listedAmount(t).minor == 0 ? QStringLiteral("–") : widgets::amountText(listedAmount(t)); }}};
 }
@@ -382,11 +382,11 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case Qt::DisplayRole: return m_columns[column].text(*t);
         case Qt::TextAlignmentRole: return widgets::alignment(m_columns[column]);
         case widgets::ToneRole: return int(column == Due && (t->to_tell() || (due && due - now < 3'600'000'000'000)) ? Tone::Reference : m_columns[column].tone);
-        case widgets::StateRole: return column == State && !t->stored ? QVariant(int(feed::stateOf(*t))) : QVariant();
+        case widgets::StateRole: return column == State && !t->stored ? QVariant(int(feed::stateOf(*t, now))) : QVariant();
         case widgets::AmountRole: return column == OnHold && listedAmount(*t).minor != 0 && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(listedAmount(*t)) : QVariant();
         case DateRole: return m_text.isEmpty() ? QString() : feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
         case AgeRole: return m_text.isEmpty() ? feed::ageText((now - t->begun_hlc) / 1'000'000'000 * 1'000'000'000) : QString();
-        case GlyphRole: return int(feed::statusGlyph(*t));
+        case GlyphRole: return int(feed::statusGlyph(*t, now));
         case PartiesRole:  // A queue has room only for the payer.
             if (!m_text.isEmpty() || !t->payment) return feed::partiesText(*t);
             return feed::withOtherAmounts(*t->payment, t->payment->debtor.name.empty() ? feed::accountText(t->payment->debtor.account, *m_context.session) : feed::qs(t->payment->debtor.name));

@@ -95,7 +95,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     addQueue(Queue::Review, theme::Glyph::Pause, tr("held for review"));
     addQueue(Queue::Reminders, theme::Glyph::Clock, tr("reminders due"));
     for (const Queue queue : seldom) m_rows[int(queue)]->hide();
-    addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("stuck in all"));
+    addQueue(Queue::Stuck, theme::Glyph::Blocked, tr("stuck in all"));
     addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("decided, not delivered"));
     addQueue(Queue::Waiting, theme::Glyph::Lock, tr("waiting for a lock"));
     addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("heuristic outcome"));

@@ -134,7 +134,7 @@ QString RequestBox::words(const view::Transaction& payment) const {
         tr("Reason: %1").arg(qs(request.reason)), request.ticket.empty() ? QString() : tr("Ticket: %1").arg(qs(request.ticket)),
         above ? tr("Amounts above %1 require four-eyes approval.").arg(feed::amountText(above->minor, above->currency)) : QString(),
         (request.stands() ? tr("Expires if this evidence changes: %1") : tr("Evidence at the time: %1"))
-            .arg(feed::localized(request.evidence))};
+            .arg(feed::branchesText(request.evidence))};
     if (request.stands()) lines << riskText(m_context.feed->view(), payment, request);
     lines.removeAll(QString());
     return lines.join(u'\n');
@@ -237,7 +237,7 @@ void AnswerDialog::review() {
     else if (now.end == RequestEnd::declined)
         why = tr("%1 has already declined this request.").arg(by);
     else if (m_approves && !now.changed.empty())
-        why = tr("The request expired because the evidence changed: %1.").arg(feed::localized(now.changed));
+        why = tr("The request expired because the evidence changed: %1.").arg(feed::branchesText(now.changed));
     setBlockedWhy(why);
 }
 

@@ -60,7 +60,7 @@ void StoryPane::refresh() {
     setVisible(story || m_context.selection->storyUnknown());
     showSteps();
     const view::Transaction* payment = story ? story->payment.get() : nullptr;
-    m_head->setRight(payment ? feed::localized(view::label(view::status_of(*payment, m_context.feed->nowHlc()))) : QString());
+    m_head->setRight(payment ? feed::statusWord(*payment, m_context.feed->nowHlc()) : QString());
     m_notice->setText(story ? feed::localized(view::incomplete_text(story->complete_until, feed::clockOf(m_context.session->zone())))
                             : QString());
     m_notice->setVisible(!m_notice->text().isEmpty());

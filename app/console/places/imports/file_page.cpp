@@ -310,7 +310,7 @@ void FilePage::showWarning() {
         const auto& missing = m_run.preview()->short_of_money;
         if (!missing.empty()) {
             const auto& first = missing.front();
-            lines << tr("%1 has %2, but this file debits %3. Payments that exceed the funds will be aborted.")
+            lines << tr("%1 has %2, but this file debits %3. Payments that exceed the funds will fail.")
                          .arg(feed::accountText(first.account, *m_context.session),
                               feed::amountText(first.available.minor, first.available.currency),
                               feed::amountText(first.takes.minor, first.takes.currency));
@@ -448,7 +448,7 @@ void FilePage::askToPay() {
     auto* dialog = new widgets::DialogFrame(session.environment(), session.cluster(), tr("Pay %1").arg(m_run.name()), window());
     dialog->setObjectName(QStringLiteral("file.confirm"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addWords(tr("The payments in the preview will be submitted. A committed payment cannot be cancelled."));
+    dialog->addWords(tr("The payments in the preview will be submitted. Once paid, a payment cannot be cancelled."));
     dialog->setActButton(payWords(m_run.doing()));
     // The confirmation applies only to the preview that it was opened for.
     connect(&m_run, &FileRun::changed, dialog, &QDialog::reject);

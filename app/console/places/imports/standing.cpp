@@ -23,7 +23,7 @@ struct StandingLook {
 StandingLook lookOf(Standing standing) {
     switch (standing) {
         case Standing::Refused:
-            return {Glyph::Aborted, PaymentFile::tr("not paid"), PaymentFile::tr("Not paid: rejected or aborted")};
+            return {Glyph::Aborted, PaymentFile::tr("not paid"), PaymentFile::tr("Not paid: rejected or failed")};
         case Standing::Unclear:
             return {Glyph::Undetermined, PaymentFile::tr("unknown"), PaymentFile::tr("Result unknown")};
         case Standing::Suspected:

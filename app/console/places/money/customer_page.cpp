@@ -192,7 +192,7 @@ void CustomerPage::showPayments(const feed::PaymentPages& query, const List& lis
                      : events::other_amounts(payment).empty() ? QString()
                                                               : feed::qs(events::amounts_text(payment))},
             amountCell(pays ? -amount.minor : amount.minor, amount.currency, true),
-            {feed::statusWord(*row, now), widgets::Tone::Text, feed::statusGlyph(*row)}};
+            {feed::statusWord(*row, now), widgets::Tone::Text, feed::statusGlyph(*row, now)}};
         if (!view::is_paid(view::status_of(*row, now))) line.cells[3].tone = widgets::Tone::Muted;
     }
     list.show(std::move(lines), !query.notice().isEmpty() ? query.notice()

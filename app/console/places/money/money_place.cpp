@@ -65,7 +65,7 @@ MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(co
     auto* left = widgets::splitter(Qt::Vertical, "moneyLeft", {makeAccounts(), makeSums()}, {560, 156}, this);
     left->setStretchFactor(0, 1);
     left->setCollapsible(0, false);
-    auto* right = widgets::splitter(Qt::Vertical, "moneyRight", {makeHolds(), makeHistory()}, {340, 376}, this);
+    auto* right = widgets::splitter(Qt::Vertical, "moneyRight", {makeHolds(), makeHistory()}, {368, 388}, this);
     auto* both = widgets::splitter(Qt::Horizontal, "moneySplitter", {left, right}, {812, 556}, this);
     both->setStretchFactor(0, 3);
     both->setStretchFactor(1, 2);

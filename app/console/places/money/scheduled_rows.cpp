@@ -191,7 +191,7 @@ ScheduledRows::Columns ScheduledRows::describe() const {
     const auto remark = [](const Row& row) {
         return row.payment()->recurrence ? feed::seriesText(*row.payment()->recurrence) : qs(row.payment()->refs.file);
     };
-    return {{{"state", tr("state"), 136}, [](const Row& row) { return feed::statusWord(*view::request_row(row), 0); }},
+    return {{{"state", tr("status"), 136}, [](const Row& row) { return feed::statusWord(*view::request_row(row), 0); }},
             {{"reference", tr("reference"), 148, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
             {{"creditor_account", tr("creditor account"), 190, left, Tone::MonoMuted}, account},

@@ -199,7 +199,7 @@ void SettlementActs::repay(const clearing::Standing& standing, base::NodeId bank
 
 void SettlementActs::cap(const clearing::Standing& standing, base::NodeId bank, std::int64_t cap_minor) {
     auto* box = dialog(tr("Cap of %1").arg(title(bank)), "settlementCap");
-    box->addWords(tr("A payment is aborted if it would make %1 owe the other banks more than this amount. Existing debts are not affected. "
+    box->addWords(tr("A payment fails if it would make %1 owe the other banks more than this amount. Existing debts are not affected. "
                      "Enter 0 to allow no further debt, or leave the field empty to remove the cap.")
                       .arg(title(bank)));
     box->setActButton(tr("Set cap"));
@@ -280,7 +280,7 @@ void SettlementActs::settle(const clearing::Standing& standing) {
     const QString holds = feed::amountText(standing.guarantee_minor, standing.currency);
     QCheckBox* cover = nullptr;
     if (lacks.minor > 0) {
-        const QString refused = tr("With this shortfall, the settlement will be aborted and no money will move.");
+        const QString refused = tr("With this shortfall, the settlement will fail and no money will move.");
         if (standing.guarantee_minor >= lacks.minor) {
             cover = new QCheckBox(
                 tr("Cover %1 from the guarantee fund, which holds %2").arg(feed::amountText(lacks.minor, lacks.currency), holds), box);

@@ -90,9 +90,8 @@ void WaitsPane::showEmpty() {
     else if (feed.partly())
         m_empty->setText(feed.notKnown(), {}, theme::Glyph::Undetermined);
     else
-        m_empty->setText(
-            tr("No payment is waiting for a lock."),
-            tr("A payment waits if other payments have the funds that it needs on hold. It is aborted if the wait times out."));
+        m_empty->setText(tr("No payment is waiting for a lock."),
+                         tr("A payment waits if other payments have the funds that it needs on hold. It fails if the wait times out."));
 }
 
 void WaitsPane::showPicture() {

@@ -110,7 +110,7 @@ void CostBox::paintEvent(QPaintEvent*) {
 PaymentHead::PaymentHead(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("paymentHead"));
     setFixedHeight(63);  // and the rule below it
-    m_state = new widgets::StateChip(theme::PaymentState::Active, this);
+    m_state = new widgets::StateChip(this);
     m_fault = new widgets::FaultChip(QString(), this);
     m_cost = new CostBox(this);
     clear();
@@ -131,13 +131,13 @@ void PaymentHead::clear(const QString& why) {
 void PaymentHead::setText(const PaymentHeadText& text) {
     m_empty = false;
     m_text = text;
-    m_state->setState(text.state, text.age);
+    m_state->setStatus(text.state, text.status, text.age);
     m_state->show();
     if (m_right) m_right->show();
     m_fault->setText(tr("triggered ×%1").arg(text.faults));
     m_fault->setVisible(text.faults > 0);
     setAccessibleName(QStringLiteral("%1, %2 %3, %4, %5 %6")
-                          .arg(text.reference, text.amount, text.currency, text.parties, theme::stateWord(text.state), text.age));
+                          .arg(text.reference, text.amount, text.currency, text.parties, text.status, text.age));
     arrange();
     update();
 }

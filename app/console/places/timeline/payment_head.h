@@ -33,6 +33,7 @@ struct PaymentHeadText {
     QString legs;      // "120.00 = 119.40 shop + 0.60 fee"
     QString xid;       // "7f3a..b6d0"
     QString protocol;  // "presumed abort, cooperative termination off"
+    QString status{};  // the word for `state`
 };
 
 class CostBox : public QWidget {

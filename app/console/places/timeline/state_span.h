@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How long a payment has been in the state that its header shows. Its lanes show the same duration. GUI thread (translations).
+// The duration beside a payment's status: its age, as in the lists, or the time since an outcome was forced. GUI thread (translations).
 #pragma once
 #include <QString>
 

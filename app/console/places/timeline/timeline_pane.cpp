@@ -67,7 +67,8 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
         if (const QString why = reasonCodeText(payment->reason_code); !why.isEmpty()) text.legs = text.legs.isEmpty() ? why : QStringLiteral("%1: %2").arg(why, text.legs);
     }
     text.parties = feed::partiesText(tx);
-    text.state = feed::stateOf(tx);
+    text.state = feed::stateOf(tx, nowHlc);
+    text.status = feed::statusWord(tx, nowHlc);
     text.age = stateSpan(tx, nowHlc);
     text.faults = static_cast<int>(faultMarks(model).size());
     text.xid = qs(tx.xid.short_text());

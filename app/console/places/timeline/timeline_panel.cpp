@@ -321,7 +321,7 @@ void TimelinePanel::paintPicture(QPainter& painter, const theme::Tokens& tokens)
     const auto t = m_context.feed->view().find(m_payment->xid());
     QString first = exportName(), second = session->cluster();
     if (model.payment) first += QStringLiteral("   ") + feed::qs(events::amounts_text(*model.payment));
-    if (t) first += QStringLiteral("   ") + feed::partiesText(*t) + QStringLiteral("   ") + feed::stateWord(*t) + (t->open() ? QString() : u' ' + feed::endText(*t, m_context.feed->nowHlc()));
+    if (t) first += QStringLiteral("   ") + feed::partiesText(*t) + QStringLiteral("   ") + feed::statusWord(*t, m_context.feed->nowHlc()) + (t->open() ? QString() : u' ' + feed::endText(*t, m_context.feed->nowHlc()));
     second += tr("   XID %1").arg(feed::qs(m_payment->xid().text()));
     if (model.begin_hlc) {
         const auto offset = feed::offsetMinutes(model.begin_hlc, session->zone());

@@ -46,21 +46,21 @@ FlowPane::FlowPane(const feed::Context& context, QWidget* parent) : QWidget(pare
     m_range->setAccessibleName(tr("Time shown by the charts"));
     m_range->setCurrentIndex(QSettings().value(QStringLiteral("watch/flow"), 0).toInt());
     auto* chart = new QComboBox(this);
-    chart->addItems({tr("Outcomes"), tr("Latency"), tr("In doubt")});
+    chart->addItems({tr("Outcomes"), tr("Latency"), tr("Waiting")});
     chart->setObjectName(QStringLiteral("flowChart"));
     chart->setAccessibleName(tr("Chart"));
     m_head->addRight(chart);
     m_head->addRight(m_range);
     m_throughput = new plots::TimeSeriesPlot(tr("Throughput"), this);
-    m_commit = m_throughput->addSeries({tr("committed"), plots::SeriesInk::Committed, true, false});
-    m_abort = m_throughput->addSeries({tr("aborted"), plots::SeriesInk::Aborted, false, false});
+    m_commit = m_throughput->addSeries({tr("paid"), plots::SeriesInk::Committed, true, false});
+    m_abort = m_throughput->addSeries({tr("failed"), plots::SeriesInk::Aborted, false, false});
     m_rejected = m_throughput->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
     m_latency = new plots::TimeSeriesPlot(tr("Latency"), this);
     m_latency->setDurations(true);
     m_p99 = m_latency->addSeries({tr("p99"), plots::SeriesInk::Muted, false, true});
     m_p50 = m_latency->addSeries({tr("p50"), plots::SeriesInk::Text, false, false});
-    m_abortP50 = m_latency->addSeries({tr("abort"), plots::SeriesInk::Aborted, false, true});
-    m_oldest = new plots::TimeSeriesPlot(tr("Oldest in doubt"), this);
+    m_abortP50 = m_latency->addSeries({tr("failed"), plots::SeriesInk::Aborted, false, true});
+    m_oldest = new plots::TimeSeriesPlot(tr("Longest wait for a decision"), this);
     m_age = m_oldest->addSeries({tr("oldest"), plots::SeriesInk::InDoubt, true, false});
     m_oldest->setScale(plots::Scale::Logarithmic);
     m_oldest->setDurations(true);
@@ -173,16 +173,16 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
     constexpr int roomy = 450;  // narrower charts have room for a unit, and none for more words
     const bool brief = width() < roomy;
     if (series.commitsNow < 0) m_throughput->setBigNumber(QStringLiteral("?"), tr("unknown"));
-    else m_throughput->setBigNumber(rate(series.commitsNow), brief ? tr("per s") : stopped ? tr("commits/s, was %1").arg(rate(series.commitsBefore)) : tr("commits/s"));
+    else m_throughput->setBigNumber(rate(series.commitsNow), brief ? tr("per s") : stopped ? tr("paid/s, was %1").arg(rate(series.commitsBefore)) : tr("paid/s"));
     if (series.p50Now >= 0) {
         const auto [number, unit] = lengthParts(series.p50Now);
-        m_latency->setBigNumber(number, brief ? unit : tr("%1 p50 of commits").arg(unit));
+        m_latency->setBigNumber(number, brief ? unit : tr("%1 p50 of paid payments").arg(unit));
         m_latency->setGapText(0, {});
     } else if (series.lastCommitSecond > 0) {
         m_latency->setBigNumber(tr("none"), tr("since %1", "the last commit; after: none").arg(feed::timeText(series.lastSettledSecond * 1'000'000'000, m_context.session->zone(), brief ? feed::Precision::Minutes : feed::Precision::Seconds)));
-        m_latency->setGapText(static_cast<double>(std::max(series.lastSettledSecond + 1, since.second) * 1000), stopped ? tr("no commits") : QString());
+        m_latency->setGapText(static_cast<double>(std::max(series.lastSettledSecond + 1, since.second) * 1000), stopped ? tr("nothing paid") : QString());
     } else {
-        m_latency->setBigNumber(since.more ? QStringLiteral("?") : tr("none"), since.more ? tr("unknown") : tr("no commits yet"));
+        m_latency->setBigNumber(since.more ? QStringLiteral("?") : tr("none"), since.more ? tr("unknown") : tr("nothing paid yet"));
         m_latency->setGapText(0, {});
     }
     const auto [number, unit] = lengthParts(series.oldestNow);

@@ -80,8 +80,8 @@ QWidget* IncidentsPage::makeDetail() {
     m_impact->setFixedWidth(340);
     column->addLayout(top, 1);
     m_chart = new plots::TimeSeriesPlot(tr("Payments per second"), detail);
-    m_chart->addSeries({tr("committed"), plots::SeriesInk::Committed, true, false});
-    m_chart->addSeries({tr("aborted"), plots::SeriesInk::Aborted, false, false});
+    m_chart->addSeries({tr("paid"), plots::SeriesInk::Committed, true, false});
+    m_chart->addSeries({tr("failed"), plots::SeriesInk::Aborted, false, false});
     m_chart->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
     m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);  // Else the window would scroll to give it its preferred height.
     m_chart->setMinimumHeight(150);
@@ -161,7 +161,7 @@ void IncidentsPage::showChart(const report::Figures& figures) {
     // The range ends within the last bar, which would look like a drop.
     const qsizetype whole = std::max<qsizetype>(times.size() - 1, 0);
     for (std::size_t i = 0; i < rates.size(); ++i) m_chart->setData(static_cast<int>(i), times.first(whole), rates.at(i).first(whole));
-    m_chart->setBigNumber(feed::countText(flow.all.committed), tr("committed in the time shown"));
+    m_chart->setBigNumber(feed::countText(flow.all.committed), tr("paid in the time shown"));
     m_chart->setOffsetMinutes(feed::offsetMinutes(figures.span.until_hlc, m_context.session->zone()));
     m_chart->setWindow(static_cast<double>(figures.span.from_hlc) / 1e6, static_cast<double>(figures.span.until_hlc) / 1e6);
     m_chart->setEndLabel(feed::timeText(figures.span.until_hlc, m_context.session->zone(), feed::Precision::Seconds));
@@ -179,7 +179,7 @@ void IncidentsPage::showTables(const report::Figures& figures) {
     for (const view::Transaction& one : figures.range.first)
         payments << widgets::CellRow{{{feed::referenceText(one)},
                                       {one.payment ? feed::qs(events::amounts_text(*one.payment)) : QString()},
-                                      {feed::localized(summary::state_text(one, {}))}},
+                                      {feed::statusWord(one, m_context.feed->liveHlc())}},
                                      widgets::RowTint::None,
                                      feed::exact(one.xid.text())};
     m_payments.rows->setRows(payments);

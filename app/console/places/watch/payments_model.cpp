@@ -68,6 +68,7 @@ std::vector<base::Xid> byUrgency(const view::View& view, const std::vector<base:
 PaymentsModel::PaymentsModel(const feed::Context& context, QObject* parent)
     : ColumnsModel(parent), m_context(context), m_pages(new feed::PaymentPages(context, this, scope)), m_waits(new feed::LockWaits(context, this)) {
     m_columns = describe();
+    m_pages->listFromFirstEvent();
     connect(context.feed, &feed::Feed::advanced, this, &PaymentsModel::onAdvanced);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] { onAdvanced({}); });
     connect(m_waits, &feed::LockWaits::changed, this, &PaymentsModel::repaint);

@@ -111,7 +111,7 @@ void Pages::showStatus() {
     const feed::Session& session = m_monitor.session();
     const auto& snapshot = m_monitor.snapshot();
     m_band->setEnvironment(session.environment());
-    m_band->setPerson(session.person(), session.roleWord());
+    m_band->setPerson(session.person());
     m_band->setCluster(session.cluster(), snapshot ? feed::counted(snapshot->servers.size(), tr("1 server"), tr("%1 servers")) : QString());
     if (!snapshot) return;
     m_rail->setBadge(QStringLiteral("transactions"), static_cast<qint64>(snapshot->transactions.size()));

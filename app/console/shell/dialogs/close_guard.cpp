@@ -124,7 +124,7 @@ void CloseGuard::askAboutCluster(std::uint64_t payments) {
            "it starts again."));
     if (payments > 0)
         dialog->addWords(tr("%1 until then. Holds and locks stay in place.")
-                             .arg(feed::counted(payments, tr("1 payment stays in doubt"), tr("%1 payments stay in doubt"))));
+                             .arg(feed::counted(payments, tr("1 payment stays stuck"), tr("%1 payments stay stuck"))));
     dialog->setActButton(tr("Stop the cluster"));
     dialog->setMinimumWidth(640);
     auto* keep = widgets::primaryButton(tr("Keep it running in the background"), dialog);

@@ -52,12 +52,11 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
         waiting->deleteLater();
         const QString reference = feed::referenceText(*t), why = feed::localized(view::why_aborted(*t));
         if (!view::may_have_paid(*t))
-            report(why.isEmpty() ? tr("%1 was aborted.").arg(reference) : tr("%1 was aborted: %2.").arg(reference, why),
-                   theme::Glyph::Aborted);
+            report(why.isEmpty() ? tr("%1 failed.").arg(reference) : tr("%1 failed: %2.").arg(reference, why), theme::Glyph::Aborted);
         else if (!view::ended_paid(*t))
             m_notice->offer(tr("%1 is stuck.").arg(reference), theme::Glyph::Blocked, tr("Resolve"), openIn("desk"));
         else if (m_places->current() != QLatin1String("timeline"))  // the timeline shows it already
-            report(tr("%1 was committed.").arg(reference), theme::Glyph::Check);
+            report(tr("%1 was paid.").arg(reference), theme::Glyph::Check);
     };
     constexpr int timeout_ms = 10'000;
     QTimer::singleShot(timeout_ms, waiting, [this, xid, waiting, report] {

@@ -3,10 +3,11 @@
 
 #include <QDateTime>
 #include <algorithm>
+#include <functional>
 
 #include "alerts/rules/built_in.h"
 #include "base/time_zone.h"
-#include "feed/stream/nodes_shown.h"
+#include "feed/actions/traffic.h"
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -15,7 +16,6 @@
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/rail.h"
 #include "ui/widgets/typed_text.h"
-#include "view/fold/causes/reachability.h"
 
 namespace indoubt::console::shell {
 
@@ -24,6 +24,7 @@ using feed::qs;
 ClusterStatus::ClusterStatus(const feed::Context& context, const ClusterConnection& cluster, widgets::EnvironmentBand* band,
                              widgets::AlertBar* noContact, widgets::Rail* rail, PlaceStack* places, QObject* parent)
     : QObject(parent),
+      m_context(context),
       m_feed(*context.feed),
       m_session(*context.session),
       m_cluster(cluster),
@@ -35,6 +36,11 @@ ClusterStatus::ClusterStatus(const feed::Context& context, const ClusterConnecti
     connect(context.feed, &feed::Feed::counted, this, &ClusterStatus::showHealth);
     connect(context.feed, &feed::Feed::timeChanged, this, &ClusterStatus::showHealth);
     connect(context.feed, &feed::Feed::connectionChanged, this, &ClusterStatus::showHealth);
+    connect(context.traffic, &feed::Traffic::changed, this, &ClusterStatus::showActivity);
+    connect(places, &PlaceStack::currentChangedTo, this, &ClusterStatus::showActivity);
+    connect(band, &widgets::EnvironmentBand::liveRequested, context.feed, &feed::Feed::setLive);
+    connect(band, &widgets::EnvironmentBand::pauseToggled, context.feed, &feed::Feed::togglePause);
+    connect(band, &widgets::EnvironmentBand::activityClicked, this, [this] { m_context.navigator->open(QStringLiteral("watch")); });
     connect(&cluster, &ClusterConnection::sharingChanged, this, &ClusterStatus::showEnvironment);
     connect(context.session, &feed::Session::personChanged, this, &ClusterStatus::showEnvironment);
     connect(context.session, &feed::Session::clusterChanged, this, &ClusterStatus::showEnvironment);
@@ -47,21 +53,23 @@ void ClusterStatus::showEnvironment() {
         const QString target = m_cluster.options().remote();
         m_band->setUnknown(tr("NOT CONNECTED"));
         m_band->setCluster(target, {});
-        m_band->setPerson({}, {});
+        m_band->setPerson({});
+        m_band->setTime({});
+        m_band->setActivity({});
         const QString title = target.isEmpty() ? tr("no cluster is open") : tr("not connected to %1").arg(target);
         m_band->window()->setWindowTitle(widgets::titleText(title));
         return;
     }
     const auto& info = m_cluster.host()->info();
-    QString detail = feed::counted(info.nodes.size(), tr("1 node"), tr("%1 nodes"));
-    if (info.shape.protocol.name != "2pc-pa") detail += QStringLiteral(" · ") + qs(info.shape.protocol.name);
-    if (!m_session.faultsAllowed()) detail += QStringLiteral(" · ") + tr("fault injection off");
+    QStringList details;
+    if (info.shape.protocol.name != "2pc-pa") details << qs(info.shape.protocol.name);
+    if (!m_session.faultsAllowed()) details << tr("fault injection off");
     if (base::business_offset(QDateTime::currentSecsSinceEpoch()) != QDateTime::currentDateTime().offsetFromUtc())
-        detail += QStringLiteral(" · ") + tr("dates in %1").arg(qs(info.time_zone));
+        details << tr("dates in %1").arg(qs(info.time_zone));
     if (const rpcs::Sharing& sharing = m_cluster.sharing(); sharing.problem.empty() && !sharing.address.empty())
-        detail += QStringLiteral(" · ") + tr("shared at %1").arg(qs(sharing.address));
-    m_band->setCluster(m_session.cluster(), detail);
-    m_band->setPerson(m_session.person(), m_session.roleWord());
+        details << tr("shared at %1").arg(qs(sharing.address));
+    m_band->setCluster(m_session.cluster(), details.join(QStringLiteral(" · ")));
+    m_band->setPerson(m_session.person());
     showHealth();
 }
 
@@ -72,65 +80,60 @@ void ClusterStatus::nameWindows() {
     m_places->setTitleTail(tail);
 }
 
-// "all 4 nodes up", or for a time in the past "12:04:31: A down".
-QString ClusterStatus::answersText() const {
-    const auto nodes = feed::nodesShown(m_feed);
-    const bool live = m_cluster.live(), past = m_feed.isPast();
-    if (live && m_feed.partly()) return tr("loading");
-    if (!live || nodes.empty()) return {};
-    if (!past && !m_feed.connected()) return tr("disconnected");
-    if (!past && m_feed.behind()) return tr("this view is %1 s behind the cluster").arg(m_feed.lagNs() / 1'000'000'000);
-    QStringList silent;
-    bool down = true;  // all of them are known to be; otherwise the common fact is that they do not respond
-    bool unreachable = true;
-    for (const auto node : feed::silentNodes(m_feed)) {
-        unreachable = unreachable && view::is_unreachable(m_feed.view(), node);
-        silent << qs(node.name());
-        down = down && std::ranges::any_of(nodes, [&](const auto& row) { return row.node == node && row.state == view::NodeState::down; });
+void ClusterStatus::showTime() {
+    if (!m_cluster.live()) return m_band->setTime({});
+    if (m_feed.isPast()) return m_band->setTime({tr("Back to live"), {}, theme::Glyph::StepLast, !m_feed.plays()});
+    if (!m_feed.connected()) return m_band->setTime({tr("Disconnected"), {}, theme::Glyph::Undetermined});
+    if (m_feed.reading()) return m_band->setTime({tr("Loading"), {}, theme::Glyph::Clock});
+    if (m_feed.behind())
+        return m_band->setTime(
+            {tr("%1 s behind").arg(m_feed.lagNs() / 1'000'000'000), tr("This view is behind the cluster."), theme::Glyph::Clock});
+    const std::string& trace = m_cluster.host()->info().trace;
+    QStringList facts{trace == "all" ? tr("full tracing") : trace == "off" ? tr("tracing off") : tr("traces sampled")};
+    if (const auto gaps = m_feed.newest().gaps()) facts << feed::counted(gaps, tr("1 event missing"), tr("%1 events missing"));
+    if (m_feed.indexing())
+        facts << tr("history loaded up to %1")
+                     .arg(feed::momentText(m_feed.span().indexed_hlc, m_feed.nowHlc(), m_session.zone(), feed::Precision::Minutes));
+    m_band->setTime({tr("Live"), feed::listed(facts)});
+}
+
+// The summary of Watch's banner, for the other places. Empty: nothing is wrong.
+QString ClusterStatus::summary(const std::vector<view::Cause>& worstFirst) const {
+    if (worstFirst.empty()) return {};
+    const QString title = feed::headOf(m_feed.view(), worstFirst.front(), m_feed.nowHlc(), m_session).title;
+    return worstFirst.size() == 1 ? title : tr("%1, and %2 more").arg(title).arg(worstFirst.size() - 1);
+}
+
+// Watch shows all of this itself. Problems and faults are those of the time shown.
+void ClusterStatus::showActivity() {
+    widgets::EnvironmentBand::Activity activity;
+    if (!m_cluster.live() || m_places->current() == QLatin1String("watch")) return m_band->setActivity(activity);
+    if (const int rate = m_context.traffic->rate()) activity.traffic = tr("Traffic %1/s").arg(rate);
+    if (!m_feed.partly() && (m_feed.isPast() || (m_feed.actable() && !m_feed.behind()))) {
+        if (const auto armed = std::ranges::count(m_feed.view().faults(), true, &view::FaultRow::active))
+            activity.faults = feed::counted(static_cast<std::uint64_t>(armed), tr("1 fault"), tr("%1 faults"));
+        auto causes = m_feed.isPast() ? m_feed.causes() : m_feed.newestCauses();
+        std::erase_if(causes, [](const view::Cause& cause) { return cause.over(); });
+        std::ranges::stable_sort(causes, std::greater(), [](const view::Cause& cause) { return rules::severity_of(cause); });
+        activity.problem = summary(causes);
+        constexpr std::size_t listed_most = 8;
+        QStringList titles;
+        for (std::size_t i = 0; i < std::min(causes.size(), listed_most); ++i)
+            titles << feed::headOf(m_feed.view(), causes[i], m_feed.nowHlc(), m_session).title;
+        activity.allProblems = titles.join(u'\n');
     }
-    const QString names = feed::listed(silent);
-    if (!past) {
-        if (silent.isEmpty()) return nodes.size() == 1 ? tr("node up") : tr("all %1 nodes up").arg(nodes.size());
-        if (unreachable) return tr("%1 unreachable").arg(names);
-        if (down) return silent.size() == 1 ? tr("%1 is down").arg(names) : tr("%1 are down").arg(names);
-        return silent.size() == 1 ? tr("%1 is not responding").arg(names) : tr("%1 are not responding").arg(names);
-    }
-    const QString at = feed::timeText(m_feed.nowHlc(), m_session.zone(), feed::Precision::Seconds);
-    const bool reported = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.state != view::NodeState::unknown; });
-    if (!reported) return tr("%1: reconstructed from the logs").arg(at);
-    if (silent.isEmpty()) return nodes.size() == 1 ? tr("%1: node up").arg(at) : tr("%1: all %2 nodes up").arg(at).arg(nodes.size());
-    return (down ? tr("%1: %2 down", "a time, then nodes") : tr("%1: %2 not responding", "a time, then nodes")).arg(at, names);
+    m_band->setActivity(activity);
 }
 
 void ClusterStatus::showHealth() {
     const bool current = m_cluster.live() && m_feed.actable() && !m_feed.partly() && !m_feed.behind();
-    auto causes = current ? m_feed.newestCauses() : std::vector<view::Cause>();
-    std::erase_if(causes, [](const view::Cause& cause) { return cause.over(); });
-    const auto worst = std::ranges::max_element(causes, {}, [](const view::Cause& cause) { return rules::severity_of(cause); });
-    // Nodes that are up say nothing about a cut link, a slow disk or etcd.
-    const bool hidden = worst != causes.end() && feed::silentNodes(m_feed).empty();
-    m_band->setNotice(hidden ? feed::headOf(m_feed.newest(), *worst, m_feed.liveHlc(), m_session).title : answersText(), !causes.empty());
-    m_rail->setBadge(QStringLiteral("watch"), std::ssize(causes));
-    const bool live = m_cluster.live(), attached = live && !m_cluster.closing();
+    const auto causes = current ? m_feed.newestCauses() : std::vector<view::Cause>();
+    m_rail->setBadge(QStringLiteral("watch"), std::ranges::count_if(causes, [](const view::Cause& cause) { return !cause.over(); }));
+    showTime();
+    showActivity();
+    const bool attached = m_cluster.live() && !m_cluster.closing();
     if (attached) nameWindows();
     const bool lost = attached && m_feed.outOfTouch();
-    const auto nodes = feed::nodesShown(m_feed);
-    const auto silent = feed::silentNodes(m_feed);
-    const auto isKnown = [](const view::NodeRow& node) { return node.state != view::NodeState::unknown; };
-    const auto answers = [&](const view::NodeRow& node) {
-        return isKnown(node) && !std::binary_search(silent.begin(), silent.end(), node.node);
-    };
-    const auto all = std::ssize(nodes), up = std::count_if(nodes.begin(), nodes.end(), answers);
-    const bool unknown = (lost && !m_feed.isPast()) || m_feed.partly() || std::none_of(nodes.begin(), nodes.end(), isKnown);
-    // Without contact the number of running nodes is shown as unknown, not as its last value.
-    m_rail->setFooter(!live                         ? QString()
-                      : lost || !m_feed.connected() ? tr("offline")
-                      : m_feed.isPast()             ? tr("paused")
-                      : m_feed.reading()            ? tr("loading")
-                                                    : tr("live"),
-                      !live || all == 0 ? QString()
-                      : unknown         ? tr("? of %1 up").arg(all)
-                                        : tr("%1 of %2 up").arg(up).arg(all));
     if (lost) {
         const QString at = feed::timeText(m_feed.liveHlc(), m_session.zone(), feed::Precision::Seconds);
         if (m_feed.rejectedCount())

@@ -18,8 +18,11 @@ class ClusterStatus : public QObject {
 
   private:
     void nameWindows();
-    QString answersText() const;
+    void showTime();
+    void showActivity();
+    QString summary(const std::vector<view::Cause>& worstFirst) const;
 
+    feed::Context m_context;
     const feed::Feed& m_feed;
     const feed::Session& m_session;
     const ClusterConnection& m_cluster;

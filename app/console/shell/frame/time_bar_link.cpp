@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/frame/time_bar_link.h"
 
+#include <QEvent>
 #include <QMenu>
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <utility>
 #include <vector>
 
-#include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "ui/theme/fonts.h"
 #include "ui/widgets/time_bar.h"
 #include "ui/widgets/typed_text.h"
 
@@ -73,6 +71,7 @@ TimeBarLink::TimeBarLink(const feed::Context& context, widgets::TimeBar* bar, QO
     connect(bar, &widgets::TimeBar::rangeRequested, this, &TimeBarLink::offerRanges);
     connect(bar, &widgets::TimeBar::zoomed, this, &TimeBarLink::zoom);
     connect(feed, &feed::Feed::timeChanged, this, [this] {
+        emit neededChanged();
         redraw();
         tick();
         followSteps();
@@ -88,14 +87,17 @@ TimeBarLink::TimeBarLink(const feed::Context& context, widgets::TimeBar* bar, QO
     m_tick.setInterval(100);
     connect(&m_tick, &QTimer::timeout, this, &TimeBarLink::tick);
     connect(feed, &feed::Feed::idleChanged, this, [this, feed] { m_tick.setInterval(feed->idle() ? 1000 : 100); });
-    m_tick.start();
-    redraw();
-    tick();
+    bar->installEventFilter(this);
 }
 
-void TimeBarLink::setTrace(const QString& trace) {
-    m_trace = trace;
+bool TimeBarLink::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Hide) m_tick.stop();
+    if (event->type() != QEvent::Show) return false;
+    m_tick.start();
+    m_from = 0;
+    redraw();
     tick();
+    return false;
 }
 
 void TimeBarLink::step(int by) {
@@ -163,6 +165,7 @@ void TimeBarLink::zoom(int direction) {
 void TimeBarLink::showSpan(std::int64_t fromHlc, std::int64_t untilHlc) {
     m_spanFrom = fromHlc;
     m_spanUntil = untilHlc;
+    emit neededChanged();
     const std::int64_t back = m_context.feed->liveHlc() - fromHlc;
     if (m_minutes != 0 && back > m_minutes * minute_ns) {
         const auto enough = std::find_if(std::begin(ranges), std::end(ranges), [&](int minutes) { return minutes == 0 || minutes * minute_ns >= back; });
@@ -177,6 +180,7 @@ void TimeBarLink::showSpan(std::int64_t fromHlc, std::int64_t untilHlc) {
 void TimeBarLink::endSpan() {
     m_spanFrom = m_spanUntil = 0;
     m_bar->clearSpan();
+    emit neededChanged();
     if (m_minutesBefore) setRange(*m_minutesBefore);
 }
 
@@ -185,6 +189,7 @@ void TimeBarLink::drawSpan() {
 }
 
 void TimeBarLink::redraw() {
+    if (m_bar->isHidden()) return;
     chooseRange();
     m_bar->setRange(rangeText(m_minutes));
     drawActivity();
@@ -274,7 +279,7 @@ void TimeBarLink::drawTicks() {
 }
 
 // What is on its way, or may be missing, is said where the time stands; nothing moves for it.
-QString TimeBarLink::pastLag() const {
+QString TimeBarLink::pastRemark() const {
     const auto& feed = *m_context.feed;
     if (feed.loading()) return tr("loading from disk");
     if (!feed.isFar()) return feed::counted(feed.newEvents(), tr("+1 new event"), tr("+%1 new events"));
@@ -283,62 +288,21 @@ QString TimeBarLink::pastLag() const {
     return tr("from disk: %1 to %2").arg(feed::timeText(feed.stretch().fromHlc, zone, feed::Precision::Seconds), feed::timeText(feed.stretch().untilHlc, zone, feed::Precision::Seconds));
 }
 
-// A node that stands still is no further than its last event, however quick the others are. There is room for two times.
-QString TimeBarLink::behindOthers() const {
-    const auto& feed = *m_context.feed;
-    const auto zone = m_context.session->zone();
-    std::map<std::int64_t, QStringList> stopped;  // by the second
-    for (const auto& node : feed.newest().nodes()) {
-        if (node.state == view::NodeState::unreachable) stopped[node.since_hlc / s_ns] << feed::qs(node.node.name());
-        if ((node.state != view::NodeState::down && node.state != view::NodeState::suspended) || !node.last_hlc) continue;
-        stopped[node.last_hlc / s_ns] << feed::qs(node.node.name());
-    }
-    if (stopped.empty()) return {};
-    QStringList names, times;
-    for (const auto& [second, nodes] : stopped) {
-        names << feed::listed(nodes);
-        times << feed::timeText(second * s_ns, zone, feed::Precision::Seconds);
-    }
-    const QString all = feed::listed(names), &time = times.first();
-    std::size_t count = 0;
-    for (const auto& [second, nodes] : stopped) count += static_cast<std::size_t>(nodes.size());
-    QString text;
-    if (times.size() == 2) text = tr("%1 as of %2; %3 as of %4", "nodes, time, nodes, time").arg(names[0], times[0], names[1], times[1]);
-    else if (times.size() > 2) text = tr("%1 as of %2 or later").arg(all, time);
-    else if (count == feed.newest().nodes().size()) text = tr("%1 as of %2").arg(all, time);
-    else text = tr("%1 as of %2, others lag %3 s").arg(all, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
-    constexpr int room = 214;  // what the time bar has for this text
-    if (count == 1 || theme::tabularWidth(theme::font(theme::TextRole::Small), text) <= room) return text;
-    return tr("%1 nodes as of %2 or later").arg(count).arg(time);
-}
-
 void TimeBarLink::tick() {
+    if (m_bar->isHidden()) return;
     const auto& feed = *m_context.feed;
+    m_bar->setPaused(feed.isPast() && !feed.plays());
+    if (feed.isLive()) {
+        m_bar->setLive();
+        return m_bar->setHead(1.0);
+    }
     const auto zone = m_context.session->zone();
     const std::int64_t now = feed.nowHlc();
-    if (feed.isLive()) {
-        if (feed.connected()) m_bar->setLive();
-        else m_bar->setNoContact();
-        m_bar->setPaused(false);
-        m_bar->setHead(1.0);
-        const QString behind = tr("%1 s behind").arg(QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
-        const QString gaps = feed.indexing() ? tr("history loaded up to %1").arg(feed::momentText(feed.span().indexed_hlc, now, zone, feed::Precision::Minutes))
-                             : feed.newest().gaps() ? feed::counted(feed.newest().gaps(), tr("1 event missing"), tr("%1 events missing"))
-                             : m_trace == QLatin1String("all") ? tr("full tracing")
-                             : m_trace == QLatin1String("off") ? tr("tracing off")
-                                                               : tr("traces sampled");
-        const QString silent = behindOthers();
-        if (feed.connected() && !silent.isEmpty()) m_bar->setLag(silent);
-        else if (feed.connected()) m_bar->setLag(tr("%1, %2").arg(behind, gaps));
-        else m_bar->setLag(feed.newest().last_hlc() == 0 ? tr("No data yet") : tr("As of %1").arg(feed::timeText(feed.liveHlc(), zone, feed::Precision::Seconds)), true);
-    } else {
-        m_bar->setPast(feed::momentText(now, feed.liveHlc(), zone, feed::Precision::Milliseconds));
-        m_bar->setPaused(!feed.plays());
-        m_bar->setHead(std::clamp(static_cast<double>(now - m_from) / static_cast<double>(std::max<std::int64_t>(m_to - m_from, 1)), 0.0, 1.0));
-        m_bar->setLag(pastLag(), true);
-    }
+    m_bar->setPast(feed::momentText(now, feed.liveHlc(), zone, feed::Precision::Milliseconds));
+    m_bar->setHead(std::clamp(static_cast<double>(now - m_from) / static_cast<double>(std::max<std::int64_t>(m_to - m_from, 1)), 0.0, 1.0));
+    m_bar->setRemark(pastRemark());
     const QString time = feed::timeText(now, zone);  // beside its day there is no room for thousandths
-    m_bar->setTime(feed.idle() || time.contains(u',') ? feed::timeText(now, zone, feed::Precision::Seconds) : time, feed::zoneText(now, zone));
+    m_bar->setTime(time.contains(u',') ? feed::timeText(now, zone, feed::Precision::Seconds) : time, feed::zoneText(now, zone));
 }
 
 void TimeBarLink::scrub(double fraction) {

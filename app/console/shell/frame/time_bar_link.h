@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Ties the time bar to the feed: what happened when, where the console stands, how far behind it is; and back: pause, step,
+// Ties the time bar to the feed: what happened when, where the console stands; and back: pause, step,
 // scrub, live. The bar spans what somebody chose, up to all of the history that the cluster has on disk.
 #pragma once
 #include <QObject>
@@ -16,7 +16,8 @@ class TimeBarLink : public QObject {
     Q_OBJECT
   public:
     TimeBarLink(const feed::Context& context, widgets::TimeBar* bar, QObject* parent);
-    void setTrace(const QString& trace);   // "off", "sampled", "all"
+    // The view is paused or in the past, or a report has a time range to drag. A hidden bar is not updated.
+    bool needed() const { return m_context.feed->isPast() || m_spanFrom != 0; }
     // Step by one event, or by the selected payment's own events when `ofPayment`.
     void step(int by);
     // So many minutes up to now; 0: the whole history.
@@ -29,10 +30,14 @@ class TimeBarLink : public QObject {
 
   signals:
     void spanChosen(std::int64_t fromHlc, std::int64_t untilHlc);
+    void neededChanged();
+
+  protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
     void redraw();       // activity, marks, ticks: once a second and on jumps
-    void tick();         // head, clock, lag: ten times a second
+    void tick();         // head, time, remark: ten times a second
     void scrub(double fraction);
     void chooseRange();
     void offerRanges(QPoint at);
@@ -41,8 +46,7 @@ class TimeBarLink : public QObject {
     void drawMarks();
     void drawTicks();
     void drawSpan();
-    QString pastLag() const;
-    QString behindOthers() const;  // "T, C as of 12:04:31, others 0.1 s"; empty: no node is
+    QString pastRemark() const;
     void followSteps();
     double fraction(std::int64_t hlc) const { return static_cast<double>(hlc - m_from) / static_cast<double>(m_to - m_from); }
     feed::Context m_context;
@@ -52,7 +56,6 @@ class TimeBarLink : public QObject {
     std::optional<int> m_minutesBefore;  // a span that did not fit has changed it
     std::int64_t m_from = 0, m_to = 1;   // shown range, hlc
     std::int64_t m_spanFrom = 0, m_spanUntil = 0;  // 0: there is none
-    QString m_trace;
     events::EventRef m_stepped;          // chosen by the last step
 };
 

@@ -31,7 +31,7 @@ QString glyphWord(Glyph glyph) {
         {Glyph::HeldBack, QT_TRANSLATE_NOOP("Glyph", "held")},
         {Glyph::Lock, QT_TRANSLATE_NOOP("Glyph", "lock")},
         {Glyph::Lost, QT_TRANSLATE_NOOP("Glyph", "lost")},
-        {Glyph::Undetermined, QT_TRANSLATE_NOOP("Glyph", "undetermined")},
+        {Glyph::Undetermined, QT_TRANSLATE_NOOP("Glyph", "unknown")},
         {Glyph::FaultTag, QT_TRANSLATE_NOOP("Glyph", "injected fault")},
         {Glyph::Check, QT_TRANSLATE_NOOP("Glyph", "done")},
         {Glyph::Bell, QT_TRANSLATE_NOOP("Glyph", "watched")},

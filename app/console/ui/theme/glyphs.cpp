@@ -321,8 +321,6 @@ Glyph stateGlyph(PaymentState state) {
 }
 static_assert(static_cast<int>(Glyph::Damage) - static_cast<int>(Glyph::Active) == static_cast<int>(PaymentState::Damage));
 
-QString stateWord(PaymentState state) { return glyphWord(stateGlyph(state)); }
-
 bool isVerdict(PaymentState state) { return state == PaymentState::Committed || state == PaymentState::Aborted; }
 
 QString plateLetters(const QString& id) {

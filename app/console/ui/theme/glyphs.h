@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every sign of the console, painted as paths: states, votes, marks and icons in a 16 px box, rail icons in a 20 px box.
-// A sign scales to the box it is given. A state is never shown by its sign alone: use `stateWord` beside it.
+// A sign scales to the box it is given. A state is never shown by its sign alone: write its word beside it.
 #pragma once
 #include <QIcon>
 #include <QRectF>
@@ -38,7 +38,6 @@ QIcon glyphIcon(Glyph glyph);
 void paintIcon(QPainter& painter, const QIcon& icon, const QRectF& box, const Tokens& tokens, bool enabled = true);
 
 Glyph stateGlyph(PaymentState state);
-QString stateWord(PaymentState state);       // translated: "in doubt"
 QString glyphWord(Glyph glyph);              // accessible name of any sign
 bool isVerdict(PaymentState state);          // settled for good: committed, aborted
 

@@ -83,12 +83,11 @@ void Chip::paintEvent(QPaintEvent*) {
     theme::drawTabular(p, QRectF(x, box.top(), box.width() - x, box.height()), Qt::AlignVCenter | Qt::AlignLeft, m_tail);
 }
 
-StateChip::StateChip(theme::PaymentState state, QWidget* parent)
-    : Chip(theme::stateWord(state), theme::stateGlyph(state), parent), m_state(state) {}
+StateChip::StateChip(QWidget* parent) : Chip({}, theme::Glyph::Active, parent) {}
 
-void StateChip::setState(theme::PaymentState state, const QString& tail) {
+void StateChip::setStatus(theme::PaymentState state, const QString& word, const QString& tail) {
     m_state = state;
-    setText(theme::stateWord(state));
+    setText(word);
     setGlyph(theme::stateGlyph(state));
     setTail(tail);
 }

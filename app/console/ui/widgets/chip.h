@@ -34,8 +34,8 @@ class Chip : public QAbstractButton {
 class StateChip : public Chip {
     Q_OBJECT
   public:
-    explicit StateChip(theme::PaymentState state = theme::PaymentState::Active, QWidget* parent = nullptr);
-    void setState(theme::PaymentState state, const QString& tail = {});
+    explicit StateChip(QWidget* parent = nullptr);
+    void setStatus(theme::PaymentState state, const QString& word, const QString& tail = {});
     theme::PaymentState state() const { return m_state; }
 
   protected:
@@ -43,7 +43,7 @@ class StateChip : public Chip {
     bool strongText() const override { return true; }
 
   private:
-    theme::PaymentState m_state;
+    theme::PaymentState m_state = theme::PaymentState::Active;
 };
 
 // FAULT | text in the dashed frame.

@@ -191,11 +191,10 @@ void StateDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyle
     }
     const auto value = static_cast<theme::PaymentState>(state.toInt());
     theme::stampGlyph(painter, theme::stateGlyph(value), QRect(cell.left(), cell.center().y() - 7, 16, 16), tokens);
-    const QString shown = index.data(Qt::DisplayRole).toString();
+    const QString word = index.data(Qt::DisplayRole).toString();
     painter.setFont(toneFont(Tone::Text));
     painter.setPen(tokens.text);
     const QRect box = cell.adjusted(22, 0, 0, 0);
-    const QString word = shown.isEmpty() ? theme::stateWord(value) : shown;
     if (const qreal missing = theme::tabularWidth(painter.font(), word) - box.width(); missing > 0) needRoom(index, missing);
     theme::drawTabular(painter, box, Qt::AlignLeft | Qt::AlignVCenter, theme::elidedTabular(painter.font(), word, box.width() + 1));
 }

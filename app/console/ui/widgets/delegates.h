@@ -33,7 +33,7 @@ class RowDelegate : public QStyledItemDelegate {
     Qt::TextElideMode m_elide = Qt::ElideRight;
 };
 
-// Sign + word by StateRole (word and sign from the state) or GlyphRole + DisplayRole.
+// The sign of StateRole or GlyphRole, and the word of DisplayRole.
 class StateDelegate : public RowDelegate {
     Q_OBJECT
   public:

@@ -7,13 +7,14 @@
 #include <QPainter>
 #include <QPainterPath>
 #include <QPushButton>
-#include <climits>
+#include <algorithm>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/chip.h"
 #include "ui/widgets/labels.h"
 
 namespace indoubt::console::widgets {
@@ -72,8 +73,6 @@ class SearchButton : public QAbstractButton {
 
 namespace {
 
-constexpr int narrow_band = 900;  // below it the search and the role make room for who does not answer
-
 QFont plateFont() {
     QFont f = theme::font(TextRole::Caps);
     f.setPixelSize(12);
@@ -90,17 +89,16 @@ int platePainted(QPainter& p, const QRect& area, const QString& word, const QCol
     return plate;
 }
 
-// Name strong, role after it, chevron when there is a menu; on the band's own colours.
+// The name, and a chevron if there is a menu, in the colours of the band.
 class PersonButton : public QPushButton {
   public:
     explicit PersonButton(EnvironmentBand* band) : QPushButton(band), m_band(band) {
         setObjectName(QStringLiteral("band.person"));
         theme::setButtonKind(this, theme::ButtonKind::Quiet);
     }
-    QString name, role;
+    QString name;
     QSize sizeHint() const override {
-        const QFontMetrics strong(theme::font(TextRole::Strong)), plain(theme::font(TextRole::Body));
-        return {strong.horizontalAdvance(name) + plain.horizontalAdvance(roleText()) + (menu() != nullptr ? 22 : 4) + 8, 24};
+        return {QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(name) + (menu() != nullptr ? 22 : 4) + 8, 24};
     }
 
   protected:
@@ -111,19 +109,56 @@ class PersonButton : public QPushButton {
         p.setFont(theme::font(TextRole::Strong));
         const QRect area = rect().adjusted(4, 0, -4, 0);
         p.drawText(area, Qt::AlignVCenter | Qt::AlignLeft, name);
-        const int x = QFontMetrics(p.font()).horizontalAdvance(name);
-        p.setFont(theme::font(TextRole::Body));
-        p.setPen(band.muted);
-        p.drawText(area.adjusted(x, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, roleText());
         if (menu() != nullptr)
             theme::paintGlyph(p, theme::Glyph::ChevronDown, QRectF(width() - 20, height() / 2.0 - 7.5, 16, 16), theme::tokensOf(this),
                               band.text);
     }
 
   private:
-    QString roleText() const { return role.isEmpty() || m_band->width() < narrow_band ? QString() : QStringLiteral(" (%1)").arg(role); }
     EnvironmentBand* m_band;
 };
+
+class ProblemButton : public QPushButton {
+  public:
+    explicit ProblemButton(QWidget* band) : QPushButton(band) {
+        setObjectName(QStringLiteral("band.problem"));
+        setFocusPolicy(Qt::TabFocus);
+    }
+    QSize sizeHint() const override { return {QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(accessibleName()) + 18, 24}; }
+
+  protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        const theme::Tokens& t = theme::tokensOf(this);
+        p.setRenderHint(QPainter::Antialiasing);
+        p.setPen(Qt::NoPen);
+        p.setBrush(t.blocked);
+        p.drawRoundedRect(rect(), theme::grid::radius, theme::grid::radius);
+        p.setFont(theme::font(TextRole::Strong));
+        p.setPen(t.surface);
+        p.drawText(rect(), Qt::AlignCenter, p.fontMetrics().elidedText(accessibleName(), Qt::ElideRight, width() - 12));
+    }
+};
+
+Chip* activityChip(EnvironmentBand* band, const char* name, theme::Glyph glyph) {
+    auto* chip = new Chip({}, glyph, band);
+    chip->setObjectName(QLatin1String(name));
+    chip->setPressable(true);
+    chip->setToolTip(EnvironmentBand::tr("Show in Watch"));
+    chip->hide();
+    QObject::connect(chip, &QAbstractButton::clicked, band, &EnvironmentBand::activityClicked);
+    return chip;
+}
+
+QPushButton* timeButton(EnvironmentBand* band, const char* name) {
+    auto* button = new QPushButton(band);
+    button->setObjectName(QLatin1String(name));
+    button->setIconSize({16, 16});
+    button->setFocusPolicy(Qt::TabFocus);
+    theme::setCompact(button);
+    button->hide();
+    return button;
+}
 
 class BellButton : public QPushButton {
   public:
@@ -158,7 +193,16 @@ void stripes(QPainter& p, const QRectF& box, const QColor& colour) {
 
 }  // namespace
 
-EnvironmentBand::EnvironmentBand(QWidget* parent) : QWidget(parent), m_search(new SearchButton(this)), m_notifications(new BellButton(this)), m_person(new PersonButton(this)) {
+EnvironmentBand::EnvironmentBand(QWidget* parent)
+    : QWidget(parent),
+      m_traffic(activityChip(this, "band.traffic", theme::Glyph::Play)),
+      m_faults(activityChip(this, "band.faults", theme::Glyph::FaultTag)),
+      m_search(new SearchButton(this)),
+      m_problem(new ProblemButton(this)),
+      m_live(timeButton(this, "band.live")),
+      m_pause(timeButton(this, "band.pause")),
+      m_notifications(new BellButton(this)),
+      m_person(new PersonButton(this)) {
     setFixedHeight(theme::grid::band);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(m_search, &QAbstractButton::clicked, this, [this] { emit searchRequested({}); });
@@ -166,12 +210,17 @@ EnvironmentBand::EnvironmentBand(QWidget* parent) : QWidget(parent), m_search(ne
     connect(m_notifications, &QAbstractButton::clicked, this, &EnvironmentBand::notificationsRequested);
     m_notifications->setAccessibleName(tr("Notifications, including dismissed ones"));
     m_notifications->setToolTip(m_notifications->accessibleName());
+    connect(m_problem, &QAbstractButton::clicked, this, &EnvironmentBand::activityClicked);
+    connect(m_live, &QAbstractButton::clicked, this, &EnvironmentBand::liveRequested);
+    connect(m_pause, &QAbstractButton::clicked, this, &EnvironmentBand::pauseToggled);
+    m_problem->hide();
     m_notifications->hide();
     m_person->hide();
 }
 
 void EnvironmentBand::setNotificationsVisible(bool visible) {
     m_notifications->setVisible(visible);
+    place();
     update();
 }
 
@@ -217,21 +266,41 @@ void EnvironmentBand::setCluster(const QString& name, const QString& detail) {
     m_cluster = name;
     m_detail = detail;
     nameIt();
+    place();
     update();
 }
 
-void EnvironmentBand::setNotice(const QString& text, bool alarm) {
-    m_alarm = alarm;
-    m_notice = text;
-    setAccessibleDescription(text);
+void EnvironmentBand::setActivity(const Activity& activity) {
+    if (activity == m_activity) return;
+    m_activity = activity;
+    for (const auto& [chip, text] : {std::pair{m_traffic, activity.traffic}, {m_faults, activity.faults}}) {
+        chip->setText(text);
+        chip->setAccessibleName(text);
+    }
+    m_problem->setAccessibleName(activity.problem);
+    m_problem->setToolTip(activity.allProblems);
+    setAccessibleDescription(activity.problem);
+    place();
     update();
 }
 
-void EnvironmentBand::setPerson(const QString& name, const QString& role) {
+void EnvironmentBand::setTime(const Time& time) {
+    if (time == m_time) return;
+    m_time = time;
+    m_live->setText(time.word);
+    m_live->setIcon(theme::glyphIcon(time.glyph));
+    m_live->setToolTip(time.toolTip);
+    m_pause->setIcon(theme::glyphIcon(time.paused ? theme::Glyph::Play : theme::Glyph::Pause));
+    m_pause->setAccessibleName(time.paused ? tr("Resume") : tr("Pause view"));
+    m_pause->setToolTip(time.paused ? tr("Resume (F8)") : tr("Pause the view, or go back in time (F8)"));
+    for (QPushButton* button : {m_live, m_pause}) button->setVisible(!time.word.isEmpty());
+    place();
+}
+
+void EnvironmentBand::setPerson(const QString& name) {
     auto* person = static_cast<PersonButton*>(m_person);
     person->name = name;
-    person->role = role;
-    person->setAccessibleName(tr("User: %1, %2").arg(name, role));
+    person->setAccessibleName(tr("User: %1").arg(name));
     person->setVisible(!name.isEmpty());
     place();
     update();
@@ -253,14 +322,41 @@ QSize EnvironmentBand::sizeHint() const { return {853, theme::grid::band}; }
 // A drill keeps its striped end free of words.
 int EnvironmentBand::rightInset() const { return m_environment == Environment::Drill && m_unknown.isEmpty() ? 104 : 8; }
 
+// The search field is centred while there is room. It shrinks first, then the problem does, and then traffic and faults are left out.
 void EnvironmentBand::place() {
-    const bool narrow = this->width() < narrow_band;
-    const int width = narrow ? 200 : std::clamp(this->width() * 440 / 1440, 200, 560);
-    const int x = std::min((this->width() - width) / 2, narrow ? 232 : INT_MAX);
-    m_search->setGeometry(x, 4, width, 24);
-    const int person = m_person->sizeHint().width();
-    m_person->setGeometry(this->width() - person - rightInset(), 4, person, 24);
-    m_notifications->setGeometry(m_person->x() - 28, 4, 24, 24);
+    constexpr int gap = 8, searchLeast = 150, problemLeast = 110, problemMost = 380;
+    int right = width() - rightInset();
+    const auto putRight = [&right](QWidget* part, int partWidth, int before) {
+        if (part->isHidden()) return;
+        part->setGeometry(right - partWidth, 4, partWidth, 24);
+        right -= partWidth + before;
+    };
+    putRight(m_person, m_person->sizeHint().width(), 4);
+    putRight(m_notifications, 24, 4);
+    right -= 4;
+    putRight(m_pause, 24, 2);
+    putRight(m_live, m_live->sizeHint().width(), gap);
+
+    const int plate = QFontMetrics(plateFont()).horizontalAdvance(m_unknown.isEmpty() ? environmentWord(m_environment) : m_unknown) + 26;
+    const int problem = m_activity.problem.isEmpty() ? 0 : std::min(m_problem->sizeHint().width(), problemMost) + gap;
+    const int needed = searchLeast + std::min(problem, problemLeast);
+    const int name = std::min(QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(m_cluster), 200);
+    int left = std::max(std::min(plate + 20 + name + 12, right - needed), plate + 80);
+    for (Chip* chip : {m_faults, m_traffic}) {
+        const int room = chip->sizeHint().width() + gap;
+        chip->setVisible(!chip->text().isEmpty() && left + room + needed <= right);
+        if (!chip->isHidden()) left += room;
+    }
+    const int usual = std::clamp(width() * 440 / 1440, 200, 560), centred = (width() - usual) / 2;
+    const int from = std::max(left, std::min(centred, right - problem - searchLeast));
+    const int to = std::min(right, std::max(from + searchLeast, std::min(centred + usual, right - problem)));
+    m_search->setGeometry(from, 4, to - from, 24);
+    const int shown = std::min(problem, right - to) - gap;
+    m_problem->setVisible(shown >= 40);
+    putRight(m_problem, shown, gap);
+    right = from - gap;
+    for (Chip* chip : {m_faults, m_traffic}) putRight(chip, chip->sizeHint().width(), gap);
+    m_wordsEnd = right;
 }
 
 void EnvironmentBand::resizeEvent(QResizeEvent*) { place(); }
@@ -279,7 +375,7 @@ void EnvironmentBand::paintEvent(QPaintEvent*) {
     const int plate = m_unknown.isEmpty() ? paintPlate(p, edge, m_environment, t) : platePainted(p, edge, m_unknown, band.plate, band.onPlate);
 
     // Words between the plate and the search field; a long name shortens, the plate never.
-    QRect room(plate + 20, 0, m_search->x() - plate - 32, height() - line);
+    QRect room(plate + 20, 0, m_wordsEnd - plate - 20, height() - line);
     p.setFont(theme::font(TextRole::Strong));
     p.setPen(band.text);
     const QString name = QFontMetrics(p.font()).elidedText(m_cluster, Qt::ElideRight, room.width());
@@ -293,22 +389,6 @@ void EnvironmentBand::paintEvent(QPaintEvent*) {
     QString shown = m_detail;
     while (metrics.horizontalAdvance(shown) > room.width() && shown.contains(dot)) shown = shown.section(dot, 1);
     if (room.width() > 24) p.drawText(room, Qt::AlignVCenter | Qt::AlignLeft, metrics.elidedText(shown, Qt::ElideRight, room.width()));
-
-    const int right = m_notifications->isVisibleTo(this) ? m_notifications->x() - 8 : m_person->isVisibleTo(this) ? m_person->x() - 12 : width() - rightInset() - 4;
-    QRect notice(m_search->geometry().right() + 12, 0, right - m_search->geometry().right() - 12, height() - line);
-    constexpr int padding = 8;
-    const int pill = QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(m_notice) + 2 * padding;
-    const bool onlyPlainFits = pill > notice.width() && metrics.horizontalAdvance(m_notice) <= notice.width();
-    if (!m_alarm || m_notice.isEmpty() || onlyPlainFits)
-        return p.drawText(notice, Qt::AlignVCenter | Qt::AlignRight, metrics.elidedText(m_notice, Qt::ElideRight, notice.width()));
-    p.setFont(theme::font(TextRole::Strong));
-    notice.setLeft(std::max(notice.left(), notice.right() - pill));
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(Qt::NoPen);
-    p.setBrush(t.blocked);
-    p.drawRoundedRect(notice.adjusted(0, 4, 0, -4), theme::grid::radius, theme::grid::radius);
-    p.setPen(t.surface);
-    p.drawText(notice, Qt::AlignCenter, p.fontMetrics().elidedText(m_notice, Qt::ElideRight, notice.width() - padding));
 }
 
 }  // namespace indoubt::console::widgets

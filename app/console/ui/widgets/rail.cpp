@@ -138,14 +138,7 @@ void Rail::setBadge(const QString& id, qint64 count) {
     if (RailButton* item = button(id)) item->setBadge(count);
 }
 
-void Rail::setFooter(const QString& first, const QString& second) {
-    m_footerFirst = first;
-    m_footerSecond = second;
-    setAccessibleDescription(first + QLatin1Char(' ') + second);
-    update();
-}
-
-QSize Rail::sizeHint() const { return {grid::rail, grid::railItem * static_cast<int>(m_buttons.size()) + 64}; }
+QSize Rail::sizeHint() const { return {grid::rail, grid::railItem * static_cast<int>(m_buttons.size())}; }
 
 void Rail::place() {
     int y = 0;
@@ -164,12 +157,6 @@ void Rail::paintEvent(QPaintEvent*) {
     const theme::Tokens& t = theme::tokensOf(this);
     p.fillRect(rect(), t.panel);
     p.fillRect(QRect(width() - 1, 0, 1, height()), t.border);
-    const int used = grid::railItem * static_cast<int>(items().size());
-    if (height() - used < 44) return;
-    p.setFont(theme::font(TextRole::Axis));
-    p.setPen(t.muted);
-    theme::drawTabular(p, QRectF(0, height() - 37, width(), 14), Qt::AlignCenter, m_footerFirst);
-    theme::drawTabular(p, QRectF(0, height() - 22, width(), 14), Qt::AlignCenter, m_footerSecond);
 }
 
 }  // namespace indoubt::console::widgets

@@ -24,7 +24,6 @@ class Rail : public QWidget {
     QString current() const;
     QStringList items() const;                             // visible ones, in order
     void setBadge(const QString& id, qint64 count);  // 0 removes it
-    void setFooter(const QString& first, const QString& second);        // "live", "4 of 4"
     QSize sizeHint() const override;
 
   signals:
@@ -39,7 +38,6 @@ class Rail : public QWidget {
     RailButton* button(const QString& id) const;
     QList<RailButton*> m_buttons;
     QButtonGroup* m_group;
-    QString m_footerFirst, m_footerSecond;
 };
 
 }  // namespace indoubt::console::widgets

@@ -274,15 +274,9 @@ void TimeBar::setRange(const QString& text) {
     place();
 }
 
-void TimeBar::setLive() { stand(false); }
-
-void TimeBar::setNoContact() { stand(true); }
-
-void TimeBar::stand(bool noContact) {
-    if (!m_past && m_noContact == noContact && !accessibleDescription().isEmpty()) return;
+void TimeBar::setLive() {
     m_past = false;
-    m_noContact = noContact;
-    setAccessibleDescription(noContact ? tr("Disconnected") : tr("Live"));
+    setAccessibleDescription({});
     update();
 }
 
@@ -323,10 +317,9 @@ void TimeBar::setTime(const QString& time, const QString& zone) {
     update(rect().adjusted(width() - timeRoom(), 0, 0, 0));
 }
 
-void TimeBar::setLag(const QString& text, bool strong) {
-    if (m_lag == text && m_lagStrong == strong) return;
-    m_lag = text;
-    m_lagStrong = strong;
+void TimeBar::setRemark(const QString& text) {
+    if (m_remark == text) return;
+    m_remark = text;
     update();
 }
 
@@ -348,20 +341,16 @@ QSize TimeBar::sizeHint() const { return {853, grid::timeBar}; }
 
 namespace {
 
-// Where the time stands: fixed from the right so that a growing strip or lag never moves it.
-constexpr int zonedTime = 190, plainTime = 152, lagRoom = 230, rangeRoom = 64, stripLeast = 60;
+// Where the time stands: fixed from the right so that a growing strip or remark never moves it.
+constexpr int zonedTime = 190, plainTime = 152, remarkRoom = 230, rangeRoom = 64, stripLeast = 60;
 
 QString pastWord() { return TimeBar::tr("PAST, read-only"); }
 
 }  // namespace
 
-// As wide as the longest of the words that may stand there: who clicks into the strip, and then again, finds the same time at the same place.
-int TimeBar::stateRoom() const {
-    const int word = 34 + QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(tr("Disconnected"));
-    return std::max(word, static_cast<int>(theme::tabularWidth(theme::font(TextRole::AxisStrong), pastWord())) + 22);
-}
+int TimeBar::stateRoom() const { return static_cast<int>(theme::tabularWidth(theme::font(TextRole::AxisStrong), pastWord())) + 22; }
 
-int TimeBar::timeRoom() const { return width() >= 1100 ? zonedTime + lagRoom : m_spared >= KeyAndZone ? plainTime : zonedTime; }
+int TimeBar::timeRoom() const { return width() >= 1100 ? zonedTime + remarkRoom : m_spared >= KeyAndZone ? plainTime : zonedTime; }
 
 int TimeBar::stripLeft() const {
     constexpr int step = 24 + 4, steps = 4;
@@ -406,15 +395,9 @@ void TimeBar::paintEvent(QPaintEvent*) {
     const theme::Tokens& t = theme::tokensOf(this);
     p.fillRect(rect(), t.panel);
     p.fillRect(QRect(0, 0, width(), 1), t.border);
+    if (!m_past) return;
     const int x = m_last->geometry().right() + 13;
-    if (!m_past) {
-        theme::paintGlyph(p, m_noContact ? theme::Glyph::Undetermined : theme::Glyph::Dot, QRectF(x - 2, height() / 2.0 - 8, 16, 16), t);
-        p.setFont(theme::font(TextRole::Strong));
-        p.setPen(t.text);
-        theme::drawTabular(p, QRect(x + 16, 0, m_strip->x() - x - 16, height()), Qt::AlignVCenter | Qt::AlignLeft, m_noContact ? tr("Disconnected") : tr("Live"));
-    } else {
-        theme::drawPastStrip(p, t, QRectF(x, (height() - 24) / 2, m_strip->x() - x - 8, 24), pastWord());
-    }
+    theme::drawPastStrip(p, t, QRectF(x, (height() - 24) / 2, m_strip->x() - x - 8, 24), pastWord());
     const int timeX = width() - timeRoom() + 14;
     p.setFont(theme::font(TextRole::MonoStrong));
     p.setPen(t.text);
@@ -425,12 +408,12 @@ void TimeBar::paintEvent(QPaintEvent*) {
     QString zone = m_zone;  // beside a time with its day a narrow window has room for "+01:00" alone, or for none
     while (!zone.isEmpty() && after + theme::tabularWidth(p.font(), zone) > width()) zone.truncate(std::max<qsizetype>(zone.lastIndexOf(u' '), 0));
     theme::drawTabular(p, QRectF(after, 0, 110, height()), Qt::AlignVCenter | Qt::AlignLeft, zone);
-    if (width() < 1100) return;  // the lag also stands in the accessible text and the Watch head
-    p.setFont(theme::font(m_lagStrong ? TextRole::SmallStrong : TextRole::Small));
-    p.setPen(m_lagStrong ? t.text : t.muted);
+    if (width() < 1100) return;
+    p.setFont(theme::font(TextRole::SmallStrong));
+    p.setPen(t.text);
     const qreal zoneEnd = after + theme::tabularWidth(theme::font(TextRole::Small), m_zone) + 10;
     const QRectF room(zoneEnd, 0, width() - grid::pad - zoneEnd, height());
-    theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignRight, theme::elidedTabular(p.font(), m_lag, room.width()));
+    theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignRight, theme::elidedTabular(p.font(), m_remark, room.width()));
 }
 
 }  // namespace indoubt::console::widgets

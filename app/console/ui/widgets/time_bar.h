@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The bar at the foot, 40 px: five buttons, Live or the PAST strip, what happened when, where the console stands, how far
-// behind. It shows and asks; it holds no time of its own. Fractions are positions within the shown range, 0 left, 1 right.
+// The bar at the foot, 40 px: five buttons, the PAST strip, what happened when, and the time that the console shows.
+// It shows and asks; it holds no time of its own. Fractions are positions within the shown range, 0 left, 1 right.
 #pragma once
 #include <QList>
 #include <QString>
@@ -30,16 +30,14 @@ class TimeBar : public QWidget {
   public:
     explicit TimeBar(QWidget* parent = nullptr);
     void setPaused(bool paused);                      // Pause view | Resume
-    void setLive();                                   // dot and word
-    void setNoContact();                              // in place of Live: what is shown is the last that was heard
+    void setLive();                                   // no PAST strip, time or remark
     void setPast(const QString& time);                // "12:05:15.004": PAST strip, read only; the time itself stands where it always does
     void setActivity(const QList<float>& heights);    // 0..1, spread over the range, bars 2 + 1
     void setMarks(const QList<TimeMark>& marks);
     void setTicks(const QList<TimeTick>& ticks);
     void setHead(double fraction);
     void setTime(const QString& time, const QString& zone);  // "12:04:30.118", "+01:00 local"
-    void setLag(const QString& text, bool strong = false);   // "0.2 s behind, nothing sampled"; "+1,204 events since"
-    const QString& lag() const { return m_lag; }
+    void setRemark(const QString& text);                     // "+1,204 new events"
     void setRange(const QString& text);                      // "15 min": how much time the strip spans
     // A stretch that somebody chooses, for a report: both ends can be dragged. Before setSpan and after clearSpan there is none.
     void setSpan(double from, double until);
@@ -66,17 +64,16 @@ class TimeBar : public QWidget {
 
   private:
     void place();
-    void stand(bool noContact);
     int stateRoom() const;
     int timeRoom() const;              // at the right end, for the time and what stands behind it
     int stripLeft() const;
     int stripRight() const;
     QPushButton *m_first, *m_back, *m_pause, *m_forward, *m_last, *m_range, *m_report;
     TimeStrip* m_strip;
-    QString m_time, m_zone, m_lag;
+    QString m_time, m_zone, m_remark;
     // What a narrow bar does without, the least needed first: each goes whole, and nothing stands over anything.
     enum Spared { Nothing, KeyAndZone, RangeToo, StripToo } m_spared = Nothing;
-    bool m_lagStrong = false, m_paused = false, m_noContact = false, m_past = false;
+    bool m_paused = false, m_past = false;
 };
 
 }  // namespace indoubt::console::widgets

@@ -25,7 +25,7 @@ class DeskAdviceTest : public QObject {
         const DeskRead read(*made);
         QCOMPARE(read.advice().verdict, Verdict::undetermined);
         const auto words = read.words();
-        QCOMPARE(words.title, QStringLiteral("Undetermined"));
+        QCOMPARE(words.title, QStringLiteral("Outcome unknown"));
         QVERIFY(words.reason.plain().contains(QStringLiteral("Elapsed time is not evidence.")));
         QCOMPARE(words.settles, QStringLiteral("a response from T."));
         QCOMPARE(words.actions.first().act, Act::Restart);
@@ -157,7 +157,7 @@ class DeskAdviceTest : public QObject {
         made->order("A", DeskCase::Order::ForceCommit);
         const DeskRead read(*made);
         const auto words = read.words();
-        QCOMPARE(words.title, QStringLiteral("Undetermined"));
+        QCOMPARE(words.title, QStringLiteral("Outcome unknown"));
         QVERIFY2(words.reason.plain().contains(QStringLiteral("the outcome forced at A would then cause heuristic damage")), qPrintable(words.reason.plain()));
         QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR at risk")), qPrintable(words.reason.plain()));
         QVERIFY(!has(words, Act::AskToRefuse) && !has(words, Act::AskCoordinator));
@@ -220,7 +220,7 @@ class DeskAdviceTest : public QObject {
         made->passMs(3000);
         read.more(*made);
         QVERIFY(!read.payment->open());
-        QCOMPARE(read.words().title, QStringLiteral("Aborted"));
+        QCOMPARE(read.words().title, QStringLiteral("Failed"));
         const auto checked = read.checked(Action::retry);
         QVERIFY(checked.final && checked.good);
         QCOMPARE(checked.text, QStringLiteral("Verified: 3 of 3 branches rolled back, hold released, legs balanced."));
@@ -233,7 +233,7 @@ class DeskAdviceTest : public QObject {
         QCOMPARE(rows.size(), 4);
         QCOMPARE(rows[0].cells[2].text, QStringLiteral("not responding"));
         for (int i = 1; i < 4; ++i) {
-            QCOMPARE(rows[i].cells[2].text, QStringLiteral("prepared"));
+            QCOMPARE(rows[i].cells[2].text, QStringLiteral("in doubt"));
             QVERIFY(rows[i].cells[3].text.startsWith(QStringLiteral("PREPARED, record ")));
             QCOMPARE(rows[i].cells[4].text, QStringLiteral("cannot decide alone"));
         }

@@ -158,7 +158,7 @@ class DeskApprovalTest : public QObject {
         const QString words = seat.find<QLabel>("requestWords")->text();
         QVERIFY2(words.contains(QStringLiteral("Amounts above 100.00 EUR require four-eyes approval.")), qPrintable(words));
         QVERIFY2(words.contains(QStringLiteral("the customer waits")) && words.contains(QStringLiteral("Ticket: CASE-77")) &&
-                     words.contains(QStringLiteral("A prepared")) && words.contains(QStringLiteral("T down")),
+                     words.contains(QStringLiteral("A in doubt")) && words.contains(QStringLiteral("T down")),
                  qPrintable(words));
         approve->click();
         auto* dialog = seat.desk.findChild<console::desk::AnswerDialog*>();
@@ -301,7 +301,7 @@ class DeskApprovalTest : public QObject {
         QCOMPARE(notices.size(), 1);
         const QString notice = notices[0][0].toString();
         QVERIFY2(notice.startsWith(QStringLiteral("Approval requested for ASK")) &&
-                     notice.contains(QStringLiteral("you, after switching user")) && notice.contains(QStringLiteral("A prepared")) &&
+                     notice.contains(QStringLiteral("you, after switching user")) && notice.contains(QStringLiteral("A in doubt")) &&
                      notice.contains(QStringLiteral("T down")),
                  qPrintable(notice));
         QVERIFY(!notices[0][1].toBool());

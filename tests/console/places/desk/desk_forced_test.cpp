@@ -100,7 +100,7 @@ class DeskForcedTest : public QObject {
         // The payee's bank alone changes nothing for the payer.
         QVERIFY(reported({{"B", DeskCase::Order::ForceRollback}}).contains(QStringLiteral("is reserved")));
         const QString released = reported({{"A", DeskCase::Order::ForceRollback}});
-        QVERIFY2(released.startsWith(QStringLiteral("Undetermined")) && released.contains(QStringLiteral("no longer reserved")) &&
+        QVERIFY2(released.startsWith(QStringLiteral("Outcome unknown")) && released.contains(QStringLiteral("no longer reserved")) &&
                      released.contains(QStringLiteral("do not pay again")),
                  qPrintable(released));
         const QString all =

@@ -6,8 +6,10 @@
 #include "console/places/timeline/timeline_scenes.h"
 #include "places/desk/desk_place.h"
 #include "places/timeline/layout.h"
+#include "places/timeline/payment_head.h"
 #include "places/timeline/payment_timeline.h"
 #include "places/timeline/state_span.h"
+#include "places/timeline/timeline_pane.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/chip.h"
@@ -44,10 +46,10 @@ class DeskHeadTest : public QObject {
         const auto* chip = place.findChild<widgets::Chip*>(QStringLiteral("caseForced"));
         QTRY_VERIFY(chip && chip->isVisible());
         QCOMPARE(chip->text(), QStringLiteral("forced: COMMIT at B"));
-        QCOMPARE(chip->parentWidget()->findChild<widgets::StateChip*>()->text(), QStringLiteral("blocked"));  // A and C still are
+        QCOMPARE(chip->parentWidget()->findChild<widgets::StateChip*>()->text(), QStringLiteral("forced"));
     }
 
-    // The durations of "heuristic" and "aborting" count from the force and from the decision, not from the start of the payment.
+    // "Forced" counts from the force. "Stuck" counts from the start of the payment, whatever was decided since.
     void a_state_is_counted_from_when_it_began() {
         for (const bool forced : {false, true}) {
             Script s;
@@ -57,12 +59,12 @@ class DeskHeadTest : public QObject {
             if (!forced) s.decide_commit(s.xid(1));
             if (forced) s.force(s.xid(1), payment, s.B, events::Outcome::commit);
             const view::View view = fold(s.log);
-            QCOMPARE(timeline::stateSpan(*view.find(s.xid(1)), s.now + 4 * second), QStringLiteral("4 s"));
+            QCOMPARE(timeline::stateSpan(*view.find(s.xid(1)), s.now + 4 * second), QString(forced ? "4 s" : "19 s"));
         }
     }
 
-    // In doubt for 15 s before T went down. The header must not say "blocked 35 s" above lanes that say 20 s.
-    void header_and_lanes_show_the_same_time_blocked() {
+    // In doubt for 15 s before T went down. The header has the age of the payment, and the lanes have the time blocked.
+    void the_header_describes_the_payment_and_the_lanes_its_banks() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
         s.start();
@@ -79,13 +81,13 @@ class DeskHeadTest : public QObject {
         lanes.setPayment(s.xid(1));
         const timeline::Scene& scene = *lanes.scene();
         const std::int64_t now = lanes.model()->end_hlc;
-        const QString head = timeline::stateSpan(*all.feed->view().find(s.xid(1)), now);
-        QCOMPARE(head, QStringLiteral("20 s"));
+        const auto head = timeline::headTextOf(*all.feed->view().find(s.xid(1)), *lanes.model(), now);
+        QCOMPARE(head.status + u' ' + head.age, QStringLiteral("stuck 35 s"));
         int blocked = 0;
         for (const auto& span : scene.spans) {
             if (span.kind != timeline::SceneSpan::Kind::Blocked) continue;
             ++blocked;
-            QCOMPARE(timeline::spanWord(scene, span, now), QStringLiteral("blocked ") + head);
+            QCOMPARE(timeline::spanWord(scene, span, now), QStringLiteral("blocked 20 s"));
         }
         QCOMPARE(blocked, 3);
     }

@@ -184,7 +184,7 @@ class DeskManyCalmTest : public QObject {
             results.push_back({{}, {end, {}}});
         results.push_back({{}, {End::changed, {}, true, events::Outcome::commit}});
         QCOMPARE(desk::resultText(results, {}),
-                 QStringLiteral("1 of 8 done. 1 had already committed. 1 partly done. 2 rejected. 1 skipped because the state changed. "
+                 QStringLiteral("1 of 8 done. 1 had already been paid. 1 partly done. 2 rejected. 1 skipped because the state changed. "
                                 "1 with an unknown result. 1 not attempted."));
     }
 
@@ -213,7 +213,7 @@ class DeskManyCalmTest : public QObject {
         }
         const auto rows = desk::verdictRows(summary, 0);
         QCOMPARE(rows.size(), qsizetype{1});
-        QCOMPARE(rows.front().cells[3].text, QStringLiteral("2 already committed, 1 already aborted"));
+        QCOMPARE(rows.front().cells[3].text, QStringLiteral("2 already paid, 1 already failed"));
     }
 
   private:

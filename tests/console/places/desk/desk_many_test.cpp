@@ -331,7 +331,7 @@ class DeskManyTest : public QObject {
         QTest::keyClicks(dialog->findChild<QLineEdit*>(QStringLiteral("manyReason")), QStringLiteral("B is cut off"));
         dialog->actButton()->click();
         const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
-        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Abort at the coordinator: 2 of 4 done. 2 had already committed."),
+        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Abort at the coordinator: 2 of 4 done. 2 had already been paid."),
                                   20'000);
         const auto* results = place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->model();
         const auto ended = [&] {

@@ -285,7 +285,7 @@ class DeskPlaceTest : public QObject {
         place.resize(1368, 828);
         place.show();
         place.activate();
-        QCOMPARE(words(place, "adviceTitle"), QStringLiteral("Undetermined"));
+        QCOMPARE(words(place, "adviceTitle"), QStringLiteral("Outcome unknown"));
         QVERIFY(words(place, "customerWords").contains(QStringLiteral("do not pay again")));
         QCOMPARE(part<widgets::DataTable>(place, "evidenceTable")->model()->rowCount(), 4);
         QCOMPARE(part<widgets::DataTable>(place, "whatIfTable")->model()->rowCount(), 4);
@@ -407,7 +407,7 @@ class DeskPlaceTest : public QObject {
         Fed fed(*made);
         desk::ForceDialog dialog(fed.context(), made->xid(), {base::NodeId::of("A"), Outcome::abort}, nullptr);
         const QString all = wordsIn(dialog);
-        QVERIFY2(all.contains(QStringLiteral("T not responding; A prepared; B prepared")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("T not responding; A in doubt; B in doubt")), qPrintable(all));
         QVERIFY(all.contains(QStringLiteral("120.00 EUR too much")));
         QVERIFY(all.contains(QStringLiteral("consistent, difference 0.00 EUR")));
         // Whose payment, at which branch, what happens there and at the others, what it may cost and whose it is then.
@@ -434,7 +434,7 @@ class DeskPlaceTest : public QObject {
         fed.catchUp();
         QTRY_VERIFY(!dialog.actButton()->isEnabled());
         const QString all = wordsIn(dialog);
-        QVERIFY2(all.contains(QStringLiteral("no longer prepared")) || all.contains(QStringLiteral("The evidence has changed")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("no longer in doubt")) || all.contains(QStringLiteral("The evidence has changed")), qPrintable(all));
     }
 
     void nothing_stuck_says_so_and_an_empty_queue_says_why() {

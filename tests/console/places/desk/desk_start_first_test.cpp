@@ -102,7 +102,7 @@ class DeskStartFirstTest : public QObject {
         catchUp();
         QCOMPARE(view.node(base::NodeId::of("C"))->state, view::NodeState::down);
         const auto words = desk::wordsOf(view, *view.find(first), advice::advise(view, *view.find(first)), true);
-        QCOMPARE(words.title, QStringLiteral("Aborted"));
+        QCOMPARE(words.title, QStringLiteral("Failed"));
         QVERIFY(words.actions.isEmpty());
         QVERIFY(judged().left == batch::Left::over);
         for (const auto& row : desk::evidenceRows(view, *view.find(first), view.last_hlc(), feed::Session(), false))

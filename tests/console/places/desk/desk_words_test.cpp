@@ -46,9 +46,10 @@ class DeskReader {
         };
         const auto titled = [&](const char* title) { return words.title == QLatin1String(title); };
         check(!words.title.isEmpty() && !words.reason.isEmpty() && !words.rule.isEmpty(), "nothing is said");
-        if (titled("Safe to commit") || titled("Commits with heuristic damage") || titled("Committed") || says("The decision is COMMIT."))
+        if (titled("Safe to commit") || titled("Commits with heuristic damage") || titled("Paid") || titled("Decided: COMMIT") ||
+            says("The decision is COMMIT."))
             check(end != Outcome::abort, "it commits, and it aborts");
-        if (titled("Safe to roll back") || titled("Rolls back with heuristic damage") || titled("Aborted") ||
+        if (titled("Safe to roll back") || titled("Rolls back with heuristic damage") || titled("Failed") || titled("Decided: ABORT") ||
             says("The decision is ABORT."))
             check(end != Outcome::commit, "it rolls back, and it commits");
         if (says("still collecting votes")) check(!decided(story), "votes are collected, and it is decided");

@@ -324,7 +324,7 @@ class LogAuditTest : public QObject {
         payment.by = "cem";
         QVERIFY(console.client().submit(payment, std::nullopt, client::Wait::applied).ok());
         QTRY_COMPARE(column(table, 3), (QStringList{"INV-9", "INV-8"}));
-        QTRY_COMPARE(column(table, 7), (QStringList{"committed", "committed"}));
+        QTRY_COMPARE(column(table, 7), (QStringList{"paid", "paid"}));
         QCOMPARE(column(table, 1).front(), QStringLiteral("cem"));
         console.shoot(QStringLiteral("audit-by-hand"));
     }
@@ -343,7 +343,7 @@ class LogAuditTest : public QObject {
         QCOMPARE(column(table, 7).value(0), QStringLiteral("in progress"));
         qobject_cast<console::log::AuditModel*>(table->model())->setHeld(true);
         console.context().navigator->run(QStringLiteral("fault.clear"));
-        QTRY_COMPARE(column(table, 7).value(0), QStringLiteral("committed"));
+        QTRY_COMPARE(column(table, 7).value(0), QStringLiteral("paid"));
         QCOMPARE(column(table, 3).value(0), QStringLiteral("INV-10"));
     }
 

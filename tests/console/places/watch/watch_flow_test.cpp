@@ -149,8 +149,8 @@ class WatchFlowTest : public QObject {
         QCOMPARE(charts->count(), 3);
         QList<plots::TimeSeriesPlot*> plots;
         for (int i = 0; i < charts->count(); ++i) plots << qobject_cast<plots::TimeSeriesPlot*>(charts->widget(i));
-        QTRY_VERIFY2(plots[0]->asText().contains(QStringLiteral("20.0 commits/s")), qPrintable(plots[0]->asText()));
-        QVERIFY2(plots[1]->asText().contains(QStringLiteral("22 ms p50 of commits")), qPrintable(plots[1]->asText()));
+        QTRY_VERIFY2(plots[0]->asText().contains(QStringLiteral("20.0 paid/s")), qPrintable(plots[0]->asText()));
+        QVERIFY2(plots[1]->asText().contains(QStringLiteral("22 ms p50 of paid payments")), qPrintable(plots[1]->asText()));
         QVERIFY2(plots[2]->asText().contains(QStringLiteral("0 ms")), qPrintable(plots[2]->asText()));
         const auto table = plots[1]->asTable();
         QVERIFY(!table.isEmpty());

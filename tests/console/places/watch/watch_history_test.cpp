@@ -139,6 +139,53 @@ class WatchHistoryTest : public QObject {
         QCOMPARE(m_model->matching(), quint64{11});
     }
 
+    void a_row_appears_with_its_first_event_while_the_service_is_slow() {
+        const auto begin = [this](const char* reference) {
+            m_script.begin(m_script.xid(++m_count), m_script.payment(reference));
+            return m_script.xid(m_count);
+        };
+        m_model->setFilter(QStringLiteral("not ref:OTHER"));
+        QTRY_VERIFY(m_model->settled());
+        m_cluster->slow = true;
+        const int asked = m_cluster->asked;
+        const base::Xid first = begin("FIRST");
+        publish();
+        QTRY_COMPARE(m_model->xidAt(0), first);
+        QCOMPARE(reference(0), QStringLiteral("FIRST"));
+        QTRY_VERIFY(m_cluster->asked > asked);
+
+        // The call in progress is older than these two. Only the feed has them, as if it had read its answer already.
+        begin("OTHER");
+        const base::Xid second = begin("SECOND");
+        m_parts->feed.inject(std::exchange(m_script.log, {}));
+        QTRY_COMPARE(m_model->xidAt(0), second);
+        QCOMPARE(m_model->xidAt(1), first);
+        QList<base::Xid> tops;  // after each answer
+        const auto watching = connect(m_model.get(), &PaymentsModel::refreshed, this, [&] { tops << m_model->xidAt(0); });
+        m_cluster->slow = false;
+        // That answer keeps the row. The next one is authoritative, and removes what the service does not list.
+        QTRY_COMPARE(m_model->xidAt(0), first);
+        disconnect(watching);
+        QCOMPARE(tops.first(), second);
+        QCOMPARE(reference(1), QStringLiteral("OLD-1500"));
+    }
+
+    void an_open_payment_becomes_stuck_in_word_and_sign() {
+        std::atomic<std::int64_t> now = m_script.now + 1'000'000'000;
+        m_parts->feed.setWallClock([&now] { return now.load(); });
+        const auto restore = qScopeGuard([this] { m_parts->feed.setWallClock([] { return std::int64_t{0}; }); });
+        m_script.all_yes(m_script.xid(++m_count), m_script.payment("OPEN"));
+        publish();
+        QTRY_COMPARE(reference(0), QStringLiteral("OPEN"));
+        now += 60'000'000'000;
+        const QModelIndex status = m_model->index(0, PaymentsModel::State);
+        QTRY_COMPARE(status.data().toString(), QStringLiteral("stuck"));
+        const QVariant state = status.data(console::widgets::StateRole);
+        const auto glyph = state.isValid() ? console::theme::stateGlyph(console::theme::PaymentState(state.toInt()))
+                                           : console::theme::Glyph(status.data(console::widgets::GlyphRole).toInt());
+        QCOMPARE(glyph, console::theme::Glyph::Blocked);
+    }
+
     void is_watched_follows_the_session() {
         const base::Xid xid = m_model->xidAt(50);
         m_model->setFilter(QStringLiteral("is:watched"));
@@ -151,7 +198,8 @@ class WatchHistoryTest : public QObject {
         m_cluster->unreachable = true;
         payMany(1);
         QTRY_VERIFY2(m_model->notice().startsWith(QStringLiteral("The list is out of date.")), qPrintable(m_model->notice()));
-        QVERIFY(countsDownFrom(oldPayments));
+        QCOMPARE(m_model->rowCount(), 101);
+        QVERIFY(countsDownFrom(m_count));
         m_cluster->unreachable = false;
         QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count) && m_model->notice().isEmpty(), 30'000);
     }
@@ -223,4 +271,5 @@ class WatchHistoryTest : public QObject {
 };
 
 INDOUBT_TEST(WatchHistoryTest);
+#include "ui/widgets/roles.h"
 #include "watch_history_test.moc"

@@ -70,6 +70,7 @@ class WatchIncidentsTest : public QObject {
         // On a busy machine, a payment before the fault would make slow payments look usual.
         QTRY_VERIFY_WITH_TIMEOUT(!console.feed().newest().faults().empty(), patience_ms);
         const auto* band = console.window().findChild<console::widgets::EnvironmentBand*>();
+        console.go(5);  // The band shows problems outside Watch.
         int number = 0;
         const auto payAndLook = [&] {
             auto payment = tests::story_payment("SLOW-" + std::to_string(++number), 100);
@@ -77,6 +78,7 @@ class WatchIncidentsTest : public QObject {
                    band->accessibleDescription().startsWith("B ");
         };
         QVERIFY2(QTest::qWaitFor(payAndLook, patience_ms), qPrintable(band->accessibleDescription()));
+        console.go(1);
         const auto* map = console.find<console::watch::ClusterMap>("clusterMap");
         QTRY_VERIFY2(map->asText().contains(QRegularExpression("B [^;]*: vote [2-9]\\d\\d ms, fsync 5\\d\\d ms")),
                      qPrintable(map->asText()));
@@ -155,7 +157,7 @@ class WatchIncidentsTest : public QObject {
             QTRY_COMPARE_WITH_TIMEOUT(impact(console, "incident.impact.aborted"), "1 aborted: 120.00 EUR", patience_ms);
             QCOMPARE(impact(console, "incident.impact.rejected"), "3 rejected: 360.00 EUR");
             QVERIFY2(console.text("incident.causes").contains("Coordinator T is down"), qPrintable(console.text("incident.causes")));
-            QTRY_VERIFY(console.row("incidentPayments", "STUCK").contains("aborted"));  // It is "aborting" until the banks have ended it.
+            QTRY_VERIFY(console.row("incidentPayments", "STUCK").contains("failed"));  // It is stuck until the banks have ended it.
             QTRY_VERIFY_WITH_TIMEOUT(console.row("incidentActions", "restart node T").contains("Mara"), patience_ms);
             QVERIFY(tests::cutTexts(console.window()).isEmpty());
             if (!restarted) console.shoot("incident");

@@ -217,7 +217,7 @@ class WatchLiveTest : public QObject {
         QTRY_VERIFY2(console.rows("storyTable").join('\n').contains("incident began | T down"),
                      qPrintable(console.rows("storyTable").join('\n')));
         QVERIFY(console.context().commands->run("watch.incidents"));
-        QTRY_VERIFY2(console.rows("incidentsTable").value(0).endsWith("1 aborted (120.00 EUR), 3 rejected (360.00 EUR) | T down"),
+        QTRY_VERIFY2(console.rows("incidentsTable").value(0).endsWith("1 failed (120.00 EUR), 3 rejected (360.00 EUR) | T down"),
                      qPrintable(console.rows("incidentsTable").join('\n')));
     }
 

@@ -140,7 +140,7 @@ class Payments : public QAbstractTableModel {
                 case 0:
                     return line.due;
                 case 1:
-                    return theme::stateWord(line.state);
+                    return theme::glyphWord(theme::stateGlyph(line.state));
                 case 2:
                     return line.reference;
                 case 3:
@@ -274,11 +274,11 @@ QWidget* makeWindow(const theme::Tokens& tokens, theme::Environment environment)
     outer->setSpacing(0);
     auto* band = new widgets::EnvironmentBand;
     band->setEnvironment(environment);
-    band->setCluster(incident ? "Rhein" : "Local sandbox",
-                     incident ? "4 nodes · presumed abort · no fault injection" : "4 nodes · presumed abort");
-    band->setNotice(incident ? "T does not answer" : "all 4 nodes answer");
+    band->setCluster(incident ? "Rhein" : "Local sandbox", incident ? "fault injection off" : "");
+    band->setActivity({.problem = incident ? "T down since 12:04:31" : ""});
+    band->setTime({"Live"});
     band->setPersonMenu(new QMenu(window));
-    band->setPerson("Ana Ruiz", incident ? "operator" : "owner");
+    band->setPerson("Ana Ruiz");
     outer->addWidget(band);
     auto* middle = new QHBoxLayout;
     middle->setSpacing(0);
@@ -291,7 +291,6 @@ QWidget* makeWindow(const theme::Tokens& tokens, theme::Environment environment)
     rail->addItem("lab", Glyph::Lab, "Lab");
     rail->setItemVisible("lab", !incident);
     rail->setBadge("desk", incident ? 312 : 0);
-    rail->setFooter("live", incident ? "3 of 4" : "4 of 4");
     middle->addWidget(rail);
     auto* place = new QVBoxLayout;
     place->setSpacing(0);
@@ -334,7 +333,9 @@ QWidget* makeWindow(const theme::Tokens& tokens, theme::Environment environment)
         chip->setChecked(QLatin1String(pin) == QLatin1String("stuck"));
         tools->addWidget(chip);
     }
-    tools->addWidget(new widgets::StateChip(PaymentState::Blocked));
+    auto* status = new widgets::StateChip;
+    status->setStatus(PaymentState::Blocked, "stuck");
+    tools->addWidget(status);
     tools->addWidget(new widgets::FaultChip("triggered ×2"));
     tools->addStretch(1);
     tools->addWidget(widgets::secondaryButton("12 new"));
@@ -369,12 +370,11 @@ QWidget* makeWindow(const theme::Tokens& tokens, theme::Environment environment)
     bar->setMarks({{0.9, Glyph::Crash, "T crashed 12:04:31"}});
     bar->setTime("12:05:12.384", "+01:00 local");
     if (incident) {
-        bar->setLag("T as of 12:04:31, others lag 0.1 s");
         bar->setLive();
     } else {
         bar->setPaused(true);
         bar->setPast("12:05:15.004");
-        bar->setLag("+1,204 events since", true);
+        bar->setRemark("+1,204 events since");
         bar->setHead(0.8);
     }
     outer->addWidget(bar);

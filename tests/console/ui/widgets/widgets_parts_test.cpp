@@ -299,7 +299,7 @@ void WidgetsPartsTest::time_bar_asks_and_never_moves_itself() {
     QVERIFY(std::abs(scrubbed.first().first().toDouble() - 0.5) < 0.01);
     QVERIFY(bar.activityBars() > 100);
     bar.setLive();
-    QCOMPARE(bar.accessibleDescription(), QString("Live"));
+    QCOMPARE(bar.accessibleDescription(), QString());
 }
 
 void WidgetsPartsTest::band_opens_the_palette_with_the_first_letter() {

@@ -44,17 +44,15 @@ class WidgetsTimeBarTest : public QObject {
             TimeBar bar;
             const bool english = language == Language::English;
             bar.setRange(english ? QStringLiteral("15 min") : QStringLiteral("15 分钟"));
-            bar.setLag(QStringLiteral("0.2 s behind, nothing sampled"));
+            bar.setRemark(QStringLiteral("+1,204 new events"));
             bar.show();
             for (const int width : {640, 680, 720, 760, 800, 853, 960, 1024, 1099, 1100, 1280, 1440, 1920}) {
                 bar.resize(width, bar.height());
-                for (const char* state : {"live", "no contact", "past"}) {
+                for (const char* state : {"live", "past"}) {
                     if (state == std::string("live"))
                         bar.setLive();
-                    else if (state == std::string("past"))
-                        bar.setPast(QStringLiteral("12:05:15"));
                     else
-                        bar.setNoContact();
+                        bar.setPast(QStringLiteral("12:05:15"));
                     bar.setPaused(state == std::string("past"));
                     const QString day = english ? QStringLiteral("18 Dec, 12:05:15") : QStringLiteral("12月18日, 12:05:15");
                     bar.setTime(state == std::string("past") ? day : QStringLiteral("12:05:15.004"), QStringLiteral("+01:00 local"));
