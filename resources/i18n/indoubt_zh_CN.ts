@@ -1169,6 +1169,134 @@
         <source>Remove the fault: %1</source>
         <translation>移除故障：%1</translation>
     </message>
+    <message>
+        <source>Cannot trigger: %1</source>
+        <translation>无法触发：%1</translation>
+    </message>
+    <message>
+        <source>inject a fault</source>
+        <translation>注入故障</translation>
+    </message>
+    <message>
+        <source>Delay the votes of %1</source>
+        <translation>延迟 %1 的投票</translation>
+    </message>
+    <message>
+        <source>Each vote takes 12 s, until you remove the fault.</source>
+        <translation>每次投票需要 12 秒，直到移除该故障。</translation>
+    </message>
+    <message>
+        <source>Crash %1 after it decides</source>
+        <translation>让 %1 在决定后崩溃</translation>
+    </message>
+    <message>
+        <source>The branches are in doubt, with funds on hold. All commit when %1 restarts.</source>
+        <translation>各分支存疑，资金被冻结。%1 重启后全部提交。</translation>
+    </message>
+    <message>
+        <source>Crash %1 before it decides</source>
+        <translation>让 %1 在决定前崩溃</translation>
+    </message>
+    <message>
+        <source>The branches are in doubt. %1 restarts without a decision, so the payment fails.</source>
+        <translation>各分支存疑。%1 重启后没有决定，因此支付失败。</translation>
+    </message>
+    <message>
+        <source>Hold back one vote of %1</source>
+        <translation>暂扣 %1 的一次投票</translation>
+    </message>
+    <message>
+        <source>%1 is still collecting votes, so an abort at the coordinator is safe.</source>
+        <translation>%1 仍在收集投票，因此在协调者处中止是安全的。</translation>
+    </message>
+    <message>
+        <source>Lose one COMMIT to %1</source>
+        <translation>丢弃一条发往 %1 的 COMMIT</translation>
+    </message>
+    <message>
+        <source>%1 stays in doubt until %2, having received no ACK, resends it.</source>
+        <translation>%1 保持存疑，直到 %2 因未收到 ACK 而重发。</translation>
+    </message>
+    <message>
+        <source>Crash %1 after it votes YES</source>
+        <translation>让 %1 在投 YES 后崩溃</translation>
+    </message>
+    <message>
+        <source>%1 restarts with a prepared branch and asks for the outcome.</source>
+        <translation>%1 重启后有一个已准备的分支，并询问结果。</translation>
+    </message>
+    <message>
+        <source>This describes two-phase commit, but the cluster uses %1.</source>
+        <translation>以上描述的是两阶段提交，而本集群使用 %1。</translation>
+    </message>
+    <message>
+        <source>messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>crash after %1</source>
+        <translation>%1 之后崩溃</translation>
+    </message>
+    <message>
+        <source>crash before %1</source>
+        <translation>%1 之前崩溃</translation>
+    </message>
+    <message>
+        <source>%1 dropped</source>
+        <translation>丢弃 %1</translation>
+    </message>
+    <message>
+        <source>%1 delayed %2</source>
+        <translation>%1 延迟 %2</translation>
+    </message>
+    <message>
+        <source>%1 held</source>
+        <translation>暂扣 %1</translation>
+    </message>
+    <message>
+        <source>%1 duplicated</source>
+        <translation>重复 %1</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>slow disk</source>
+        <translation>磁盘缓慢</translation>
+    </message>
+    <message>
+        <source>full disk</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>remove a fault</source>
+        <translation>移除故障</translation>
+    </message>
+    <message>
+        <source>Custom fault...</source>
+        <translation>自定义故障...</translation>
+    </message>
+    <message>
+        <source>The node stops, and then needs a restart.</source>
+        <translation>节点将停止，之后需要重启。</translation>
+    </message>
+    <message>
+        <source>Links</source>
+        <translation>链路</translation>
+    </message>
+    <message>
+        <source>Cut only %1 → %2</source>
+        <translation>仅中断 %1 → %2</translation>
+    </message>
+    <message>
+        <source>Click to remove the fault.</source>
+        <translation>单击以移除该故障。</translation>
+    </message>
+    <message>
+        <source>cannot trigger</source>
+        <translation>无法触发</translation>
+    </message>
 </context>
 <context>
     <name>FaultWords</name>
@@ -1351,10 +1479,6 @@
         <translation>尚未投票</translation>
     </message>
     <message>
-        <source>not enrolled</source>
-        <translation>未参与</translation>
-    </message>
-    <message>
         <source>durable</source>
         <translation>已落盘</translation>
     </message>
@@ -1513,38 +1637,6 @@
     <message>
         <source>resume</source>
         <translation>继续</translation>
-    </message>
-    <message>
-        <source>YES, arrival unknown</source>
-        <translation>YES，是否送达未知</translation>
-    </message>
-    <message>
-        <source>NO, arrival unknown</source>
-        <translation>NO，是否送达未知</translation>
-    </message>
-    <message>
-        <source>read-only, arrival unknown</source>
-        <translation>只读，是否送达未知</translation>
-    </message>
-    <message>
-        <source>YES, not arrived</source>
-        <translation>YES，尚未送达</translation>
-    </message>
-    <message>
-        <source>NO, not arrived</source>
-        <translation>NO，尚未送达</translation>
-    </message>
-    <message>
-        <source>read-only, not arrived</source>
-        <translation>只读，尚未送达</translation>
-    </message>
-    <message>
-        <source>vote unknown</source>
-        <translation>投票未知</translation>
-    </message>
-    <message>
-        <source>no vote</source>
-        <translation>未投票</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -2352,18 +2444,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>ABORT</translation>
     </message>
     <message>
-        <source>YES</source>
-        <translation>YES</translation>
-    </message>
-    <message>
-        <source>NO</source>
-        <translation>NO</translation>
-    </message>
-    <message>
-        <source>READ</source>
-        <translation>READ</translation>
-    </message>
-    <message>
         <source>clock %1 behind</source>
         <translation>时钟慢 %1</translation>
     </message>
@@ -2484,12 +2564,19 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>由日志记录证明的消息，其时间未知</translation>
     </message>
     <message>
-        <source>Vote that was cast, and has not arrived</source>
-        <translation>已投出但尚未送达的投票</translation>
+        <source>Vote that has not reached the coordinator in time</source>
+        <translation>未及时到达协调者的投票</translation>
     </message>
     <message>
-        <source>Vote whose arrival is unknown</source>
-        <translation>是否送达未知的投票</translation>
+        <source>Read-only vote: the bank changes nothing</source>
+        <translation>只读投票：该银行不做任何更改</translation>
+    </message>
+</context>
+<context>
+    <name>VoteMark</name>
+    <message>
+        <source>late</source>
+        <translation>迟到</translation>
     </message>
 </context>
 <context>
@@ -2510,28 +2597,28 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>decision: %1</source>
-        <translation>决定：%1</translation>
+        <source>%1 of %2</source>
+        <translation>其中 %1 笔；共 %2</translation>
     </message>
     <message>
-        <source>acknowledged by %1</source>
-        <translation>%1 已确认</translation>
+        <source>%1, NO from %2</source>
+        <translation>%1，%2 投 NO</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
+        <source>%1, waiting for %2</source>
+        <translation>%1，等待 %2</translation>
     </message>
     <message>
-        <source>1 payment</source>
-        <translation>1 笔支付</translation>
+        <source>%1, none from %2</source>
+        <translation>%1，缺少 %2</translation>
     </message>
     <message>
-        <source>%1 payments</source>
-        <translation>%1 笔支付</translation>
+        <source>%1, not received in time</source>
+        <translation>%1，未及时收到</translation>
     </message>
     <message>
-        <source>Vote missing from %1</source>
-        <translation>缺少投票：%1</translation>
+        <source>none yet</source>
+        <translation>尚无</translation>
     </message>
 </context>
 <context>
@@ -6840,6 +6927,13 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::feed::RequestReader</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>其中 %1 笔；共 %2</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::feed::Session</name>
     <message>
         <source>act</source>
@@ -8103,229 +8197,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::lab::FaultsPane</name>
-    <message>
-        <source>New payment</source>
-        <translation>新建支付</translation>
-    </message>
-    <message>
-        <source>Start traffic</source>
-        <translation>启动流量</translation>
-    </message>
-    <message>
-        <source>Stop traffic</source>
-        <translation>停止流量</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>#</source>
-        <translation>#</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>rule</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>T crashes before it decides</source>
-        <translation>T 在决定前崩溃</translation>
-    </message>
-    <message>
-        <source>B&apos;s vote is held back</source>
-        <translation>B 的投票被暂扣</translation>
-    </message>
-    <message>
-        <source>One COMMIT is lost</source>
-        <translation>丢失一条 COMMIT</translation>
-    </message>
-    <message>
-        <source>Fault presets</source>
-        <translation>故障预设</translation>
-    </message>
-    <message>
-        <source>each triggers once, on the next matching payment</source>
-        <translation>每项在下一笔匹配的支付上触发一次</translation>
-    </message>
-    <message>
-        <source>Custom fault</source>
-        <translation>自定义故障</translation>
-    </message>
-    <message>
-        <source>injected in this cluster</source>
-        <translation>已注入本集群</translation>
-    </message>
-    <message>
-        <source>currently injected in this cluster</source>
-        <translation>当前已注入本集群</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>移除</translation>
-    </message>
-    <message>
-        <source>Remove all</source>
-        <translation>全部移除</translation>
-    </message>
-    <message>
-        <source>triggers</source>
-        <translation>触发次数</translation>
-    </message>
-    <message>
-        <source>held</source>
-        <translation>已暂扣</translation>
-    </message>
-    <message>
-        <source>Faults injected in this cluster</source>
-        <translation>已注入本集群的故障</translation>
-    </message>
-    <message>
-        <source>Loading faults…</source>
-        <translation>正在加载故障…</translation>
-    </message>
-    <message>
-        <source>T crashes after it decides</source>
-        <translation>T 在决定后崩溃</translation>
-    </message>
-    <message>
-        <source>Three branches are in doubt, with funds on hold. All commit when T restarts.</source>
-        <translation>三个分支存疑，资金冻结。T 重启后全部提交。</translation>
-    </message>
-    <message>
-        <source>Three branches are in doubt. T restarts without a decision: presumed abort.</source>
-        <translation>三个分支存疑。T 重启后没有决定：推定中止。</translation>
-    </message>
-    <message>
-        <source>T is still collecting votes, so an abort at the coordinator is safe.</source>
-        <translation>T 仍在收集投票，此时在协调者上中止是安全的。</translation>
-    </message>
-    <message>
-        <source>B stays in doubt until T, having received no ACK, resends it.</source>
-        <translation>B 保持存疑，直到 T 因未收到 ACK 而重发。</translation>
-    </message>
-    <message>
-        <source>A crashes after voting YES</source>
-        <translation>A 投 YES 后崩溃</translation>
-    </message>
-    <message>
-        <source>A restarts with a prepared branch and asks for the outcome.</source>
-        <translation>A 重启后分支仍处于已准备状态，随即询问结果。</translation>
-    </message>
-    <message>
-        <source>Arm</source>
-        <translation>启用</translation>
-    </message>
-    <message>
-        <source>Arm: %1</source>
-        <translation>启用：%1</translation>
-    </message>
-    <message>
-        <source>Fault</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Message or record</source>
-        <translation>消息或记录</translation>
-    </message>
-    <message>
-        <source>From or at</source>
-        <translation>来源或所在节点</translation>
-    </message>
-    <message>
-        <source>Inject</source>
-        <translation>注入</translation>
-    </message>
-    <message>
-        <source>Optional suffixes: times N, always, for XID.</source>
-        <translation>可选后缀：times N、always、for XID。</translation>
-    </message>
-    <message>
-        <source>inject a fault</source>
-        <translation>注入故障</translation>
-    </message>
-    <message>
-        <source>Injected: %1</source>
-        <translation>已注入：%1</translation>
-    </message>
-    <message>
-        <source>remove a fault</source>
-        <translation>移除故障</translation>
-    </message>
-    <message>
-        <source>triggered</source>
-        <translation>已触发</translation>
-    </message>
-    <message>
-        <source>No faults are injected.</source>
-        <translation>未注入任何故障。</translation>
-    </message>
-    <message>
-        <source>Arm a preset, cut a link or inject a custom fault.</source>
-        <translation>可启用预设、切断链路或注入自定义故障。</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>目标节点</translation>
-    </message>
-    <message>
-        <source>Fault rule</source>
-        <translation>故障规则</translation>
-    </message>
-    <message>
-        <source>any</source>
-        <translation>任意</translation>
-    </message>
-    <message>
-        <source>Armed</source>
-        <translation>已启用</translation>
-    </message>
-    <message>
-        <source>Remove all faults and deliver held messages (Ctrl+Shift+H)</source>
-        <translation>移除所有故障并送达被暂扣的消息（Ctrl+Shift+H）</translation>
-    </message>
-    <message>
-        <source>Submit a payment to trigger the armed faults (Ctrl+N)</source>
-        <translation>发起一笔支付以触发已启用的故障（Ctrl+N）</translation>
-    </message>
-    <message>
-        <source>The presets describe two-phase commit, but this cluster uses %1. To get the described result, select presumed abort in New payment.</source>
-        <translation>预设描述的是两阶段提交下的结果，而本集群使用 %1。要得到所述结果，请在“新建支付”中选择推定中止。</translation>
-    </message>
-    <message>
-        <source>T stands for the leader, currently %1. Submit the payment with the cluster&apos;s protocol, %2.</source>
-        <translation>T 代表领导者，当前为 %1。请使用集群的协议 %2 发起支付。</translation>
-    </message>
-    <message>
-        <source>armed</source>
-        <translation>已启用</translation>
-    </message>
-    <message>
-        <source>Unlike a cut link, a partition makes each side suspect that the other has failed.</source>
-        <translation>与链路中断不同，网络分区会使两侧都怀疑对方已发生故障。</translation>
-    </message>
-    <message>
-        <source>Cannot trigger: %1</source>
-        <translation>无法触发：%1</translation>
-    </message>
-    <message>
-        <source>cannot trigger</source>
-        <translation>无法触发</translation>
-    </message>
-    <message>
-        <source>Fault %1 cannot trigger: %2</source>
-        <translation>故障 %1 无法触发：%2</translation>
-    </message>
-    <message>
-        <source>It lasts until you remove it. A full disk stops the node, which then needs a restart.</source>
-        <translation>该故障会持续到被移除为止。磁盘写满会使节点停止，之后需要重启节点。</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::lab::LabPlace</name>
     <message>
         <source>Lab</source>
@@ -8340,10 +8211,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>探索</translation>
     </message>
     <message>
-        <source>Faults</source>
-        <translation>故障注入</translation>
-    </message>
-    <message>
         <source>Lab page</source>
         <translation>实验室页面</translation>
     </message>
@@ -8352,20 +8219,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>课程</translation>
     </message>
     <message>
-        <source>Change protocol...</source>
-        <translation>更换协议…</translation>
-    </message>
-    <message>
         <source>not connected</source>
         <translation>未连接</translation>
     </message>
     <message>
         <source>Open the lessons</source>
         <translation>打开课程列表</translation>
-    </message>
-    <message>
-        <source>Inject faults</source>
-        <translation>注入故障</translation>
     </message>
     <message>
         <source>this cluster does not allow faults</source>
@@ -8477,123 +8336,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Let students play the course in their browsers</source>
         <translation>让学生在浏览器中学习课程</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::lab::NodesPane</name>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>records</source>
-        <translation>记录数</translation>
-    </message>
-    <message>
-        <source>in doubt</source>
-        <translation>存疑</translation>
-    </message>
-    <message>
-        <source>incarnation</source>
-        <translation>实例</translation>
-    </message>
-    <message>
-        <source>Cluster nodes</source>
-        <translation>集群节点</translation>
-    </message>
-    <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Suspend</source>
-        <translation>挂起</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>Links</source>
-        <translation>链路</translation>
-    </message>
-    <message>
-        <source>as of %1, read-only</source>
-        <translation>截至 %1，只读</translation>
-    </message>
-    <message>
-        <source>actions apply to the live cluster</source>
-        <translation>操作作用于运行中的集群</translation>
-    </message>
-    <message>
-        <source>click to cut or restore one direction</source>
-        <translation>单击可切断或恢复该方向</translation>
-    </message>
-    <message>
-        <source>select a node</source>
-        <translation>请选择节点</translation>
-    </message>
-    <message>
-        <source>up</source>
-        <comment>a link</comment>
-        <translation>正常</translation>
-    </message>
-    <message>
-        <source>coordinator</source>
-        <translation>协调者</translation>
-    </message>
-    <message>
-        <source>leader, term %1</source>
-        <translation>领导者，任期 %1</translation>
-    </message>
-    <message>
-        <source>up</source>
-        <comment>a node</comment>
-        <translation>正常</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>宕机</translation>
-    </message>
-    <message>
-        <source>suspended</source>
-        <translation>已挂起</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>from \ to</source>
-        <translation>从 \ 到</translation>
-    </message>
-    <message>
-        <source>Link %1</source>
-        <translation>链路 %1</translation>
-    </message>
-    <message>
-        <source>cut</source>
-        <translation>切断</translation>
-    </message>
-    <message>
-        <source>Kill host</source>
-        <translation>终止主机</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>不可达</translation>
     </message>
 </context>
 <context>
@@ -12035,6 +11777,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 faults</source>
         <translation>%1 个故障</translation>
     </message>
+    <message>
+        <source>%1 of requests failed</source>
+        <translation>%1 的请求失败</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ClusterSwitcher</name>
@@ -12843,10 +12589,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>认领、取消认领或接管所选支付</translation>
     </message>
     <message>
-        <source>Lab</source>
-        <translation>实验室</translation>
-    </message>
-    <message>
         <source>Ctrl+Shift+H</source>
         <translation>Ctrl+Shift+H</translation>
     </message>
@@ -12913,6 +12655,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Menu bar</source>
         <translation>菜单栏</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障注入</translation>
     </message>
 </context>
 <context>
@@ -14755,10 +14501,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>后续步骤</translation>
     </message>
     <message>
-        <source>Generate 2,000 payments</source>
-        <translation>生成 2,000 笔支付</translation>
-    </message>
-    <message>
         <source>Practise recovery after a coordinator crash</source>
         <translation>练习协调者崩溃后的恢复</translation>
     </message>
@@ -14789,6 +14531,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Your banks, accounts and colleagues</source>
         <translation>你的银行、账户和同事</translation>
+    </message>
+    <message>
+        <source>Watch payments and inject a fault</source>
+        <translation>观察支付并注入故障</translation>
     </message>
 </context>
 <context>
@@ -16887,15 +16633,79 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::Banner</name>
+    <message>
+        <source>requests failed in the last minute</source>
+        <translation>个请求在最近一分钟内失败</translation>
+    </message>
+    <message>
+        <source>of requests failed in the last minute</source>
+        <translation>的请求在最近一分钟内失败</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>其中 %1 笔；共 %2</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>a number of requests and why they failed</comment>
+        <translation>%1 笔%2</translation>
+    </message>
+    <message>
+        <source>1 connection was refused</source>
+        <translation>1 个连接被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 connections were refused</source>
+        <translation>%1 个连接被拒绝</translation>
+    </message>
+    <message>
+        <source>1 payment is stuck</source>
+        <translation>1 笔支付滞留</translation>
+    </message>
+    <message>
+        <source>%1 payments are stuck</source>
+        <translation>%1 笔支付滞留</translation>
+    </message>
+    <message>
+        <source>The number of failed requests is unknown.</source>
+        <translation>失败的请求数未知。</translation>
+    </message>
+    <message>
+        <source>No requests were answered in the last minute.</source>
+        <translation>最近一分钟内没有应答任何请求。</translation>
+    </message>
+    <message>
+        <source>The only request of the last minute succeeded.</source>
+        <translation>最近一分钟内唯一的请求已成功。</translation>
+    </message>
+    <message>
+        <source>All %1 requests answered in the last minute succeeded.</source>
+        <translation>最近一分钟内应答的 %1 个请求全部成功。</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>succeeded</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>60 s ago</source>
+        <translation>60 秒前</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::CausesPane</name>
-    <message>
-        <source>Stuck</source>
-        <translation>滞留</translation>
-    </message>
-    <message>
-        <source>by cause</source>
-        <translation>按原因</translation>
-    </message>
     <message>
         <source>Open</source>
         <translation>打开</translation>
@@ -16907,14 +16717,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>waiting for a lock</source>
         <translation>等待锁</translation>
-    </message>
-    <message>
-        <source>No payments were in doubt.</source>
-        <translation>当时没有存疑支付。</translation>
-    </message>
-    <message>
-        <source>No payments are in doubt.</source>
-        <translation>没有存疑支付。</translation>
     </message>
     <message>
         <source>No payments were stuck as of %1.</source>
@@ -16931,10 +16733,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>decided, not delivered</source>
         <translation>已决定，未送达</translation>
-    </message>
-    <message>
-        <source>by cause, as of %1</source>
-        <translation>按原因，截至 %1</translation>
     </message>
     <message>
         <source>Open these payments on the Desk</source>
@@ -16955,10 +16753,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>See the remaining causes.</source>
         <translation>请查看其余原因。</translation>
-    </message>
-    <message>
-        <source>Oldest in doubt: %1.</source>
-        <translation>最长存疑时间：%1。</translation>
     </message>
     <message>
         <source>No longer a cause</source>
@@ -16983,6 +16777,26 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No common cause.</source>
         <translation>没有共同原因。</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>worst first</source>
+        <translation>最严重的在前</translation>
+    </message>
+    <message>
+        <source>1 request failed in the last minute</source>
+        <translation>最近一分钟内 1 个请求失败</translation>
+    </message>
+    <message>
+        <source>%1 requests failed in the last minute</source>
+        <translation>最近一分钟内 %1 个请求失败</translation>
     </message>
 </context>
 <context>
@@ -17124,8 +16938,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 → %2 中断</translation>
     </message>
     <message>
-        <source>, link to the coordinator: %1</source>
-        <translation>，与协调者的链路：%1</translation>
+        <source>Actions for %1</source>
+        <translation>%1 的操作</translation>
+    </message>
+    <message>
+        <source>1 more fault</source>
+        <translation>另有 1 个故障</translation>
+    </message>
+    <message>
+        <source>%1 more faults</source>
+        <translation>另有 %1 个故障</translation>
+    </message>
+    <message>
+        <source>vote: %1</source>
+        <translation>投票：%1</translation>
     </message>
 </context>
 <context>
@@ -17149,10 +16975,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Coordinator</source>
         <translation>协调者</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>宕机</translation>
     </message>
     <message>
         <source>down %1</source>
@@ -17181,10 +17003,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>standby</source>
         <translation>备用</translation>
-    </message>
-    <message>
-        <source>%1 queries/s</source>
-        <translation>查询 %1/秒</translation>
     </message>
     <message>
         <source>was down</source>
@@ -17227,10 +17045,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>fsync ?</translation>
     </message>
     <message>
-        <source>suspended</source>
-        <translation>已挂起</translation>
-    </message>
-    <message>
         <source>unreachable</source>
         <translation>不可达</translation>
     </message>
@@ -17255,12 +17069,32 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>就绪</translation>
     </message>
     <message>
-        <source>Links show messages per second. Nodes show the time until their vote arrives, and their median fsync.</source>
-        <translation>连线显示每秒消息数。节点显示其投票送达所需的时间和 fsync 中位数。</translation>
-    </message>
-    <message>
         <source>as of %1</source>
         <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>关</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
+        <source>Inject fault</source>
+        <translation>注入故障</translation>
+    </message>
+    <message>
+        <source>Sample payments per second that this window generates</source>
+        <translation>本窗口每秒生成的示例支付数</translation>
+    </message>
+    <message>
+        <source>Incarnation %1, %2 log records, %3 in doubt</source>
+        <translation>实例 %1，%2 条日志记录，%3 个存疑</translation>
     </message>
 </context>
 <context>
@@ -17379,6 +17213,65 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::FaultDialog</name>
+    <message>
+        <source>Inject a custom fault</source>
+        <translation>注入自定义故障</translation>
+    </message>
+    <message>
+        <source>Fault</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>自</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>任意</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>目标节点</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Inject</source>
+        <translation>注入</translation>
+    </message>
+    <message>
+        <source>It lasts until you remove it. A full disk stops the node, which then needs a restart.</source>
+        <translation>该故障会持续到被移除为止。磁盘写满会使节点停止，之后需要重启节点。</translation>
+    </message>
+    <message>
+        <source>Unlike a cut link, a partition makes each side suspect that the other has failed.</source>
+        <translation>与链路中断不同，网络分区会使两侧都怀疑对方已发生故障。</translation>
+    </message>
+    <message>
+        <source>Optional suffixes: times N, always, for XID.</source>
+        <translation>可选后缀：times N、always、for XID。</translation>
+    </message>
+    <message>
+        <source>inject a fault</source>
+        <translation>注入故障</translation>
     </message>
 </context>
 <context>
@@ -17530,33 +17423,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::watch::ImpactPane</name>
-    <message>
-        <source>Impact</source>
-        <translation>影响</translation>
-    </message>
-    <message>
-        <source>as of %1</source>
-        <translation>截至 %1</translation>
-    </message>
-    <message>
-        <source>since %1</source>
-        <translation>自 %1 起</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 至 %2</translation>
-    </message>
-    <message>
-        <source>Last incident, %1 to %2, now over: %3.</source>
-        <translation>最近一次事故（%1 至 %2，现已结束）：%3。</translation>
-    </message>
-    <message>
-        <source>Last incident (%1): %2.</source>
-        <translation>最近一次事故（%1）：%2。</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::watch::ImpactRows</name>
     <message>
         <source>%1 stuck</source>
@@ -17567,17 +17433,17 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 笔被拒绝</translation>
     </message>
     <message>
-        <source>%1 committed late</source>
-        <translation>%1 笔延迟提交</translation>
-    </message>
-    <message>
         <source>%1 and more</source>
         <translation>%1 及更多</translation>
     </message>
     <message>
-        <source>%1 aborted</source>
+        <source>%1 failed</source>
         <comment>payments</comment>
-        <translation>%1 笔已中止</translation>
+        <translation>%1 笔失败</translation>
+    </message>
+    <message>
+        <source>%1 paid late</source>
+        <translation>%1 笔延迟支付</translation>
     </message>
 </context>
 <context>
@@ -17713,6 +17579,44 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::LastIncident</name>
+    <message>
+        <source>Last incident, %1 to %2, now over: %3.</source>
+        <translation>最近一次事故（%1 至 %2，现已结束）：%3。</translation>
+    </message>
+    <message>
+        <source>Impact: %1.</source>
+        <translation>影响：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::LiveTimeline</name>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>跟随</translation>
+    </message>
+    <message>
+        <source>Follow the oldest open payment, or else the newest. Selecting a payment stops this.</source>
+        <translation>跟随最早的进行中支付，若没有则跟随最新的支付。选择某笔支付后停止跟随。</translation>
+    </message>
+    <message>
+        <source>Open %1 in the Timeline</source>
+        <translation>在时间线中打开 %1</translation>
+    </message>
+    <message>
+        <source>Following</source>
+        <translation>跟随中</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::PaymentsModel</name>
     <message>
         <source>votes</source>
@@ -17721,10 +17625,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>started</source>
         <translation>开始</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
     </message>
     <message>
         <source>age</source>
@@ -17737,10 +17637,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>reference</source>
         <translation>参考号</translation>
-    </message>
-    <message>
-        <source>debtor → creditor</source>
-        <translation>付款方 → 收款方</translation>
     </message>
     <message>
         <source>amount</source>
@@ -17820,8 +17716,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>XID</translation>
     </message>
     <message>
-        <source>Each bank&apos;s vote, then the decision, then the banks that have acknowledged it. Point at a cell to read it.</source>
-        <translation>依次为各银行的投票、决定，以及已确认该决定的银行。将指针停在单元格上可查看说明。</translation>
+        <source>status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>decision</source>
+        <translation>决定</translation>
+    </message>
+    <message>
+        <source>payer → payee</source>
+        <translation>付款方 → 收款方</translation>
+    </message>
+    <message>
+        <source>Each bank&apos;s vote. Point at a cell to see whether a late vote was cast.</source>
+        <translation>各银行的投票。指向单元格可查看迟到的投票是否已投出。</translation>
+    </message>
+    <message>
+        <source>The coordinator&apos;s decision. &quot;2/3&quot; counts the banks that have acknowledged it.</source>
+        <translation>协调者的决定。“2/3”表示已确认该决定的银行数。</translation>
     </message>
 </context>
 <context>
@@ -17837,30 +17749,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Filter payments</source>
         <translation>筛选支付</translation>
-    </message>
-    <message>
-        <source>most urgent first, by cause</source>
-        <translation>按原因分组，紧急优先</translation>
-    </message>
-    <message>
-        <source>newest first</source>
-        <translation>最新优先</translation>
-    </message>
-    <message>
-        <source>as of %1, %2</source>
-        <translation>截至 %1，%2</translation>
-    </message>
-    <message>
-        <source>live, %1</source>
-        <translation>实时，%1</translation>
-    </message>
-    <message>
-        <source>payments</source>
-        <translation>笔支付</translation>
-    </message>
-    <message>
-        <source>payment</source>
-        <translation>笔支付</translation>
     </message>
     <message>
         <source>Open in the Log</source>
@@ -17921,10 +17809,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No payments yet.</source>
         <translation>尚无支付。</translation>
-    </message>
-    <message>
-        <source>Ctrl+N creates a payment and Ctrl+O imports a file. For test load, run &quot;Generate traffic&quot; from Ctrl+K.</source>
-        <translation>按 Ctrl+N 新建支付，按 Ctrl+O 导入文件。如需测试负载，请在 Ctrl+K 中运行“生成流量”。</translation>
     </message>
     <message>
         <source>Ctrl+N creates a payment and Ctrl+O imports a file.</source>
@@ -18003,16 +17887,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>1 小时内到期</translation>
     </message>
     <message>
-        <source>aborted</source>
-        <translation>已中止</translation>
-    </message>
-    <message>
         <source>Clear</source>
         <translation>清除</translation>
-    </message>
-    <message>
-        <source>Choose columns. Drag a header to reorder them.</source>
-        <translation>选择列。拖动列标题可调整顺序。</translation>
     </message>
     <message>
         <source>Open in a separate window</source>
@@ -18023,26 +17899,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>清除筛选条件</translation>
     </message>
     <message>
-        <source>New payment</source>
-        <translation>新建支付</translation>
-    </message>
-    <message>
-        <source>match</source>
-        <translation>笔匹配</translation>
-    </message>
-    <message>
-        <source>Create a payment, or import a payment file</source>
-        <translation>新建一笔支付，或导入支付文件</translation>
-    </message>
-    <message>
-        <source>%2 of %1 columns</source>
-        <translation>显示 %2/%1 列</translation>
-    </message>
-    <message>
-        <source>%1: choose columns</source>
-        <translation>%1：选择列</translation>
-    </message>
-    <message>
         <source>Sort order reversed: the end of the list is now at the top.</source>
         <translation>排序已反转：列表末尾现在位于顶部。</translation>
     </message>
@@ -18051,20 +17907,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>固定筛选条件</translation>
     </message>
     <message>
-        <source>by %1</source>
-        <translation>按%1</translation>
-    </message>
-    <message>
         <source>Copied 1 payment</source>
         <translation>已复制 1 笔支付</translation>
     </message>
     <message>
         <source>Copied %1 payments</source>
         <translation>已复制 %1 笔支付</translation>
-    </message>
-    <message>
-        <source>by duration</source>
-        <translation>按耗时</translation>
     </message>
     <message>
         <source>Show them</source>
@@ -18087,28 +17935,28 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>正在搜索…</translation>
     </message>
     <message>
-        <source>by currency, then %1</source>
-        <translation>先按币种，再按%1</translation>
-    </message>
-    <message>
         <source>Copy XID</source>
         <translation>复制 XID</translation>
     </message>
     <message>
-        <source>matches</source>
-        <translation>笔匹配</translation>
+        <source>as of %1</source>
+        <translation>截至 %1</translation>
     </message>
     <message>
-        <source>out of date, %1</source>
-        <translation>已过时，%1</translation>
+        <source>out of date</source>
+        <translation>已过时</translation>
     </message>
     <message>
-        <source>Show or hide the timeline here</source>
-        <translation>在此显示或隐藏时间线</translation>
+        <source>Switch between the timeline and the charts</source>
+        <translation>在时间线和图表之间切换</translation>
     </message>
     <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Ctrl+N creates a payment and Ctrl+O imports a file. For test load, choose a rate of traffic above the map.</source>
+        <translation>Ctrl+N 创建支付，Ctrl+O 导入文件。如需测试负载，请在集群图上方选择流量速率。</translation>
     </message>
 </context>
 <context>
@@ -18719,13 +18567,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::watch::TimelinePreview</name>
-    <message>
-        <source>Hide the timeline</source>
-        <translation>隐藏时间线</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::watch::WatchPlace</name>
     <message>
         <source>Alerts and silences</source>
@@ -18776,10 +18617,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 条告警</translation>
     </message>
     <message>
-        <source>since %1</source>
-        <translation>自 %1 起</translation>
-    </message>
-    <message>
         <source>No alerts.</source>
         <translation>没有告警。</translation>
     </message>
@@ -18806,10 +18643,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Watch</source>
         <translation>监控</translation>
-    </message>
-    <message>
-        <source>Payments</source>
-        <translation>支付</translation>
     </message>
     <message>
         <source>At %1: %2.</source>
@@ -18868,10 +18701,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>每个强制结果都与其决定一致，只需结案即可。</translation>
     </message>
     <message>
-        <source>Show or hide the timeline in Watch</source>
-        <translation>在“监控”中显示或隐藏时间线</translation>
-    </message>
-    <message>
         <source>Space in the list of payments</source>
         <translation>在支付列表中按空格键</translation>
     </message>
@@ -18882,6 +18711,34 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 payments waiting</source>
         <translation>%1 笔支付等待中</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>概览</translation>
+    </message>
+    <message>
+        <source>Next steps</source>
+        <translation>后续步骤</translation>
+    </message>
+    <message>
+        <source>New payment...</source>
+        <translation>新建支付...</translation>
+    </message>
+    <message>
+        <source>Create a payment, or import a payment file</source>
+        <translation>新建一笔支付，或导入支付文件</translation>
+    </message>
+    <message>
+        <source>this cluster does not allow faults</source>
+        <translation>此集群不允许注入故障</translation>
+    </message>
+    <message>
+        <source>Switch between the timeline and the charts</source>
+        <translation>在时间线和图表之间切换</translation>
+    </message>
+    <message>
+        <source>Inject fault...</source>
+        <translation>注入故障...</translation>
     </message>
 </context>
 <context>
@@ -19092,6 +18949,13 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Injected fault: %1</source>
         <translation>注入的故障：%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::widgets::FaultTag</name>
+    <message>
+        <source>Remove the fault: %1</source>
+        <translation>移除故障：%1</translation>
     </message>
 </context>
 <context>

@@ -3184,10 +3184,6 @@
         <translation>支付 API：%1。</translation>
     </message>
     <message>
-        <source>Aborted by a failure: %1, totalling %2.</source>
-        <translation>因故障中止：%1，合计 %2。</translation>
-    </message>
-    <message>
         <source>Failed because of a problem: %1, totalling %2.</source>
         <translation>因故障失败：%1，合计 %2。</translation>
     </message>
@@ -19014,6 +19010,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>Aborted by a failure: %1, totalling %2.</source>
+        <translation type="vanished">因故障中止：%1，合计 %2。</translation>
     </message>
     <message>
         <source>a fifth of the payments fail, and no other alert explains it</source>

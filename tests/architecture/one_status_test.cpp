@@ -25,8 +25,7 @@ QStringList second_statuses(const QVector<SourceFile>& tree) {
          {"feed/text/wording.cpp"}},
         {R"(stateGlyph\()", {"feed/text/wording.cpp", "ui/"}},
         {R"(tr\("[^"]*\b[Uu]ndetermined)", protocol + QStringList{"feed/text/cause_words.cpp"}},
-        {R"(tr\("[^"]*\b[Pp]ayments? (is|are|was|were|stays?) (in doubt|blocked|prepared|pending|committed|aborted)\b)",
-         protocol + QStringList{"places/watch/causes_pane.cpp"}}};
+        {R"(tr\("[^"]*\b[Pp]ayments? (is|are|was|were|stays?) (in doubt|blocked|prepared|pending|committed|aborted)\b)", protocol}};
     QStringList wrong;
     for (const StatusRule& rule : rules) {
         const QRegularExpression refused(rule.refused);

@@ -40,9 +40,9 @@ ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* 
 void ImpactRows::setImpact(const summary::Impact& impact, const report::Figures& figures) {
     m_span = figures.span;
     const std::array<std::pair<QString, const summary::Figure*>, 4> shown{{{tr("%1 stuck"), &impact.stuck},
-                                                                           {tr("%1 aborted", "payments"), &impact.aborted},
+                                                                           {tr("%1 failed", "payments"), &impact.aborted},
                                                                            {tr("%1 rejected"), &impact.rejected},
-                                                                           {tr("%1 committed late"), &impact.delayed}}};
+                                                                           {tr("%1 paid late"), &impact.delayed}}};
     const QString atLeast = figures.range.complete_until.exact() ? QString() : QStringLiteral("≥ ");
     for (std::size_t i = 0; i < shown.size(); ++i) {
         const auto& [words, figure] = shown.at(i);

@@ -379,7 +379,7 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
             if (column == Decision) return acknowledgementsText(feed.view(), t);
             if (column != State || t.refusal == events::Refusal::none || !view::is_unpaid(view::status_of(t, feed.nowHlc()))) return {};
             return feed::localized(view::refusal_text(t.refusal));
-        case widgets::GlyphRole: return column == State ? QVariant(int(feed::statusGlyph(t))) : QVariant();
+        case widgets::GlyphRole: return column == State ? QVariant(int(feed::statusGlyph(t, feed.nowHlc()))) : QVariant();
         case widgets::RowTintRole: return t.stored && t.stored->outage ? QVariant(int(widgets::RowTint::Blocked)) : QVariant();
         case widgets::AmountRole:
             if (!t.payment) return {};

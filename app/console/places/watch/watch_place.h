@@ -43,7 +43,6 @@ class WatchPlace : public feed::Place {
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
     PaymentsPane* payments() const { return m_payments; }
-    const feed::RequestReader& requests() const { return *m_requests; }
     QString alerted();  // the key of the cause that the alert bar names now; empty: none that nobody has acknowledged
 
     bool acknowledged(const view::Cause& cause);

@@ -8,6 +8,8 @@
 #include "alerts/rules/built_in.h"
 #include "base/time_zone.h"
 #include "feed/actions/traffic.h"
+#include "feed/queries/armed_faults.h"
+#include "feed/queries/request_reader.h"
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -31,7 +33,10 @@ ClusterStatus::ClusterStatus(const feed::Context& context, const ClusterConnecti
       m_band(band),
       m_noContact(noContact),
       m_rail(rail),
-      m_places(places) {
+      m_places(places),
+      m_requests(places->findChild<feed::RequestReader*>()),
+      m_faults(new feed::ArmedFaults(context, this)) {
+    connect(m_faults, &feed::ArmedFaults::changed, this, &ClusterStatus::showActivity);
     connect(context.feed, &feed::Feed::secondPassed, this, &ClusterStatus::showHealth);
     connect(context.feed, &feed::Feed::counted, this, &ClusterStatus::showHealth);
     connect(context.feed, &feed::Feed::timeChanged, this, &ClusterStatus::showHealth);
@@ -99,19 +104,22 @@ void ClusterStatus::showTime() {
 
 // The summary of Watch's banner, for the other places. Empty: nothing is wrong.
 QString ClusterStatus::summary(const std::vector<view::Cause>& worstFirst) const {
+    const rpcs::RequestHealth* requests = m_feed.isPast() ? nullptr : m_requests->requests();
+    if (requests != nullptr && requests->level != rpcs::RequestLevel::normal)
+        return tr("%1 of requests failed").arg(feed::failedShare(*requests));
     if (worstFirst.empty()) return {};
     const QString title = feed::headOf(m_feed.view(), worstFirst.front(), m_feed.nowHlc(), m_session).title;
     return worstFirst.size() == 1 ? title : tr("%1, and %2 more").arg(title).arg(worstFirst.size() - 1);
 }
 
-// Watch shows all of this itself. Problems and faults are those of the time shown.
+// Watch shows all of this itself. Problems are those of the time shown.
 void ClusterStatus::showActivity() {
     widgets::EnvironmentBand::Activity activity;
     if (!m_cluster.live() || m_places->current() == QLatin1String("watch")) return m_band->setActivity(activity);
     if (const int rate = m_context.traffic->rate()) activity.traffic = tr("Traffic %1/s").arg(rate);
+    if (const std::size_t armed = m_feed.actable() ? m_faults->list().size() : 0)
+        activity.faults = feed::counted(armed, tr("1 fault"), tr("%1 faults"));
     if (!m_feed.partly() && (m_feed.isPast() || (m_feed.actable() && !m_feed.behind()))) {
-        if (const auto armed = std::ranges::count(m_feed.view().faults(), true, &view::FaultRow::active))
-            activity.faults = feed::counted(static_cast<std::uint64_t>(armed), tr("1 fault"), tr("%1 faults"));
         auto causes = m_feed.isPast() ? m_feed.causes() : m_feed.newestCauses();
         std::erase_if(causes, [](const view::Cause& cause) { return cause.over(); });
         std::ranges::stable_sort(causes, std::greater(), [](const view::Cause& cause) { return rules::severity_of(cause); });

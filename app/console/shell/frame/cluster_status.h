@@ -4,6 +4,11 @@
 #include "shell/startup/cluster_connection.h"
 #include "ui/widgets/fwd.h"
 
+namespace indoubt::console::feed {
+class ArmedFaults;
+class RequestReader;
+}  // namespace indoubt::console::feed
+
 namespace indoubt::console::shell {
 
 class PlaceStack;
@@ -30,6 +35,8 @@ class ClusterStatus : public QObject {
     widgets::AlertBar* m_noContact;
     widgets::Rail* m_rail;
     PlaceStack* m_places;
+    const feed::RequestReader* m_requests;  // that of Watch, so that both agree
+    feed::ArmedFaults* m_faults;
 };
 
 }  // namespace indoubt::console::shell

@@ -154,7 +154,7 @@ class WatchIncidentsTest : public QObject {
             }
             QTRY_COMPARE_WITH_TIMEOUT(charted(console), (QList<int>{1, 1, 3}), patience_ms);
             QVERIFY(console.context().commands->run("watch.incidents"));
-            QTRY_COMPARE_WITH_TIMEOUT(impact(console, "incident.impact.aborted"), "1 aborted: 120.00 EUR", patience_ms);
+            QTRY_COMPARE_WITH_TIMEOUT(impact(console, "incident.impact.aborted"), "1 failed: 120.00 EUR", patience_ms);
             QCOMPARE(impact(console, "incident.impact.rejected"), "3 rejected: 360.00 EUR");
             QVERIFY2(console.text("incident.causes").contains("Coordinator T is down"), qPrintable(console.text("incident.causes")));
             QTRY_VERIFY(console.row("incidentPayments", "STUCK").contains("failed"));  // It is stuck until the banks have ended it.
