@@ -154,6 +154,11 @@ foreach(part hosts clock primary links)
   indoubt_script(health.${part} alerts/health_test.py ${bin} ${part} LABELS nightly HOSTS)
 endforeach()
 
+set(diagnosis alerts/diagnosis_test.py ${bin})
+indoubt_script(diagnosis.sample ${diagnosis} --sample 4 LABELS long)
+indoubt_script(diagnosis.all ${diagnosis} SHORTER --sample 8 LABELS nightly)
+indoubt_script(diagnosis.etcd ${diagnosis} --only etcd LABELS nightly HOSTS)
+
 indoubt_script(cli.output_files_test cli/output_files_test.py ${bin})
 indoubt_script(cli.configuration_test cli/configuration_test.py ${bin})
 indoubt_script(cli.decimal_options_test cli/decimal_options_test.py ${PROJECT_BINARY_DIR}/bin LABELS nightly)

@@ -35,7 +35,7 @@ indoubt_label(sources "sources\\..*" "packaging\\.source_checks_test")
 indoubt_label(core
   "model\\.(service_model_test|controls_model_test|simulated_model_test|forced_keys|forced_results)" "forced\\.(closing|settlement)" "recovery\\.(known_faults|sample)"
   "compatibility\\..*" "formats\\.older_data_test"
-  "cluster\\.kill_test" "simulation\\.seeds_nightly_.*"
+  "cluster\\.kill_test" "diagnosis\\.sample" "simulation\\.seeds_nightly_.*"
   "accounts\\.kills" "xa\\.psycopg\\.postgresql"
   "hosts\\.(jepsen|model)\\.short"
   "packaging\\.(bundle|hidden_packages)_test")

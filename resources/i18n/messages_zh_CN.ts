@@ -1732,12 +1732,12 @@
         <translation>几秒内将自动重试。</translation>
     </message>
     <message>
-        <source>1 payment will abort when the vote timeout expires at %1.</source>
-        <translation>%1 投票超时后，1 笔支付将中止。</translation>
+        <source>1 payment will fail when the vote timeout expires at %1.</source>
+        <translation>%1 的投票超时后，1 笔支付将失败。</translation>
     </message>
     <message>
-        <source>%1 payments will abort when the vote timeout expires at %2.</source>
-        <translation>%2 投票超时后，%1 笔支付将中止。</translation>
+        <source>%1 payments will fail when the vote timeout expires at %2.</source>
+        <translation>%2 的投票超时后，%1 笔支付将失败。</translation>
     </message>
     <message>
         <source>1 payment will be decided when the vote timeout expires at %1.</source>
@@ -1746,6 +1746,14 @@
     <message>
         <source>%1 payments will be decided when the vote timeout expires at %2.</source>
         <translation>%2 投票超时后，将对 %1 笔支付作出决定。</translation>
+    </message>
+    <message>
+        <source>check the disks</source>
+        <translation>检查磁盘</translation>
+    </message>
+    <message>
+        <source>check the disk of %1</source>
+        <translation>检查 %1 的磁盘</translation>
     </message>
     <message>
         <source>restart %1</source>
@@ -1764,6 +1772,10 @@
         <translation>检查服务或数据库</translation>
     </message>
     <message>
+        <source>restore a majority of etcd's members, and the network to them</source>
+        <translation>恢复 etcd 的多数成员及其网络连接</translation>
+    </message>
+    <message>
         <source>check %1 and the network</source>
         <translation>检查 %1 和网络</translation>
     </message>
@@ -1774,10 +1786,6 @@
     <message>
         <source>release the message</source>
         <translation>放行该消息</translation>
-    </message>
-    <message>
-        <source>deliver the logged decisions</source>
-        <translation>送达已记录的决定</translation>
     </message>
     <message>
         <source>restore the link</source>
@@ -1824,8 +1832,16 @@
         <translation>查看匹配的支付</translation>
     </message>
     <message>
-        <source>remove all faults</source>
-        <translation>移除所有故障</translation>
+        <source>remove the fault</source>
+        <translation>移除该故障</translation>
+    </message>
+    <message>
+        <source>remove the %1 faults</source>
+        <translation>移除这 %1 个故障</translation>
+    </message>
+    <message>
+        <source>%1, then %2</source>
+        <translation>%1，然后%2</translation>
     </message>
     <message>
         <source>No action needed.</source>
@@ -3086,6 +3102,10 @@
     <message>
         <source>Some payments were retried. The impact counts each once, and the other figures count every attempt.</source>
         <translation>部分支付经过重试。影响统计中每笔支付只计一次，其他数字则计入每次尝试。</translation>
+    </message>
+    <message>
+        <source>Only the first payments that failed without waiting are listed.</source>
+        <translation>未经等待即失败的支付只列出最早的几笔。</translation>
     </message>
     <message>
         <source>%1 more are not shown. Forced payments are listed first, followed by open ones.</source>
@@ -17260,28 +17280,20 @@
         <translation>%1 的外部账户未确认结果</translation>
     </message>
     <message>
-        <source>a branch at %1 was ended outside Indoubt, against the decision</source>
-        <translation>%1 上有分支在 Indoubt 之外被结束，且与决定不一致</translation>
+        <source>the disks are slow (%1 per sync)</source>
+        <translation>磁盘缓慢（每次同步 %1）</translation>
     </message>
     <message>
-        <source>branches at %1 were ended outside Indoubt</source>
-        <translation>%1 上有分支在 Indoubt 之外被结束</translation>
+        <source>%1 has a slow disk (%2 per sync)</source>
+        <translation>%1 的磁盘缓慢（每次同步 %2）</translation>
     </message>
     <message>
-        <source>a heuristic outcome at %1 contradicts the decision</source>
-        <translation>%1 上的启发式结果与决定不一致</translation>
+        <source>etcd is available again; waiting payments have not been retried yet</source>
+        <translation>etcd 已恢复可用；等待中的支付尚未重试</translation>
     </message>
     <message>
-        <source>branches at %1 have heuristic outcomes</source>
-        <translation>%1 上的分支有启发式结果</translation>
-    </message>
-    <message>
-        <source>an outcome forced at %1 contradicts the decision</source>
-        <translation>在 %1 强制的结果与决定不一致</translation>
-    </message>
-    <message>
-        <source>outcomes were forced at %1</source>
-        <translation>%1 上有被强制的结果</translation>
+        <source>decisions cannot be stored in etcd</source>
+        <translation>无法将决定存入 etcd</translation>
     </message>
     <message>
         <source>a server has not yet applied a decision</source>
@@ -17300,6 +17312,10 @@
         <translation>%1 上某个事务的结果与决定不一致</translation>
     </message>
     <message>
+        <source>%1 is down because its disk is full</source>
+        <translation>%1 因磁盘已满而宕机</translation>
+    </message>
+    <message>
         <source>%1 is up again; waiting payments have not been retried yet</source>
         <translation>%1 已恢复；等待中的支付尚未重试</translation>
     </message>
@@ -17310,10 +17326,6 @@
     <message>
         <source>%1 is suspended</source>
         <translation>%1 已挂起</translation>
-    </message>
-    <message>
-        <source>%1 cannot store its decisions: %2</source>
-        <translation>%1 无法保存决定：%2</translation>
     </message>
     <message>
         <source>%1 is slow: %2</source>
@@ -17368,8 +17380,48 @@
         <translation>未能确定缓慢的节点：%1</translation>
     </message>
     <message>
+        <source>payments are waiting because of a fault: %1</source>
+        <translation>支付因故障而等待：%1</translation>
+    </message>
+    <message>
         <source>unknown cause: the logs do not show why payments waited</source>
         <translation>原因未知：日志未记录支付等待的原因</translation>
+    </message>
+    <message>
+        <source>%1, and the banks have no majority (%2 of %3 available)</source>
+        <translation>%1，银行未达多数（%3 个中 %2 个可用）</translation>
+    </message>
+    <message>
+        <source>%1, and the coordinators have no majority (%2 of %3 available)</source>
+        <translation>%1，协调者未达多数（%3 个中 %2 个可用）</translation>
+    </message>
+    <message>
+        <source>the outcomes at %1 contradict the decision</source>
+        <translation>%1 的结果与决定不一致</translation>
+    </message>
+    <message>
+        <source>a branch at %1 was ended outside Indoubt, against the decision</source>
+        <translation>%1 上有分支在 Indoubt 之外被结束，且与决定不一致</translation>
+    </message>
+    <message>
+        <source>branches at %1 were ended outside Indoubt</source>
+        <translation>%1 上有分支在 Indoubt 之外被结束</translation>
+    </message>
+    <message>
+        <source>a heuristic outcome at %1 contradicts the decision</source>
+        <translation>%1 上的启发式结果与决定不一致</translation>
+    </message>
+    <message>
+        <source>branches at %1 have heuristic outcomes</source>
+        <translation>%1 上的分支有启发式结果</translation>
+    </message>
+    <message>
+        <source>an outcome forced at %1 contradicts the decision</source>
+        <translation>在 %1 强制的结果与决定不一致</translation>
+    </message>
+    <message>
+        <source>outcomes were forced at %1</source>
+        <translation>%1 上有被强制的结果</translation>
     </message>
     <message>
         <source>the link between %1 and %2 is cut: both are up but cannot communicate</source>
@@ -17402,6 +17454,10 @@
     <message>
         <source>%1; new payments are rejected</source>
         <translation>%1；新的支付被拒绝</translation>
+    </message>
+    <message>
+        <source>the coordinators have no majority without %1</source>
+        <translation>缺少 %1，协调者未达多数</translation>
     </message>
     <message>
         <source>%1 not yet delivered</source>
@@ -19014,6 +19070,10 @@
     <message>
         <source>Aborted by a failure: %1, totalling %2.</source>
         <translation type="vanished">因故障中止：%1，合计 %2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot store its decisions: %2</source>
+        <translation type="vanished">%1 无法保存决定：%2</translation>
     </message>
     <message>
         <source>a fifth of the payments fail, and no other alert explains it</source>

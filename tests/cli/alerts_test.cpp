@@ -83,7 +83,7 @@ class AlertsTest : public QObject {
         QCOMPARE(alerts(daemon).at(0).toObject().value("payments").toArray().size(), 1);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         Answer notified;
-        QTRY_VERIFY2_WITH_TIMEOUT((notified = daemon.ctl({"alerts"})).out.contains("1 payment will abort when the vote timeout expires"),
+        QTRY_VERIFY2_WITH_TIMEOUT((notified = daemon.ctl({"alerts"})).out.contains("1 payment will fail when the vote timeout expires"),
                                   notified.text(), 15'000);
     }
 };

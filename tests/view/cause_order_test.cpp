@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The order of causes: first those that delay most payments, then firing alerts, then harmless ones. Also what a cause says about its
+// The order of causes: first those that stop payments, then cases to review, then other alerts. Also what a cause says about its
 // payments: what else they wait for, how they will end, and whether a node is silent.
 #include "events/notes.h"
 #include "support/test_main.h"
@@ -52,6 +52,19 @@ class CauseOrderTest : public QObject {
         s.note(EventKind::fault_on, s.T, {}, cut());
         for (const std::uint64_t open : {2, 3, 4}) vote_at_A_only(s, open);
         s.wait_ns(3'000'000'000);
+        return s;
+    }
+    static Script rolled_back_everywhere() {
+        Script s;
+        const auto pay = s.payment("OLD-1");
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.B, s.C}) {
+            s.force(s.xid(1), pay, node, events::Outcome::abort);
+            s.damage(s.xid(1), node, events::Outcome::commit);
+            s.ack(s.xid(1), node, events::Heuristic::rollback);
+        }
+        s.end(s.xid(1));
         return s;
     }
     static Cause cause_at(const Script& s, const std::string& place) {
@@ -116,8 +129,7 @@ class CauseOrderTest : public QObject {
             s.wait_ns(3'000'000'000);
             const auto view = fold(s.log);
             const auto causes = view.causes(s.now);
-            return std::any_of(causes.begin(), causes.end(),
-                               [&](const Cause& cause) { return view::fault_behind(view, cause).has_value(); });
+            return std::any_of(causes.begin(), causes.end(), [&](const Cause& cause) { return !view::faults_behind(view, cause).empty(); });
         };
         QVERIFY(is_behind("drop COMMIT from T to B always"));
         QVERIFY(is_behind("delay 5000ms any to B"));
@@ -215,19 +227,51 @@ class CauseOrderTest : public QObject {
         QVERIFY2(slow.late, view::text(fold(s.log), slow).c_str());
     }
 
-    void an_alert_ranks_between_delaying_and_harmless_causes() {
+    // The next payment with C will fail, although none waits for it yet.
+    void a_bank_that_is_down_ranks_before_an_alert() {
         Script s;
-        s.crash(s.C);
         fire_alert(s);
-        const QString down = QStringLiteral("node-down.C"), rule = QStringLiteral("rule.many refusals");
-        QCOMPARE(order_of(s), (QStringList{rule, down}));
-        const auto pay = s.payment("INV-1");
-        s.begin(s.xid(1), pay);
-        s.prepare_all(s.xid(1), pay);
-        s.vote_yes(s.xid(1), pay, s.A);
-        s.vote_yes(s.xid(1), pay, s.B);
+        s.crash(s.C);
+        QCOMPARE(order_of(s), (QStringList{"node-down.C", "rule.many refusals"}));
+    }
+
+    void old_damage_does_not_displace_an_outage() {
+        Script s = rolled_back_everywhere();
+        s.crash(s.B);
+        QCOMPARE(order_of(s), (QStringList{"node-down.B", "damage.A"}));
+        vote_at_A_only(s, 2);
         s.wait_ns(3'000'000'000);
-        QCOMPARE(order_of(s), (QStringList{down, rule}));
+        QCOMPARE(order_of(s), (QStringList{"node-down.B", "damage.A"}));
+        s.crash(s.T);
+        QCOMPARE(order_of(s), (QStringList{"node-down.T", "node-down.B", "damage.A"}));
+    }
+
+    void a_rollback_at_three_banks_names_all_three() {
+        const Script s = rolled_back_everywhere();
+        const Cause damage = cause_at(s, "damage.A");
+        QCOMPARE(view::nodes_of(fold(s.log), damage), (std::vector{s.A, s.B, s.C}));
+        QCOMPARE(view::text(fold(s.log), damage).english(),
+                 std::string("the outcomes at Hafenbank, Banque du Lac and Kestrel Pay contradict the decision"));
+    }
+
+    void a_disk_fault_is_named_and_is_behind_its_cause() {
+        for (const std::string rule : {"full disk at B", "slow disk 3s at B", "slow disk 1ms at B", "full disk at C"}) {
+            Script s;
+            events::Note note = cut();
+            note.text = rule;
+            s.note(EventKind::fault_on, s.T, {}, note);
+            const auto pay = s.payment("INV-1");
+            s.begin(s.xid(1), pay);
+            s.prepare_all(s.xid(1), pay);
+            for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(1), pay, node);
+            if (rule.starts_with("full")) s.crash(s.B);
+            s.wait_ns(3'000'000'000);
+            const view::View view = fold(s.log);
+            const Cause cause = view.causes(s.now).at(0);
+            const bool explains = rule == "full disk at B" || rule == "slow disk 3s at B";
+            QCOMPARE(view::faults_behind(view, cause).size(), std::size_t{explains});
+            QCOMPARE(view::text(view, cause).english().find("disk") != std::string::npos, explains);
+        }
     }
 
     // C and T are down. The payments whose decision C still needs are listed under T, which alone knows the outcome.

@@ -20,7 +20,7 @@ Cause waiting_for(const char* node, std::size_t payments, Cause::Kind kind = Cau
 }
 
 QString order(std::vector<Cause> causes, const std::vector<Cause>& before) {
-    view::hold_order(causes, before);
+    view::hold_order(view::View(), causes, before);
     QString names;
     for (const Cause& cause : causes) names += QString::fromStdString(cause.node.name());
     return names;
@@ -43,9 +43,8 @@ class HeldOrderTest : public QObject {
         const std::vector<Cause> before{waiting_for("B", 40), waiting_for("C", 39)};
         QCOMPARE(order({waiting_for("A", 41), waiting_for("B", 40), waiting_for("C", 39)}, before), QString("BCA"));
         QCOMPARE(order({waiting_for("A", 60), waiting_for("C", 40), waiting_for("B", 39)}, before), QString("ABC"));
-        QCOMPARE(order({waiting_for("C", 1, Cause::Kind::damage), waiting_for("B", 40)},
-                       {waiting_for("B", 40), waiting_for("C", 1, Cause::Kind::damage)}),
-                 QString("CB"));
+        QCOMPARE(order({waiting_for("B", 1), waiting_for("C", 1, Cause::Kind::damage)}, {waiting_for("C", 1, Cause::Kind::damage)}),
+                 QString("BC"));
         QCOMPARE(order({waiting_for("C", 39), waiting_for("B", 0)}, before), QString("CB"));
     }
     void three_fluctuating_causes_keep_their_order() {
@@ -54,7 +53,7 @@ class HeldOrderTest : public QObject {
             std::vector<Cause> now{waiting_for("A", 20 + turn % 3), waiting_for("B", 20 + turn * 7 % 4),
                                    waiting_for("C", 20 + turn * 5 % 4)};
             std::stable_sort(now.begin(), now.end(), [](const auto& a, const auto& b) { return a.payments.size() > b.payments.size(); });
-            view::hold_order(now, shown);
+            view::hold_order(view::View(), now, shown);
             QCOMPARE(order(now, {}), QString("ABC"));
             shown = now;
         }
@@ -63,3 +62,4 @@ class HeldOrderTest : public QObject {
 
 INDOUBT_TEST(HeldOrderTest);
 #include "held_order_test.moc"
+#include "view/fold/view.h"

@@ -181,12 +181,11 @@ class LastingCausesTest : public QObject {
         QTest::addColumn<QString>("disk");
         QTest::addColumn<QString>("said");
         const QString none, a = QStringLiteral("Participant A is slow: payments take "),
-                            t = QStringLiteral("Coordinator T is slow: payments take "),
-                            nobody = QStringLiteral("slow node not identified: payments take ");
+                            t = QStringLiteral("Coordinator T has a slow disk ("), nobody = QStringLiteral("the disks are slow (");
         QTest::newRow("asked late") << 100 << QStringLiteral("delay 800ms PREPARE from T to A") << none << a;
         QTest::newRow("told late") << 100 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
         QTest::newRow("little traffic") << 4000 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
-        QTest::newRow("the disk of A") << 500 << none << QStringLiteral("A") << a;
+        QTest::newRow("the disk of A") << 500 << none << QStringLiteral("A") << QStringLiteral("Participant A has a slow disk (");
         QTest::newRow("votes on their way") << 100 << QStringLiteral("delay 800ms YES from A to T") << none << a;
         QTest::newRow("the disk of T") << 500 << none << QStringLiteral("T") << t;
         QTest::newRow("much traffic, and the disk of T") << 100 << none << QStringLiteral("T") << t;

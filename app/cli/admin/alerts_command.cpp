@@ -20,6 +20,7 @@
 #include "client/batch/prospects.h"
 #include "events/alert_names.h"
 #include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/xa.h"
@@ -48,27 +49,30 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
     using Kind = view::Cause::Kind;
     if (cause.over()) return "none: leaves this list at " + local_time(cause.leaves_hlc);
     if (view::settles_itself(cause.node)) return "none: no action is needed";
-    const auto fault = view::fault_behind(view, cause);
-    std::string heal = fault ? "indoubtctl fault clear (active fault: " + fault->rule + ")" : std::string();
-    const bool away = cause.repaired_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
-    if (fault && !away) return heal;
-    const batch::Prospects prospects = batch::prospects_of(view, cause.payments, actor);
-    std::string step = batch::next_step(view, cause, prospects).text.english();
-    if (cause.repaired_hlc != 0) return step;
+    const batch::NextStep next = batch::next_step(view, cause);
+    std::vector<std::string> commands;
+    for (const batch::StepAction& action : next.actions) {
+        using enum batch::StepAction::Kind;
+        if (action.kind == remove_fault)
+            commands.push_back(fmt::format("indoubtctl fault clear {} (active fault: {})", action.fault.id, action.fault.rule));
+        if (action.kind == restart || action.kind == resume)
+            commands.push_back(fmt::format("indoubtctl node {} {}", batch::word(action.kind), full_name(action.node)));
+    }
+    if (!commands.empty()) {
+        const bool deliverable =
+            cause.kind == Kind::cut_link && cause.repaired_hlc == 0 && batch::prospects_of(view, cause.payments, actor).deliver_first();
+        return fmt::format("{}{}{}", fmt::join(commands, ", then "), besides(view, cause),
+                           deliverable ? "; or, without the link: indoubtctl tx deliver --filter cause:" + cause.place() : "");
+    }
+    std::string step = next.text.english();
+    if (cause.repaired_hlc != 0 || view::is_etcd(cause.node) || view::disk_problem(view, cause).sync_ns != 0) return step;
     switch (cause.kind) {
-        case Kind::node_down:
-            return "indoubtctl node restart " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
-        case Kind::node_suspended:
-            return "indoubtctl node resume " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::node_unreachable:
             return step + ": indoubtctl cluster check" + besides(view, cause);
         case Kind::external_accounts:
             return step + "; " + cause.node.name() + " retries automatically, unless `indoubtctl participant compare " + cause.node.name() +
                    "` shows a difference";
         case Kind::cut_link:
-            if (prospects.deliver_first())
-                return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);
-            return "indoubtctl fault clear" + besides(view, cause);
         case Kind::held_message:
             return "indoubtctl fault clear";
         case Kind::rule:
@@ -95,10 +99,29 @@ Json prospects_json(const batch::Prospects& all) {
             {"over", all.over}};
 }
 
+Json next_step_json(const batch::NextStep& step) {
+    const auto json_of = [](const batch::StepAction& action) {
+        return Json{{"action", std::string(batch::word(action.kind))},
+                    {"node", action.node.empty() ? Json() : Json(full_name(action.node))},
+                    {"fault", action.fault.rule.empty() ? Json() : Json(action.fault.id)}};
+    };
+    return {{"text", step.text}, {"wait", step.is_wait}, {"actions", list_of(step.actions, json_of)}};
+}
+
+Json names_json(const std::vector<base::NodeId>& nodes) {
+    return list_of(nodes, [](base::NodeId node) { return full_name(node); });
+}
+
+Json majority_json(const std::optional<view::LostMajority>& lost) {
+    if (!lost) return {};
+    return {{"members", names_json(lost->keepers)}, {"away", names_json(lost->away)}, {"needed", lost->needed()}};
+}
+
 Json alert_json(const view::View& view, const view::Cause& cause, const std::string& actor) {
     Json held = Json::array();
     for (const auto& [currency, minor] : cause.held_minor)
         held.push_back({{"amount_minor", total_json(minor)}, {"currency", currency.code()}});
+    const view::DiskProblem disk = view::disk_problem(view, cause);
     return {{"id", cause.id()},
             {"kind", std::string(view::word(cause.kind))},
             {"node", full_name(cause.node)},
@@ -111,6 +134,12 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {"begin", std::string(view::word(view.begin_of(cause)))},
             {"mended", nullable(cause.repaired_hlc)},
             {"over", cause.over()},
+            {"nodes", names_json(view::nodes_of(view, cause))},
+            {"lost_majority", majority_json(view::lost_majority(view, cause))},
+            {"disk", disk.full           ? Json("full")
+                     : disk.sync_ns != 0 ? Json("slow")
+                                         : Json()},
+            {"next_step", next_step_json(batch::next_step(view, cause))},
             {"first_due", nullable(cause.first_due_ns)},
             {"payments", list_of(cause.payments, [](const base::Xid& xid) { return xid.text(); })},
             {"prospects", prospects_json(batch::prospects_of(view, cause.payments, actor))},
@@ -182,7 +211,7 @@ void acknowledge_alert(Context& context, client::OperatorClient& client, const A
 std::optional<Json> report_alerts(Context& context, client::OperatorClient& client, const client::ClusterInfo& info) {
     auto wrong = what_is_wrong(client);
     if (!context.take(wrong)) return std::nullopt;
-    rules::add_unlogged_causes(wrong->causes, rules::findings_of_hosts(info.hosts, info.nodes, now_ns()));
+    rules::add_unlogged_causes(wrong->known, wrong->causes, rules::findings_of_hosts(info.hosts, info.nodes, now_ns()));
     const auto& [causes, view] = *wrong;
     if (!std::ranges::all_of(causes, [](const auto& cause) { return cause.over() || rules::only_warns(cause); }))
         context.fail_expectation();

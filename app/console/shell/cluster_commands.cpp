@@ -15,6 +15,7 @@
 #include "shell/dialogs/store_dialog.h"
 #include "ui/widgets/dialog_frame.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/causes/obstacles.h"
 
 namespace indoubt::console::shell {
 
@@ -30,13 +31,7 @@ ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) 
     connect(context.navigator, &feed::Navigator::remedyRequested, this, &ClusterCommands::remedy);
     auto* commands = context.commands;
     commands->add(this, {QStringLiteral("fault.clear"), tr("Remove all faults"), tr("also releases held messages"), QStringLiteral("Ctrl+Shift+H"), theme::Glyph::FaultTag,
-                         [this] {
-                             m_context.executor->run(this, tr("remove all faults"), [actor = m_context.session->actor()](client::OperatorClient& c) { return c.clear_faults(std::nullopt, actor); },
-                                                     [this](const base::Result<std::size_t>& answer) {
-                                                         if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
-                                                         else m_context.navigator->say(*answer == 0 ? tr("No faults to remove.") : feed::counted(*answer, tr("1 fault removed."), tr("%1 faults removed.")));
-                                                     });
-                         },
+                         [this] { removeFaults({}); },
                          [this] { return past(); }});
     commands->add(this, {QStringLiteral("cause.retry"), tr("Retry all stuck payments"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return whyNotResolve(m_context); }});
     commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver all known decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return whyNotResolve(m_context); }});
@@ -158,7 +153,30 @@ void ClusterCommands::order(const base::Xid& xid, client::Action action, const Q
 }
 
 // What a cause's card offers is meant for the payments of that cause. The other steps are about its node, or about faults.
+// Removes the faults behind a cause. If there is no such cause, or none is known for it, it removes all.
+void ClusterCommands::removeFaults(const QString& ofCause) {
+    std::vector<std::optional<std::uint64_t>> ids;
+    for (const auto& cause : m_context.feed->newestCauses())
+        if (feed::keyOf(cause) == ofCause)
+            for (const auto& fault : view::faults_behind(m_context.feed->newest(), cause)) ids.emplace_back(fault.id);
+    if (ids.empty()) ids.emplace_back();
+    const auto remove = [ids, actor = m_context.session->actor()](client::OperatorClient& client) -> base::Result<std::size_t> {
+        std::size_t removed = 0;
+        for (const auto& id : ids) {
+            const auto cleared = client.clear_faults(id, actor);
+            if (!cleared) return cleared.error();
+            removed += *cleared;
+        }
+        return removed;
+    };
+    m_context.executor->run(this, tr("remove faults"), remove, [this](const base::Result<std::size_t>& answer) {
+        if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
+        else m_context.navigator->say(*answer == 0 ? tr("No faults to remove.") : feed::counted(*answer, tr("1 fault removed."), tr("%1 faults removed.")));
+    });
+}
+
 void ClusterCommands::remedy(const QString& command, const QString& cause) {
+    if (command == QLatin1String("fault.clear") && past().isEmpty()) return removeFaults(cause);
     const bool asks = command == QLatin1String("cause.retry");
     if (!asks && command != QLatin1String("cause.deliver")) return m_context.navigator->run(command);
     if (const QString why = whyNotResolve(m_context); !why.isEmpty()) return m_context.navigator->say(tr("Not available: %1.").arg(why), true);

@@ -24,6 +24,7 @@ class ClusterCommands : public QObject {
     void actOnNode(base::NodeId node, client::NodeAction action, const QString& done);
     void order(const base::Xid& xid, client::Action action, const QString& reason);
     void confirmAbort(const base::Xid& xid);
+    void removeFaults(const QString& ofCause);
     void remedy(const QString& command, const QString& cause);
     void orderStuck(client::Action action, const QString& ofCause = {});  // by its key; empty: of all
     void sayOrdered();

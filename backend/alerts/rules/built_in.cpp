@@ -4,6 +4,7 @@
 #include <array>
 
 #include "view/fold/causes/causes.h"
+#include "view/fold/causes/majority.h"
 
 namespace indoubt::rules {
 
@@ -84,6 +85,7 @@ Severity severity_of(const view::Cause& cause) {
     if (cause.over()) return Severity::info;
     const BuiltInName name = built_in_name(alert_name(cause));
     if (name.subject.empty() || cause.repaired_hlc != 0) return Severity::warning;
+    if (view::is_etcd(cause.node)) return Severity::critical;
     // Payments that a slow node or a busy account delays still finish.
     const bool blocks =
         !cause.payments.empty() && name.rule->effect != Effect::none && !cause.late && cause.kind != view::Cause::Kind::lock_wait;

@@ -7,6 +7,7 @@
 #include "base/duration_text.h"
 #include "events/alert_names.h"
 #include "net/hosts/cluster_file.h"
+#include "view/fold/causes/cause_order.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/view.h"
@@ -162,7 +163,7 @@ Findings findings_of_disks(const std::vector<view::NodeFacts>& nodes) {
     return found;
 }
 
-void add_unlogged_causes(std::vector<view::Cause>& causes, const Findings& of_hosts) {
+void add_unlogged_causes(const view::View& view, std::vector<view::Cause>& causes, const Findings& of_hosts) {
     for (const Finding& finding : of_hosts) {
         if (finding.rule != checks::no_primary && finding.rule != checks::etcd && finding.rule != checks::disk_stall) continue;
         if (std::ranges::count(causes, finding.name(), &view::Cause::rule) > 0) continue;
@@ -171,7 +172,8 @@ void add_unlogged_causes(std::vector<view::Cause>& causes, const Findings& of_ho
         cause.rule = finding.name();
         cause.said = finding.text;
         cause.since_hlc = finding.since_ns;
-        causes.insert(causes.begin(), std::move(cause));
+        causes.push_back(std::move(cause));
+        view::sort_causes(view, causes);
     }
 }
 

@@ -32,6 +32,6 @@ Findings findings_of_disks(const std::vector<view::NodeFacts>& nodes);
 Text disk_text(const view::DiskFacts& disk);  // "12.5 GB free, enough for about 3 days"
 
 // Without a primary or without etcd, an alert may not reach a log. Clients therefore add these two to the causes themselves.
-void add_unlogged_causes(std::vector<view::Cause>& causes, const Findings& of_hosts);
+void add_unlogged_causes(const view::View& view, std::vector<view::Cause>& causes, const Findings& of_hosts);
 
 }  // namespace indoubt::rules

@@ -6,6 +6,8 @@
 #include "events/alert_names.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/causes.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/view.h"
 
@@ -20,14 +22,16 @@ Text wait_after_repair(const view::View& view, const view::Cause& cause) {
     if (votes == 0) return msg("They are retried automatically within seconds.");
     const std::string coordinator = cause.payments.front().coordinator.name();
     if (!view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors)
-        return votes == 1 ? msg("1 payment will abort when the vote timeout expires at %1.", coordinator)
-                          : msg("%1 payments will abort when the vote timeout expires at %2.", votes, coordinator);
+        return votes == 1 ? msg("1 payment will fail when the vote timeout expires at %1.", coordinator)
+                          : msg("%1 payments will fail when the vote timeout expires at %2.", votes, coordinator);
     return votes == 1 ? msg("1 payment will be decided when the vote timeout expires at %1.", coordinator)
                       : msg("%1 payments will be decided when the vote timeout expires at %2.", votes, coordinator);
 }
 
-Text step_for_kind(const view::View& view, const view::Cause& cause, const Prospects& prospects, const view::Transaction* first) {
+Text step_for_kind(const view::View& view, const view::Cause& cause, const view::Transaction* first) {
     const std::string node = cause.node.name();
+    if (view::disk_problem(view, cause).sync_ns != 0)
+        return cause.kind == CauseKind::not_known ? msg("check the disks") : msg("check the disk of %1", node);
     switch (cause.kind) {
         case CauseKind::node_down:
             return msg("restart %1", node);
@@ -38,11 +42,12 @@ Text step_for_kind(const view::View& view, const view::Cause& cause, const Prosp
         case CauseKind::external_accounts:
             return msg("check the service or database");
         case CauseKind::no_answer:
+            if (view::is_etcd(cause.node)) return msg("restore a majority of etcd's members, and the network to them");
             return cause.late ? msg("check %1 and the network", node) : msg("query %1 again", node);
         case CauseKind::held_message:
             return msg("release the message");
         case CauseKind::cut_link:
-            return prospects.deliver_first() ? msg("deliver the logged decisions") : msg("restore the link");
+            return msg("restore the link");
         case CauseKind::lock_wait:
             return msg("resolve the payment that holds the lock");
         case CauseKind::not_delivered:
@@ -64,12 +69,49 @@ Text step_for_kind(const view::View& view, const view::Cause& cause, const Prosp
     return {};
 }
 
+// What has to be brought back, apart from injected faults.
+std::vector<StepAction> repairs_of(const view::Cause& cause) {
+    using enum StepAction::Kind;
+    if (cause.repaired_hlc != 0) return {};
+    if (view::is_etcd(cause.node) || cause.rule.starts_with("etcd.")) return {{restore_etcd}};
+    if (cause.kind == CauseKind::external_accounts) return {{check_accounts, cause.node}};
+    if (cause.kind == CauseKind::node_unreachable) return {{check_host, cause.node}};
+    if (!view::node_is_away(cause.kind)) return {};
+    return {{cause.kind == CauseKind::node_down ? restart : resume, cause.node}};
+}
+
 }  // namespace
 
-NextStep next_step(const view::View& view, const view::Cause& cause, const Prospects& prospects) {
+std::string_view word(StepAction::Kind kind) {
+    using enum StepAction::Kind;
+    switch (kind) {
+        case remove_fault:
+            return "remove-fault";
+        case restart:
+            return "restart";
+        case resume:
+            return "resume";
+        case check_host:
+            return "check-host";
+        case check_accounts:
+            return "check-accounts";
+        case restore_etcd:
+            return "restore-etcd";
+    }
+    return {};
+}
+
+NextStep next_step(const view::View& view, const view::Cause& cause) {
     const bool repaired = cause.repaired_hlc != 0;
-    const bool away = !repaired && (cause.kind == CauseKind::node_down || cause.kind == CauseKind::node_suspended);
-    if (!away && view::fault_behind(view, cause)) return {msg("remove all faults")};
+    const std::vector<StepAction> repairs = repairs_of(cause);
+    // A fault goes first. Otherwise it would stop the node again, or keep the next payments waiting.
+    if (const auto faults = view::faults_behind(view, cause); !faults.empty()) {
+        NextStep step{faults.size() == 1 ? msg("remove the fault") : msg("remove the %1 faults", faults.size())};
+        for (const view::FaultRow& fault : faults) step.actions.push_back({StepAction::Kind::remove_fault, {}, fault});
+        step.actions.insert(step.actions.end(), repairs.begin(), repairs.end());
+        if (!repairs.empty()) step.text = msg("%1, then %2", step.text, step_for_kind(view, cause, nullptr));
+        return step;
+    }
     if (cause.over()) return {msg("No action needed."), true};
     const view::TransactionPtr first = cause.payments.empty() ? nullptr : view.find(cause.payments.front());
     // Indoubt cannot act inside a user's service or database.
@@ -80,7 +122,7 @@ NextStep next_step(const view::View& view, const view::Cause& cause, const Prosp
     if (repaired) return {wait_after_repair(view, cause), true};
     if (!cause.late && view::lacks_votes(view, cause))
         return {msg("They finish when the vote timeout expires at %1.", cause.payments.front().coordinator.name()), true};
-    return {step_for_kind(view, cause, prospects, first.get())};
+    return {step_for_kind(view, cause, first.get()), false, repairs};
 }
 
 }  // namespace indoubt::batch

@@ -158,6 +158,7 @@ view::Broken broken_around(client::OperatorClient& client, const client::Coverag
     // The coverage does not give the state of a node that was not reached, so the cluster is asked.
     const auto info = client.info();
     const auto nodes = info ? info->nodes : std::vector<client::NodeStatus>();
+    if (info) broken.managers = info->shape.managers();
     std::optional<client::HistorySpan> span;
     for (const auto& node : nodes) {
         broken.lives.emplace_back(node.node, node.incarnation);

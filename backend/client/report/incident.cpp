@@ -13,7 +13,9 @@
 #include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
 #include "view/queries/payment_status.h"
+#include "view/queries/waited.h"
 #include "view/summary/breaks.h"
+#include "view/summary/forced.h"
 #include "view/summary/incident_text.h"
 
 namespace indoubt::report {
@@ -95,9 +97,15 @@ Table payments_table(const RangeSummary& range, Span span, const Reader& reader)
     const auto is_retry = [&](const view::Transaction& t) { return t.payment && !keys.insert(t.payment->idempotency_key).second; };
     if (std::ranges::any_of(range.first, is_retry))
         table.remarks.push_back(msg("Some payments were retried. The impact counts each once, and the other figures count every attempt."));
-    if (const std::uint64_t all = all_waited(range).count; all > table.rows.size())
+    // An incident also lists payments that failed without waiting.
+    const auto waited = [&](const view::Transaction& t) {
+        return summary::was_forced(t) || view::had_to_wait(t, span.from_hlc, span.until_hlc, reader.now_hlc);
+    };
+    const auto shown = static_cast<std::uint64_t>(std::ranges::count_if(range.first, waited));
+    if (shown < table.rows.size()) table.remarks.push_back(msg("Only the first payments that failed without waiting are listed."));
+    if (const std::uint64_t all = all_waited(range).count; all > shown)
         table.remarks.push_back(
-            msg("%1 more are not shown. Forced payments are listed first, followed by open ones.", count_text(all - table.rows.size())));
+            msg("%1 more are not shown. Forced payments are listed first, followed by open ones.", count_text(all - shown)));
     return table;
 }
 
@@ -203,7 +211,7 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
 
 base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool totals, Span span, const Reader& reader,
                              const std::stop_token& stop) {
-    auto range = client.summarise({span}, stop);
+    auto range = client.summarise({.span = span, .of_incident = !totals}, stop);
     if (!range) return range.error();
     const auto info = client.info();
     if (!info) return info.error();

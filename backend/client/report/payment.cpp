@@ -244,6 +244,7 @@ client::OrderList orders_in(const std::vector<events::Event>& events) {
 
 view::Broken broken_in(const View& view) {
     view::Broken broken{{}, view.cuts()};
+    if (view.shape()) broken.managers = view.shape()->managers();
     for (const auto& node : view.nodes())
         if (node.state == view::NodeState::down || node.state == view::NodeState::suspended || node.state == view::NodeState::unreachable)
             broken.nodes.push_back(view::lost(node.node, view::word(node.state)));

@@ -55,9 +55,9 @@ void apply_to_disk(const Members& members, const runtime::FaultRule& changed) {
 
 void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const {
     const auto order = std::make_shared<const events::OperatorNote>(note);
-    if (const auto life = tell_one(m_members, {rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order})) {
+    while (const auto life = tell_one(m_members, {rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order})) {
         life->wait_until_published();
-        return;
+        if (!life->crashed()) return;  // Otherwise the rule may have struck this node before it read the notice.
     }
     const auto kind = on ? events::EventKind::fault_on : events::EventKind::fault_off;
     m_host.journal().add(

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <memory>
+#include <span>
 #include <string_view>
 #include <unordered_set>
 
@@ -140,6 +142,14 @@ void tell_evidence(const History& history, const view::View& view, const std::ve
         sync.hlc = sync.at_ns = node.last_hlc;
         sync.kind = events::EventKind::sync;
         wire::add_event_to_batch(batch, sync);
+        // The client finds a slow disk by the median of the last durations (NodeRow::sync_ns).
+        constexpr std::size_t durations = 9;
+        for (const std::int64_t ns : std::span(node.recent_sync_ns).last(std::min(durations, node.recent_sync_ns.size()))) {
+            events::Note note;
+            note.duration_ns = ns;
+            sync.payload = std::make_shared<const events::Note>(std::move(note));
+            wire::add_event_to_batch(batch, sync);
+        }
     }
     if (!batch.empty()) take(std::move(batch));
 }

@@ -36,6 +36,9 @@ class RangeSource final : public summary::Source {
     Result<> ordinary(summary::Span begun, const summary::VisitPayment& visit) override {
         return m_reading.file() ? m_reading.checked(read_model::scan_ordinary(*m_reading.file(), begun, visit)) : base::Ok{};
     }
+    Result<> requests(summary::Span received, const summary::VisitPayment& visit) override {
+        return m_reading.file() ? m_reading.checked(read_model::scan_requests(*m_reading.file(), received, visit)) : base::Ok{};
+    }
     Result<> tallies(summary::Span begun, const summary::VisitTally& visit) override {
         return m_reading.file() ? m_reading.checked(read_model::scan_tallies(*m_reading.file(), begun, visit)) : base::Ok{};
     }
@@ -140,7 +143,7 @@ Result<summary::RangeSummary> summarise_history(Host& host, const summary::Reque
     if (!reading) return reading.error();
     if (auto grouped = reading->group(); !grouped) return grouped.error();
     RangeSource source(host, *reading);
-    auto found = summary::summarise(source, cluster, span, reading->now_hlc());
+    auto found = summary::summarise(source, cluster, span, reading->now_hlc(), request.of_incident);
     if (found) found->impact.requests = host.requests().between(span.from_hlc, span.until_hlc);
     if (found) found->complete_until = view::earlier_of(reading->complete_until(), journal_bound(host.journal(), span.from_hlc));
     return found;

@@ -121,6 +121,10 @@ Result<> scan_ordinary(Snapshot& snapshot, summary::Span begun, const summary::V
                        flag::request, visit);
 }
 
+Result<> scan_requests(Snapshot& snapshot, summary::Span begun, const summary::VisitPayment& visit) {
+    return visit_begun(snapshot.connection(), "payment_begun", begun, std::string("flags & ?4 AND ") + not_excluded, flag::request, visit);
+}
+
 Result<> scan_tallies(Snapshot& snapshot, summary::Span begun, const summary::VisitTally& visit) {
     const auto outdated = select_minutes(
         snapshot.connection(), "SELECT begun / ?1 FROM payment WHERE id IN temp.excluded AND flags & ?2 = 0", {tally_ns, notable_flags});

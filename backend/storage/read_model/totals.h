@@ -21,8 +21,9 @@ void add_minute_of(const view::Transaction& payment, std::set<std::int64_t>& min
 // number of others whose minute has passed.
 Result<> update_minutes(storage::Connection& connection, const std::set<std::int64_t>& changed, const Batch& batch);
 
-// As in summary::Source. They skip the snapshot's excluded payments. Only the tallies include requests.
+// As in summary::Source. They skip the snapshot's excluded payments. Only the tallies and scan_requests() include requests.
 Result<> scan_notable(Snapshot& snapshot, summary::Span begun, std::int64_t active_hlc, const summary::VisitPayment& visit);
+Result<> scan_requests(Snapshot& snapshot, summary::Span begun, const summary::VisitPayment& visit);
 Result<> scan_ordinary(Snapshot& snapshot, summary::Span begun, const summary::VisitPayment& visit);
 Result<> scan_tallies(Snapshot& snapshot, summary::Span begun, const summary::VisitTally& visit);
 

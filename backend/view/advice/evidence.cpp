@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/commit/machine.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/decision_record.h"
 #include "view/fold/causes/reachability.h"
@@ -38,6 +39,10 @@ Fact coordinator_fact(const view::View& view, const view::Transaction& t) {
         return branch.updater && branch.vote != events::Vote::yes && !view::is_unreachable(view, branch.node);
     };
     if (protocol && (*protocol)->declared.uses_store && std::ranges::none_of(t.branches, unvoted)) return Fact::unknown;
+    // A leader with every vote has proposed COMMIT, and one without a majority steps down. Neither accepts an abort.
+    if (protocol && (*protocol)->declared.replicates && !view::replicas_of(view.shape(), &t).empty() &&
+        (std::ranges::none_of(t.branches, unvoted) || view::lost_majority(view.nodes(), view.shape(), view.cuts(), &t)))
+        return Fact::unknown;
     // Acceptors decide without it once they have the votes: an abort there may come too late.
     const bool others_decide = protocol && (*protocol)->opens && view.shape() && view.shape()->managers().size() > 1;
     return others_decide ? Fact::unknown : Fact::preparing;

@@ -6,21 +6,22 @@
 #include <string>
 #include <utility>
 
+#include "view/fold/causes/cause_order.h"
+
 namespace indoubt::view {
 
 namespace {
 
-// Whether the cause is ranked only by its number of payments.
-bool goes_by_count(const Cause& cause) {
-    return !cause.payments.empty() && cause.kind != Cause::Kind::damage && cause.kind != Cause::Kind::heuristic &&
-           cause.kind != Cause::Kind::rule;
+// Whether only their numbers of payments decide the order of two causes.
+bool go_by_count(const View& view, const Cause& a, const Cause& b) {
+    return !a.payments.empty() && !b.payments.empty() && harm_of(view, a) == harm_of(view, b);
 }
 
 bool is_clear(std::size_t more, std::size_t fewer) { return more >= fewer + std::max<std::size_t>(2, fewer / 4); }
 
 }  // namespace
 
-void hold_order(std::vector<Cause>& causes, const std::vector<Cause>& before) {
+void hold_order(const View& view, std::vector<Cause>& causes, const std::vector<Cause>& before) {
     if (causes.size() < 2 || before.empty()) return;
     std::map<std::string, std::size_t> places;
     for (std::size_t i = 0; i < before.size(); ++i) places.emplace(before[i].id(), i);
@@ -33,8 +34,7 @@ void hold_order(std::vector<Cause>& causes, const std::vector<Cause>& before) {
         for (std::size_t at = i; at > 0; --at) {
             const Cause &above = causes[at - 1], &below = causes[at];
             const bool stood_above = was[at] < was[at - 1];  // or the other one is new
-            if (!stood_above || !goes_by_count(above) || !goes_by_count(below) || is_clear(above.payments.size(), below.payments.size()))
-                break;
+            if (!stood_above || !go_by_count(view, above, below) || is_clear(above.payments.size(), below.payments.size())) break;
             std::swap(causes[at - 1], causes[at]);
             std::swap(was[at - 1], was[at]);
         }

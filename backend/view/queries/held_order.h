@@ -8,7 +8,8 @@
 
 namespace indoubt::view {
 
-// Keeps the order of View::causes(), except that two causes stay in their previous order until one clearly delays more payments.
-void hold_order(std::vector<Cause>& causes, const std::vector<Cause>& before);
+// Keeps the order of View::causes(), except that two causes of equal harm stay in their previous order until one clearly delays
+// more payments.
+void hold_order(const View& view, std::vector<Cause>& causes, const std::vector<Cause>& before);
 
 }  // namespace indoubt::view

@@ -11,6 +11,7 @@
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/causes/link_fault.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/causes/reachability.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/history_gaps.h"
@@ -31,6 +32,7 @@ bool breaks_or_repairs(EventKind kind) {
 // A view reports a cut link as a cause only if a payment waits for it. This view has no payments, so the links are added here.
 std::vector<view::Cause> broken_now(const view::View& view, std::int64_t hlc) {
     std::vector<view::Cause> causes = view.causes(hlc);
+    std::erase_if(causes, [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::cut_link; });
     for (const view::CutLink& cut : view.cuts()) {
         view::Cause cause;
         cause.kind = view::Cause::Kind::cut_link;
@@ -115,10 +117,12 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
             // Other active coordinators may have accepted payments for most of this outage.
             const bool shared = view.shape() && commit::declared_of(view.shape()->protocol.name).uses_store;
             Text text = shared ? view::text(view, cause) : view::text_at_the_door(view, cause);
+            const bool no_majority = view::lost_majority(view, cause).has_value();
             if (known == lasting.end())
                 all.push_back({total_of(cause, std::move(text), 0), cause});
-            else if (cause.bidirectional != all[place].cause.bidirectional || view::turns_payments_away(view, cause))
+            else if (cause.bidirectional != all[place].cause.bidirectional || no_majority || view::turns_payments_away(view, cause))
                 all[place].text = std::move(text), all[place].cause.bidirectional = cause.bidirectional;
+            if (no_majority && all[place].no_majority_hlc == 0) all[place].no_majority_hlc = mark.hlc;
             still.push_back(place);
         }
         for (const std::size_t i : lasting)
@@ -161,6 +165,12 @@ Cluster::Cluster(const events::ClusterShape& shape, std::vector<events::Event> n
 
 bool waited_for(const view::Transaction& payment, const PastCause& broken, std::int64_t now_hlc) {
     const view::Cause& cause = broken.cause;
+    if (broken.no_majority_hlc != 0) {
+        view::Cause everywhere;  // like an outage of the daemon
+        everywhere.kind = view::Cause::Kind::node_down;
+        everywhere.since_hlc = broken.no_majority_hlc;
+        if (view::waited_for(payment, everywhere, broken.until_hlc, now_hlc, false)) return true;
+    }
     const auto decides = [&](base::NodeId node) { return node == payment.xid.coordinator || node == payment.decided_at; };
     if (!cause.peer.empty() && !decides(cause.node) && !decides(cause.peer)) return false;
     return view::waited_for(payment, cause, broken.until_hlc, now_hlc, false);

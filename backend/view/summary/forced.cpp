@@ -71,7 +71,11 @@ bool ForcedCauses::add(const view::Transaction& payment, std::vector<events::Eve
                (branch.decided_hlc >= span.from_hlc || view::forced_open(payment, branch));
     });
     for (const auto& [place, one] : forced_of(std::move(records), now_hlc)) {
-        Standing standing{one.cause};
+        Standing standing{one.cause, {}, {one.cause.node}};
+        for (const view::Branch& branch : payment.branches)
+            if (one.cause.kind == Kind::damage ? branch.damage || view::damage_known(payment, branch)
+                                               : branch.heuristic != events::Heuristic::none)
+                standing.nodes.insert(branch.node);
         if (one.meets(span.from_hlc, span.until_hlc)) standing.counted.add(payment);
         any = any || standing.counted.count > 0;
         m_places[place].add(one.since_hlc, one.until_hlc == 0 ? unending : one.until_hlc, std::move(standing), 0);
@@ -84,7 +88,8 @@ std::vector<CauseTotal> ForcedCauses::causes(const view::View& nodes) const {
     for (const auto& [place, runs] : m_places)
         for (const auto& [since_hlc, run] : runs.by_start()) {
             const view::Cause& cause = run.content.cause;
-            all.push_back(total_of(cause, view::text(nodes, cause), run.until_hlc == unending ? 0 : run.until_hlc));
+            const Text text = view::forced_cause_text(nodes, cause, {run.content.nodes.begin(), run.content.nodes.end()});
+            all.push_back(total_of(cause, text, run.until_hlc == unending ? 0 : run.until_hlc));
             all.back().waited = run.content.counted;
         }
     return all;

@@ -2,6 +2,7 @@
 // Forced outcomes: their consequences, and how long they remained unresolved, according to the payments' own records.
 #pragma once
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,7 +24,11 @@ class ForcedCauses {
     struct Standing {
         view::Cause cause;
         Figure counted = {};
-        void merge(const Standing& later) { counted.add(later.counted); }
+        std::set<base::NodeId> nodes = {};
+        void merge(const Standing& later) {
+            counted.add(later.counted);
+            nodes.insert(later.nodes.begin(), later.nodes.end());
+        }
     };
     std::map<std::string, Runs<Standing>> m_places;
 };

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "view/fold/causes/causes.h"
+#include "view/summary/incidents.h"
 
 namespace indoubt::summary {
 
@@ -30,10 +31,11 @@ Text outage_title(const CauseTotal& cause, const Incident& incident) {
 
 }  // namespace
 
-// The margins cover the payments that were under way at its start, and those that were retried after the repair.
+// The margins cover the payments that were under way at its start, and those that were retried after the repair. Together they
+// are no longer than the gap between two incidents, so that no payment begins in both.
 Span span_of(const Incident& incident, std::int64_t now_hlc) {
-    constexpr std::int64_t margin_ns = 10'000'000'000;
-    return {incident.from_hlc - margin_ns, incident.until_hlc == 0 ? now_hlc : std::min(now_hlc, incident.until_hlc + margin_ns)};
+    constexpr std::int64_t before_ns = 10'000'000'000, after_ns = incident_gap_ns - before_ns;
+    return {incident.from_hlc - before_ns, incident.until_hlc == 0 ? now_hlc : std::min(now_hlc, incident.until_hlc + after_ns)};
 }
 
 // Outages explain alerts, and both say more than the fault that was injected to cause them.

@@ -9,7 +9,8 @@
 namespace indoubt::summary {
 
 struct PastCause : CauseTotal {
-    view::Cause cause = {};  // an outage of the daemon is a node_down without a node
+    view::Cause cause = {};            // an outage of the daemon is a node_down without a node
+    std::int64_t no_majority_hlc = 0;  // from then on, no payment could be decided; 0: that never happened
 };
 
 inline CauseTotal total_of(const view::Cause& cause, Text text, std::int64_t until_hlc) {

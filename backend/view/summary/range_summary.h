@@ -160,7 +160,12 @@ struct Request {
     bool incidents = false;                  // only list the incidents that overlap the range
     std::vector<std::int64_t> hours = {};    // if not empty, only `day` is wanted: the start of each of its hours
     std::optional<RiskSelection> list = {};  // with `hours`: the payments to list
+    // Only the payments that were under way or forced in the range, including those that an outage ended at once. Otherwise, older cases
+    // that are still open count as well.
+    bool of_incident = false;
 };
+
+inline Request incident_request(Span span) { return {.span = span, .of_incident = true}; }
 
 struct DaySummary;  // day_summary.h
 

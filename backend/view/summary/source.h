@@ -24,6 +24,8 @@ class Source {
     // In any order. It may skip payments that had ended by `active_hlc` and were not forced.
     virtual base::Result<> notable(Span begun, std::int64_t active_hlc, const VisitPayment& visit) = 0;
     virtual base::Result<> ordinary(Span begun, const VisitPayment& visit) = 0;
+    // The requests that have not begun, such as rejected ones.
+    virtual base::Result<> requests(Span /*received*/, const VisitPayment& /*visit*/) { return base::Ok{}; }
     // The ordinary payments in consecutive parts of the range, oldest first. `from_hlc` is where the part starts.
     virtual base::Result<> tallies(Span begun, const VisitTally& visit) = 0;
     // The payments that the risk rules held or rejected, in any order.

@@ -50,12 +50,13 @@ void keep_first(std::vector<view::Transaction>& first, const view::Transaction& 
 
 class PaymentPass {
   public:
-    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, RangeSummary& result,
+    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, bool of_incident, RangeSummary& result,
                 std::vector<Submitter>& submitters)
         : m_source(source),
           m_nodes(cluster.nodes),
           m_span(span),
           m_now_hlc(now_hlc),
+          m_of_incident(of_incident),
           m_result(result),
           m_submitters(submitters),
           m_breaks(cluster.breaks),
@@ -77,6 +78,7 @@ class PaymentPass {
             if (amount) m_result.impact.aborted.add(Figure{1, amount->currency.empty() ? Sums{} : Sums{{amount->currency, amount->minor}}});
         if (auto read = look_around(); !read) return read;
         if (auto read = m_source.rejections(m_span, [this](const events::Event& event) { add_rejected(event); }); !read) return read;
+        if (auto read = m_of_incident ? list_failed_at_once() : base::Ok{}; !read) return read;
         // Only its alert shows a slow node for which no payment waited long.
         auto alerts = alerts_in(m_source, m_span, [](const events::Alert& alert) {
             return !events::repeats_a_cause(alert) || alert.rule.starts_with("no-answer.") || alert.rule.starts_with("not-known.");
@@ -103,13 +105,46 @@ class PaymentPass {
         return payment.begun_hlc <= m_span.until_hlc && (payment.begun_hlc >= m_span.from_hlc || end_of(payment) > m_span.from_hlc);
     }
 
+    bool forced_in_range(const view::Transaction& payment) const {
+        return std::ranges::any_of(payment.branches, [this](const view::Branch& branch) {
+            return branch.heuristic != events::Heuristic::none && branch.decided_hlc >= m_span.from_hlc &&
+                   branch.decided_hlc <= m_span.until_hlc;
+        });
+    }
+
+    void list_if_failed(const view::Transaction& payment) {
+        const bool failed = payment.stored ? payment.stored->outage : view::ended_unpaid(payment) && view::is_failure(payment.refusal);
+        if (m_of_incident && failed && in_range(payment) && std::ranges::count(m_result.first, payment.xid, &view::Transaction::xid) == 0)
+            keep_first(m_result.first, payment, payments_listed, payment_rank);
+    }
+
+    // A short outage ends payments before any has waited. They are found among the ordinary ones, so only its beginning is read.
+    base::Result<> list_failed_at_once() {
+        constexpr std::int64_t read_ns = 5 * ns_per_second;
+        int outages = 10;
+        const VisitPayment each = [this](const view::TransactionPtr& payment) { list_if_failed(*payment); };
+        for (const PastCause& one : m_breaks) {
+            if (!one.meets(m_span.from_hlc, m_span.until_hlc)) continue;
+            if (m_result.first.size() == payments_listed || outages-- == 0) break;
+            const std::int64_t from = std::max(one.since_hlc, m_span.from_hlc);
+            const Span begun{from - ordinary_ns, std::min(from + read_ns, one.until_hlc == 0 ? m_span.until_hlc : one.until_hlc)};
+            if (m_result.impact.aborted.count > 0)
+                if (auto read = m_source.ordinary(begun, each); !read) return read;
+            if (m_result.impact.rejected.count > 0)
+                if (auto read = m_source.requests({from, begun.until_hlc}, each); !read) return read;
+        }
+        return base::Ok{};
+    }
+
     void take(const view::TransactionPtr& pointer) {
         const view::Transaction& payment = *pointer;
-        const bool may_stand = was_forced(payment) && (payment.forced_open() || in_range(payment) || payment.last_hlc >= m_span.from_hlc);
+        const bool older_case = !m_of_incident && (payment.forced_open() || payment.last_hlc >= m_span.from_hlc);
+        const bool may_stand = was_forced(payment) && (in_range(payment) || forced_in_range(payment) || older_case);
         const bool forced = may_stand && m_forced.add(payment, m_source.records_of(payment.xid), m_span, m_now_hlc);
         const bool waited = view::had_to_wait(payment, m_span.from_hlc, m_span.until_hlc, m_now_hlc);
         if (forced || waited) add_waited(pointer);
         if (!in_range(payment)) return;
+        list_if_failed(payment);
 
         Tally tally;
         tally.add(payment);
@@ -254,6 +289,7 @@ class PaymentPass {
     const view::View& m_nodes;
     const Span m_span;
     const std::int64_t m_now_hlc;
+    const bool m_of_incident;
     RangeSummary& m_result;
     std::vector<Submitter>& m_submitters;
     std::vector<PastCause> m_breaks;
@@ -302,12 +338,12 @@ base::Result<> add_actions(RangeSummary& result, Source& source, Span span, cons
 
 }  // namespace
 
-base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc) {
+base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, bool of_incident) {
     RangeSummary result;
     result.databases = cluster.nodes.shape() && view::has_databases(*cluster.nodes.shape());
     std::vector<Submitter> submitters;
     const auto counted = result.databases ? add_transactions(result, source, cluster, span)
-                                          : PaymentPass(source, cluster, span, now_hlc, result, submitters).run();
+                                          : PaymentPass(source, cluster, span, now_hlc, of_incident, result, submitters).run();
     if (!counted) return counted.error();
     if (auto read = add_steps(result, source, cluster.marks, span); !read) return read.error();
     if (auto read = add_actions(result, source, span, submitters); !read) return read.error();

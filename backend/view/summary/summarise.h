@@ -10,8 +10,8 @@
 
 namespace indoubt::summary {
 
-// The caller sets complete_until.
-base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc);
+// The caller sets complete_until. For `of_incident`, see Request.
+base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, bool of_incident = false);
 
 // The status of a payment and what was forced: "stuck", "damaged, heuristic damage of 120.00 EUR". An XA transaction is no payment, and has
 // its protocol state instead. `damage` is the amount to name, if there is damage.

@@ -5,6 +5,7 @@
 #include "alerts/rules/flapping.h"
 #include "cluster/node/disk_gauge.h"
 #include "support/test_main.h"
+#include "view/fold/causes/cause_order.h"
 #include "view/fold/causes/reachability.h"
 #include "view/fold/view.h"
 
@@ -94,6 +95,16 @@ class BuiltInAlertsTest : public QObject {
         QCOMPARE(node.alerts.severity_of("no-answer.B"), rules::Severity::critical);
         node.others.clear();
         QCOMPARE(node.run(60), "-no-answer.B");
+    }
+
+    void every_built_in_alert_that_interrupts_payments_ranks_before_damage() {
+        for (const rules::BuiltInRule& rule : rules::built_in_rules()) {
+            if (rule.is_cause()) continue;
+            view::Cause cause;
+            cause.kind = view::Cause::Kind::rule;
+            cause.rule = rule.name() + ".cluster";
+            QVERIFY2((view::harm_of(view::View(), cause) < view::Harm::damage) == (rule.effect != rules::Effect::none), cause.rule.c_str());
+        }
     }
 
     void every_kind_of_cause_has_a_rule() {

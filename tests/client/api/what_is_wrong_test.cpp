@@ -19,13 +19,13 @@ QStringList words_of(const view::View& view, const std::vector<view::Cause>& cau
     QStringList words;
     for (const view::Cause& cause : causes) {
         const auto besides = view::waits_besides(view, cause);
-        const auto fault = view::fault_behind(view, cause);
+        const auto faults = view::faults_behind(view, cause);
         words << QString::fromStdString(cause.id() + ": " + view::text_at_the_door(view, cause)) +
                      QString(", %1 payments, %2 besides, %3 collected, fault %4")
                          .arg(cause.payments.size())
                          .arg(besides.payments)
                          .arg(view::still_collected(view, cause))
-                         .arg(fault ? QString::fromStdString(fault->rule) : QString("none"));
+                         .arg(!faults.empty() ? QString::fromStdString(faults.front().rule) : QString("none"));
         for (const auto& [currency, minor] : cause.held_minor) words << QString::fromStdString(currency.code()) + QString(" %1").arg(minor);
         for (const base::Xid& xid : cause.payments) {
             const auto payment = view.find(xid);

@@ -103,6 +103,25 @@ class FourCrashes : public MarkedHistory {
     }
 };
 
+// A payment was rolled back by force at 1 s, and its case is still open. B is down for one second at 100 s, which aborts a payment.
+class OldCaseAndShortOutage : public MarkedHistory {
+  public:
+    OldCaseAndShortOutage() {
+        mark(100, events::EventKind::crash, "B");
+        mark(101, events::EventKind::restart, "B");
+        const auto old = pay(1, "A", "C");
+        old->damage = old->branches[0].damage = true;
+        old->heuristic = old->branches[0].heuristic = events::Heuristic::rollback;
+        pay(100, "C", "A")->ended_hlc = at_noon + 100 * sec + 20 * msec;
+        for (const auto refusal : {events::Refusal::insufficient_funds, events::Refusal::wrong_incarnation}) {
+            const auto failed = pay(100, "B", "C");
+            failed->decision = events::Outcome::abort;
+            failed->state = view::PaymentState::aborted;
+            failed->refusal = refusal;
+        }
+    }
+};
+
 template <class Cluster = OneAfterTheOther>
 report::Report between(int from_s, int until_s) {
     Cluster cluster;
@@ -123,6 +142,18 @@ QStringList wrong_then(const report::Report& report) {
 class FirstCauseTest : public QObject {
     Q_OBJECT
   private slots:
+    void an_incident_lists_its_own_payments_and_a_shift_also_older_cases() {
+        const auto listed = [](bool of_incident) {
+            OldCaseAndShortOutage cluster;
+            const auto range = cluster.summarise({.span = {at_noon + 90 * sec, at_noon + 106 * sec}, .of_incident = of_incident}, {});
+            std::vector<std::uint64_t> numbers;
+            for (const view::Transaction& one : range->first) numbers.push_back(one.xid.counter);
+            return numbers;
+        };
+        QCOMPARE(listed(true), std::vector<std::uint64_t>{4});
+        QCOMPARE(listed(false), std::vector<std::uint64_t>{1});
+    }
+
     // The suspension must not get all payments, and the lost decisions must not appear to begin with the crash.
     void each_cause_has_its_own_start_and_its_own_payments() {
         QCOMPARE(wrong_then(between(50, 200)),

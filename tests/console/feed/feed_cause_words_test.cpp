@@ -175,14 +175,12 @@ class FeedCauseWordsTest : public QObject {
         for (const std::uint64_t number : {1, 2, 3}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
         s.crash(s.T);
         s.wait_ns(3 * a_second);
-        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 payments are undetermined."));
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 payments stay stuck."));
         for (const std::uint64_t number : {1, 2}) claim(s, number, "Ben Roth");
-        QCOMPARE(cardOf(s.log, s.now).remark,
-                 QStringLiteral("Until then, 3 payments are undetermined. Other users have claimed 2 of them."));
-        QCOMPARE(cardOf(s.log, s.now).detail, QStringLiteral("1 undetermined, 2 claimed"));
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 payments stay stuck. Other users have claimed 2 of them."));
+        QCOMPARE(cardOf(s.log, s.now).detail, QStringLiteral("1 with an unknown outcome, 2 claimed"));
         claim(s, 3, "Cara Lind");
-        QCOMPARE(cardOf(s.log, s.now).remark,
-                 QStringLiteral("Until then, 3 payments are undetermined. Other users have claimed 3 of them."));
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 payments stay stuck. Other users have claimed 3 of them."));
     }
 
     // The counter "in doubt > 2 s" can exceed the total of the causes, because it includes payments that were just decided.
@@ -334,14 +332,14 @@ class FeedCauseWordsTest : public QObject {
         s.crash(s.A);
         s.wait_ns(1'000'000'000);
         const auto down = words();
-        QCOMPARE(down.best, QStringLiteral("Next step: restart A."));
-        QVERIFY2(down.remark.contains(QStringLiteral("An injected fault is also active.")), qPrintable(down.remark));
+        QCOMPARE(down.best, QStringLiteral("Next step: remove the fault, then restart A."));
+        QVERIFY2(down.remark.contains(QStringLiteral("Active fault")), qPrintable(down.remark));
         QVERIFY(offers(down, "node.restart.A") && offers(down, "fault.clear"));
         s.restart(s.A);
         s.wait_ns(1'000'000'000);
         const auto back = words();
         QVERIFY2(back.title.startsWith(QStringLiteral("A up again")), qPrintable(back.title));
-        QCOMPARE(back.best, QStringLiteral("Next step: remove all faults."));
+        QCOMPARE(back.best, QStringLiteral("Next step: remove the fault."));
         QVERIFY2(back.remark.startsWith(QStringLiteral("Active fault")), qPrintable(back.remark));
         QVERIFY(offers(back, "fault.clear") && !offers(back, "cause.retry"));
         s.note(events::EventKind::fault_off, s.T, {}, rule);

@@ -129,7 +129,7 @@ class ScreensAgreeTest : public QObject {
         QTRY_COMPARE(groups(desk.place),
                      (QMap<QString, int>{{QStringLiteral("Outcome unknown"), 2}, {QStringLiteral("Awaiting a response"), 1}}));
         const QString words = wordsOn(card);
-        QVERIFY2(words.contains(QStringLiteral("2 undetermined")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("2 with an unknown outcome")), qPrintable(words));
         QVERIFY2(words.contains(QStringLiteral("1 awaiting a response")), qPrintable(words));
         QVERIFY2(!words.contains(QStringLiteral("safe")), qPrintable(words));
         const QString advice = desk.place.findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"))->text();
@@ -169,7 +169,7 @@ class ScreensAgreeTest : public QObject {
         const auto* card = desk.place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + feed::keyOf(firstCause(all)));
         QVERIFY(card);
         const QString words = wordsOn(card);
-        QVERIFY2(words.contains(QStringLiteral("2 payments are undetermined")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("2 payments stay stuck")), qPrintable(words));
         QVERIFY2(!words.contains(QStringLiteral("No forced outcome is needed")), qPrintable(words));
     }
 
@@ -282,7 +282,7 @@ class ScreensAgreeTest : public QObject {
         all.feed->setWallClock([now = s.now] { return now; });
         all.show(Trace{s.log, {}, 0});
         const auto words = feed::wordsOf(all.feed->view(), firstCause(all), all.feed->nowHlc(), *all.session);
-        QCOMPARE(words.best, QStringLiteral("3 payments will abort when the vote timeout expires at T."));
+        QCOMPARE(words.best, QStringLiteral("3 payments will fail when the vote timeout expires at T."));
         QCOMPARE(words.remark, QStringLiteral("1 payment is decided; delivery is retried within seconds."));
     }
 

@@ -138,7 +138,7 @@ class EtcdTakeoverTest : public QObject {
         const view::View blocked = folded();
         QCOMPARE(advice::advise(blocked, *blocked.find(first)).ground, commit::Ground::only_store_knows);
         QCOMPARE(view::text(blocked, blocked.causes(m_world->last_hlc()).at(0)).english(),
-                 "Coordinator T cannot store its decisions: etcd is not responding");
+                 "decisions cannot be stored in etcd: etcd is not responding");
         m_world->start(store);
         run(1000);
         QCOMPARE(state(), State::committed);

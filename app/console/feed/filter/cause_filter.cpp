@@ -83,7 +83,7 @@ CauseAsked askedCause(const Context& context, const QString& filter) {
     const bool ofRule = named.startsWith(QLatin1String("rule."), Qt::CaseInsensitive);
     for (const QString& piece : ofRule ? QStringList() : named.split(u'.').mid(1)) {
         const bool since = std::all_of(piece.begin(), piece.end(), [](QChar c) { return c.isDigit(); });
-        if (!since && std::none_of(nodes.begin(), nodes.end(), [&](const view::NodeRow& row) { return piece.compare(qs(row.node.name()), Qt::CaseInsensitive) == 0; })) return CauseAsked::NeverWas;
+        if (!since && piece != QLatin1String("etcd") && std::none_of(nodes.begin(), nodes.end(), [&](const view::NodeRow& row) { return piece.compare(qs(row.node.name()), Qt::CaseInsensitive) == 0; })) return CauseAsked::NeverWas;
     }
     switch (context.feed->view().standing(named.toStdString(), context.feed->nowHlc())) {
         case view::Standing::not_begun: return CauseAsked::NotBegun;

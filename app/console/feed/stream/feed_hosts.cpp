@@ -10,7 +10,7 @@ namespace indoubt::console::feed {
 
 std::vector<view::Cause> Feed::newestCauses() const {
     auto all = isLive() && m_shown == m_total ? causes() : m_newestCauses.of(m_newest, m_total, liveHlc());
-    rules::add_unlogged_causes(all, rules::findings_of_hosts(m_hosts, m_hostedNodes, liveHlc()));
+    rules::add_unlogged_causes(m_newest, all, rules::findings_of_hosts(m_hosts, m_hostedNodes, liveHlc()));
     return all;
 }
 

@@ -20,7 +20,7 @@ class LastCauses {
         if (key != m_key) {
             constexpr std::int64_t goes_on = 10'000'000'000;  // a larger step is a jump to another point in time
             auto causes = view.causes(nowHlc);
-            if (nowHlc >= m_nowHlc && nowHlc - m_nowHlc < goes_on) view::hold_order(causes, m_causes);
+            if (nowHlc >= m_nowHlc && nowHlc - m_nowHlc < goes_on) view::hold_order(view, causes, m_causes);
             m_causes = std::move(causes);
             m_nowHlc = nowHlc;
             m_key = key;

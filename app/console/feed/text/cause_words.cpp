@@ -9,7 +9,6 @@
 #include "client/batch/next_step.h"
 #include "client/batch/prospects.h"
 #include "client/batch/summary.h"
-#include "engine/commit/declared.h"
 #include "events/alert_names.h"
 #include "feed/text/sentences.h"
 #include "view/advice/evidence.h"
@@ -17,6 +16,8 @@
 #include "feed/text/localized.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/causes/causes.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/view.h"
@@ -50,7 +51,7 @@ QString payments(std::size_t count) { return count == 1 ? Causes::tr("1 payment"
 // Every payment is in one of these numbers: the groups of the Desk's selection have the same names.
 QString prospectsText(const batch::Prospects& all) {
     QStringList parts;
-    if (all.undetermined) parts << Causes::tr("%1 undetermined").arg(countText(all.undetermined));
+    if (all.undetermined) parts << Causes::tr("%1 with an unknown outcome").arg(countText(all.undetermined));
     if (all.safe_after_one_step) parts << Causes::tr("%1 safe after one step").arg(countText(all.safe_after_one_step));
     if (all.safe) parts << Causes::tr("%1 safe to resolve").arg(countText(all.safe));
     if (all.out_of_reach) parts << Causes::tr("%1 awaiting a response").arg(countText(all.out_of_reach));
@@ -68,30 +69,21 @@ QString remarkOn(const batch::Prospects& all) {
         return u' ' + (of == 1 ? Causes::tr("Another user has claimed it.") : Causes::tr("Other users have claimed %1 of them.").arg(countText(count)));
     };
     if (const std::size_t count = all.for_a_person + all.claimed_for_a_person)
-        return counted(count, Causes::tr("1 payment is undetermined and may need an operator's decision."), Causes::tr("%1 payments are undetermined and may need an operator's decision.")) + claimed(all.claimed_for_a_person, count);
+        return counted(count, Causes::tr("1 payment is stuck and may need an operator's decision."), Causes::tr("%1 payments are stuck and may need an operator's decision.")) + claimed(all.claimed_for_a_person, count);
     if (const std::size_t count = all.undetermined + all.claimed_undetermined)
-        return counted(count, Causes::tr("Until then, 1 payment is undetermined."), Causes::tr("Until then, %1 payments are undetermined.")) + claimed(all.claimed_undetermined, count);
+        return counted(count, Causes::tr("Until then, 1 payment stays stuck."), Causes::tr("Until then, %1 payments stay stuck.")) + claimed(all.claimed_undetermined, count);
     return {};
 }
 
-// Where a majority of the managers keeps the decisions, and too few of them are there: how many have to come back, and not which.
-QString tooFewManagers(const view::View& view) {
-    const auto shape = view.shape();
-    if (!shape || commit::declared_of(shape->protocol.name).keepers != commit::Keepers::managers) return {};
-    if (commit::declared_of(shape->protocol.name).uses_store) return {};  // One coordinator is enough.
-    const auto managers = shape->managers();
-    std::size_t down = 0;
-    for (const auto node : managers) down += view.node(node) && view.node(node)->state == view::NodeState::down;
-    const std::size_t spare = (managers.size() - 1) / 2;
-    if (managers.size() == 1 || down <= spare) return {};
-    const QString so = Causes::tr("%1 of %2 coordinator nodes are down").arg(down).arg(managers.size());
-    return down - spare == 1 ? Causes::tr("%1: restart any one to restore the quorum.").arg(so) : Causes::tr("%1: restart any %2 to restore the quorum.").arg(so).arg(down - spare);
+QString majorityRemark(const view::LostMajority& lost) {
+    QStringList away;
+    for (const auto node : lost.away) away << qs(node.name());
+    if (away.isEmpty()) return {};
+    return Causes::tr("Unavailable: %1. A majority needs %2 of them back.").arg(listed(away)).arg(std::min(lost.away.size(), lost.needed() - lost.available));
 }
 
 void fillDown(CauseDraft& words, const view::View& view, const view::Cause& cause, const QString& id) {
     const view::NodeRow* row = view.node(cause.node);
-    const QString quorum = view.shape() && view.shape()->manages(cause.node) ? tooFewManagers(view) : QString();
-    if (!quorum.isEmpty()) words.setRemark(quorum);
     if (row && !row->why_not_started.empty()) words.setRemark(Causes::tr("Start failed: %1.").arg(localized(row->why_not_started)));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
 }
@@ -104,19 +96,39 @@ void fillLost(CauseDraft& words, const view::Cause& cause, const QString& id, co
     words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};
 }
 
-// What is sent again gets lost again, and new payments get stuck, for as long as the fault is on. Who is away has to come back, too.
-void fillFault(CauseDraft& words, const view::FaultRow& fault, bool away) {
-    const QString rule = qs(fault.rule), sentence = faultText(rule);
-    const QString on = Causes::tr("Active fault: %1.").arg(sentence.isEmpty() ? rule : sentence);
-    const SafeStep heal{Causes::tr("Remove faults"), QStringLiteral("fault.clear")};  // what is stuck is delivered again then, without an order
-    if (away) {
-        const QString also = Causes::tr("An injected fault is also active.");
-        words.setRemark(words.nothingToForce() ? also : words.remark + u' ' + also);
-        words.steps << heal;
-        return;
+// Removing the faults comes first. A node that is away has to come back too, and a decision can be delivered without a link.
+void fillFaults(CauseDraft& words, const view::Cause& cause, const std::vector<view::FaultRow>& faults) {
+    QStringList active;
+    for (const view::FaultRow& fault : faults) {
+        const QString rule = qs(fault.rule), sentence = faultText(rule);
+        active << Causes::tr("Active fault: %1.").arg(sentence.isEmpty() ? rule : sentence);
     }
-    words.setRemark(on);
-    words.steps = {heal};
+    const SafeStep heal{faults.size() == 1 ? Causes::tr("Remove fault") : Causes::tr("Remove faults"), QStringLiteral("fault.clear")};
+    const bool lasts = cause.repaired_hlc == 0;
+    if (lasts && (cause.kind == view::Cause::Kind::cut_link || cause.kind == view::Cause::Kind::held_message)) {
+        words.steps.front() = heal;  // The title names the fault.
+    } else if (lasts && view::node_is_away(cause.kind)) {
+        if (!words.nothingToForce()) active.prepend(words.remark);
+        words.setRemark(active.join(u' '));
+        words.steps.prepend(heal);
+    } else {
+        words.setRemark(active.join(u' '));
+        words.steps = {heal};
+    }
+}
+
+// Names what is behind a node that is down, slow or silent: a lost majority, etcd or a disk.
+void fillDiagnosis(CauseDraft& words, const view::View& view, const view::Cause& cause, const QString& id, const QString& since) {
+    if (const auto lost = view::lost_majority(view, cause)) {
+        words.title = Causes::tr("No majority: %1").arg(words.title);
+        const view::NodeRow* row = view.node(cause.node);
+        if (!lost->away.empty() && (!row || row->why_not_started.empty())) words.setRemark(majorityRemark(*lost));
+    }
+    const view::DiskProblem disk = view::disk_problem(view, cause);
+    if (disk.full) words.title = Causes::tr("%1 disk full since %2").arg(id, since);
+    if (disk.sync_ns != 0) words.title = cause.kind == view::Cause::Kind::not_known ? Causes::tr("Disks slow since %1").arg(since) : Causes::tr("%1 disk slow since %2").arg(id, since);
+    if (view::is_etcd(cause.node)) words.title = Causes::tr("etcd unavailable since %1").arg(since);
+    if (disk.sync_ns != 0 || view::is_etcd(cause.node)) words.steps.clear();  // Asking again does not help.
 }
 
 // A link that is whole again brings no vote back that was lost: only what is decided is told again.
@@ -138,7 +150,7 @@ void fillExternal(CauseDraft& words, const view::View& view, const view::Cause& 
         words.detail = localized(outage.empty() ? reported : outage);
         words.steps = {{Causes::tr("Check the store..."), QStringLiteral("node.store.") + id}};
         if (cause.repaired_hlc) words.title = Causes::tr("%1 retrying since %2").arg(id, since);
-        if (!outage.empty() && cause.payments.empty()) words.size = words.allSize = Causes::tr("new payments with %1 abort").arg(id);
+        if (!outage.empty() && cause.payments.empty()) words.size = words.allSize = Causes::tr("new payments with %1 fail").arg(id);
     } else if (cause.kind == Kind::lock_wait && branch && branch->waits_for.empty()) {
         words.detail = localized(reported);
     } else if (cause.kind == Kind::heuristic && view::ended_externally(view, cause)) {
@@ -195,7 +207,7 @@ QString adviceWord(Advice advice) {
         case Advice::SafeToCommit: return Causes::tr("safe to commit");
         case Advice::SafeToRollBack: return Causes::tr("safe to roll back");
         case Advice::SafeAfterOneStep: return Causes::tr("safe after one step");
-        case Advice::Undetermined: return Causes::tr("undetermined");
+        case Advice::Undetermined: return Causes::tr("outcome unknown");
         case Advice::OutOfReach: return Causes::tr("awaiting a response");
         case Advice::Claimed: return Causes::tr("claimed");
         case Advice::OneByOne: return Causes::tr("review individually");
@@ -336,8 +348,8 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
                 if (prospects.deliverable > 0) words.steps << settle(Causes::tr("Resolve"));
                 break;
             }
-            words.setRemark(Causes::tr("Delivery does not use the link. Restore the link afterwards."));
-            words.steps = {{Causes::tr("Deliver"), deliver.command}, heal};
+            words.setRemark(Causes::tr("Decisions can also be delivered without the link."));
+            words.steps << SafeStep{Causes::tr("Deliver"), deliver.command};
             break;
         case Kind::lock_wait:
             words.glyph = theme::Glyph::Lock;
@@ -395,9 +407,9 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             }
             break;
     }
-    const batch::NextStep next = batch::next_step(view, cause, prospects);
+    const batch::NextStep next = batch::next_step(view, cause);
     words.best = next.is_wait || next.text.empty() ? localized(next.text) : Causes::tr("Next step: %1.").arg(localized(next.text));
-    const auto fault = view::fault_behind(view, cause);
+    const auto faults = view::faults_behind(view, cause);
     if (cause.over()) {
         fillOver(words, cause, id, since, timeText(cause.leaves_hlc, session.zone(), Precision::Seconds));
     } else if (cause.repaired_hlc) {
@@ -407,9 +419,11 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         words.setRemark({});
         words.steps = {retry(Causes::tr("Retry now"))};
         fillWhole(words, view, cause);
+    } else {
+        fillDiagnosis(words, view, cause, id, since);
     }
     if (!cause.over() && view::is_external(view, cause.node)) fillExternal(words, view, cause, id, since);
-    if (fault) fillFault(words, *fault, !cause.repaired_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
+    if (!faults.empty()) fillFaults(words, cause, faults);
     if (words.nothingToForce())
         if (const auto asked = std::count_if(cause.payments.begin(), cause.payments.end(), [&](const base::Xid& xid) {
                 const auto payment = view.find(xid);
@@ -427,7 +441,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
     }
     if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.repaired_hlc ? Causes::tr("List") : Causes::tr("List payments"), {}};  // three have to fit
     words.remark = withSentenceSpacing(words.remark);
-    words.spare = !fault && others.payments == 0 && (words.nothingToForce() || (cause.kind != Kind::node_down && words.remarkKind == CauseDraft::Remark::Specific));
+    words.spare = (faults.empty() || cause.kind == Kind::cut_link || cause.kind == Kind::held_message) && others.payments == 0 && (words.nothingToForce() || (cause.kind != Kind::node_down && words.remarkKind == CauseDraft::Remark::Specific));
     return words;
 }
 

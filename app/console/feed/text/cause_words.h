@@ -30,7 +30,7 @@ struct CauseWords {
     QString size;      // "312 payments, 41,200.00 EUR on hold"
     QString allSize;   // the same, and that new ones are turned away
     QString due;       // "first due 12:15, in 10 min"; may be empty
-    QString detail;    // "287 undetermined, 25 safe after one step"; may be empty
+    QString detail;    // "287 with an unknown outcome, 25 safe after one step"; may be empty
     QString best;      // "Best next step: bring T back."
     QString remark;    // "Nothing needs forcing."
     bool spare = false;  // the remark may go where there is no room: the best next step stands without it
@@ -47,7 +47,7 @@ CauseWords wordsOf(const view::View& view, const view::Cause& cause, std::int64_
 CauseWords headOf(const view::View& view, const view::Cause& cause, std::int64_t nowHlc, const Session& session);
 
 // What may safely be done with an unsettled payment, by durable evidence within reach: "safe to commit", "safe to roll back",
-// "safe after one step", "undetermined", "out of reach", as a selection groups them for `actor`; "over" where nobody waits to hear how it
+// "safe after one step", "outcome unknown", "out of reach", as a selection groups them for `actor`; "over" where nobody waits to hear how it
 // ended any more; empty when settled.
 enum class Advice { None, Settling, SafeToCommit, SafeToRollBack, SafeAfterOneStep, Undetermined, OutOfReach, Claimed, OneByOne };
 Advice adviceOf(const view::View& view, const view::Transaction& transaction, const std::string& actor = {});

@@ -26,7 +26,8 @@ void readOthers(client::OperatorClient& client, IncidentReader::Reading& reading
         const summary::Span span = summary::span_of(incident, nowHlc);
         const auto known = reading.others.find(incident.from_hlc);
         if ((known == reading.others.end() || !isFinal(known->second, span)) && queries-- > 0) {
-            if (auto range = client.summarise({span}, {})) reading.others[incident.from_hlc] = {span, std::move(*range)};
+            if (auto range = client.summarise(summary::incident_request(span), {}))
+                reading.others[incident.from_hlc] = {span, std::move(*range)};
         }
     }
 }
@@ -40,7 +41,7 @@ base::Result<IncidentReader::Reading> readIncidents(client::OperatorClient& clie
     const auto chosen = std::ranges::find(reading.incidents, chosenHlc, &summary::Incident::from_hlc);
     if (chosen != reading.incidents.end()) reading.chosen = static_cast<std::size_t>(chosen - reading.incidents.begin());
     const summary::Span span = summary::span_of(reading.incidents[reading.chosen], nowHlc);
-    auto range = isFinal(before.figures, span) ? before.figures.range : client.summarise({span}, {});
+    auto range = isFinal(before.figures, span) ? before.figures.range : client.summarise(summary::incident_request(span), {});
     if (!range) return range.error();
     reading.figures = {span, std::move(*range)};
     reading.others = before.others;

@@ -183,7 +183,7 @@ void IncidentsPage::showTables(const report::Figures& figures) {
                                      widgets::RowTint::None,
                                      feed::exact(one.xid.text())};
     m_payments.rows->setRows(payments);
-    m_payments.head->setRemark(tr("the first that waited"));
+    m_payments.head->setRemark(tr("the first that waited or failed"));
 }
 
 QList<QWidget*> IncidentsPage::regions() const { return {m_list.view, m_report, m_actions.view, m_payments.view}; }

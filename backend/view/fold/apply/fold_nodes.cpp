@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/apply/folds.h"
 #include "view/fold/causes/reachability.h"
@@ -92,8 +93,10 @@ void NodeFold::fold_node(const Event& event) {
         case EventKind::note:
             if (const bool fails = event.topic() == events::NoteTopic::store_unavailable; fails || event.topic() == events::NoteTopic::store_available) {
                 row.store_problem = fails && note ? note->text : Text();
+                m_causes.etcd_changed(m_diagnosis, etcd_reporter(m_nodes.rows()), event.hlc);
                 m_lifecycle.node_changed(event.node, event.hlc);
             }
+            if (event.topic() == events::NoteTopic::accounts_waiting && note->outcome == Outcome::none) m_nodes.observe(event.node).accounts_wait_hlc = event.hlc;
             if (changes_accounts_state(event))
                 set_accounts_problem(event.node, note->topic == events::NoteTopic::accounts_available ? Text() : reason_or(note->text, Refusal::accounts_error), event.hlc);
             if (!begins_gap(event)) break;
@@ -115,6 +118,7 @@ void NodeFold::fold_unreachable(const Event& event) {
     row.since_hlc = event.note()->count != 0 ? static_cast<std::int64_t>(event.note()->count) : event.hlc;
     row.unreachable_hlc = std::min({row.since_hlc, event.hlc, row.last_hlc + 1});  // anything after its last event may be missing
     m_causes.node_away(m_diagnosis, event.node, row.state, CauseBegin::known, row.since_hlc);
+    m_causes.etcd_changed(m_diagnosis, etcd_reporter(m_nodes.rows()), event.hlc);
     m_lifecycle.node_changed(event.node, event.hlc);
 }
 
@@ -129,6 +133,7 @@ void NodeFold::fold_reachable(const Event& event) {
     row.since_hlc = seen.last_state_hlc;
     if (m_nodes.is_up(event.node)) m_causes.node_up(m_diagnosis, event.node, false, event.hlc);
     else m_causes.node_away(m_diagnosis, event.node, row.state, CauseBegin::known, row.since_hlc);
+    m_causes.etcd_changed(m_diagnosis, etcd_reporter(m_nodes.rows()), event.hlc);
     m_lifecycle.node_changed(event.node, event.hlc);
 }
 
@@ -198,10 +203,11 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
         if (std::any_of(slots.begin(), slots.end(), [&](Slot slot) { return m_payments.get(slot)->xid.coordinator == event.node; }))
             m_causes.begin(m_diagnosis, {Cause::Kind::node_down, event.node, {}, false, 0, {}, heard_hlc, event.hlc, false, CauseBegin::not_known});
     }
+    m_nodes.edit(event.node).store_problem.clear();
     turn(event.node, NodeState::up, event.hlc);
     m_nodes.observe(event.node).unreported = false;
     m_nodes.observe(event.node).started_hlc = event.hlc;
-    m_nodes.edit(event.node).store_problem.clear();
+    m_causes.etcd_changed(m_diagnosis, etcd_reporter(m_nodes.rows()), event.hlc);
     reset_accounts(event.node, event.hlc);
     synced(event.node, event.lsn, event.hlc);
     auto lost = m_logs.take_unsynced(event.node, UINT64_MAX);
@@ -260,6 +266,7 @@ void NodeFold::turn(NodeId id, NodeState state, std::int64_t hlc, CauseBegin kno
     if (late) return;
     if (state == NodeState::up) m_causes.node_up(m_diagnosis, id, m_nodes.shape() && m_nodes.shape()->managers() == std::vector<NodeId>{id}, hlc);
     else m_causes.node_away(m_diagnosis, id, state, known, hlc);
+    m_causes.etcd_changed(m_diagnosis, etcd_reporter(m_nodes.rows()), hlc);
 }
 
 // A node that fails to start with its cluster was down before. So, perhaps, was a database server that misses its first queries.

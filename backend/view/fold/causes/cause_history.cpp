@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/commit/etcd/store.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/causes/diagnosis.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/causes/obstacles.h"
 
 namespace indoubt::view {
@@ -44,7 +46,23 @@ void CauseHistory::begin(const Diagnosis& diagnosis, Outage broken) {
 void CauseHistory::accounts_changed(const Diagnosis& diagnosis, NodeId id, bool available, std::int64_t hlc) {
     const auto current = [id](const Outage& one) { return one.lasts() && one.kind == Cause::Kind::external_accounts && one.node == id; };
     if (available) return end_outages(diagnosis, current, hlc);
-    if (std::ranges::none_of(m_outages, current)) begin(diagnosis, {Cause::Kind::external_accounts, id, {}, false, 0, {}, hlc});
+    if (std::ranges::any_of(m_outages, current)) return;
+    // A store that hangs is reported only after a timeout. This explains the waits until then.
+    std::erase_if(m_episodes, [id](const Episode& one) {
+        const bool waited = root(one.kind) == Cause::Kind::no_answer || one.kind == Cause::Kind::lock_wait;
+        return one.kind == Cause::Kind::not_known || (waited && one.node == id);
+    });
+    begin(diagnosis, {Cause::Kind::external_accounts, id, {}, false, 0, {}, hlc});
+}
+
+void CauseHistory::etcd_changed(const Diagnosis& diagnosis, const NodeRow* reporter, std::int64_t hlc) {
+    const auto current = [](const Outage& one) { return one.lasts() && is_etcd(one.node); };
+    if (!reporter) return end_outages(diagnosis, current, hlc);
+    if (std::ranges::any_of(m_outages, current)) return;
+    // The coordinator seemed slow while it waited for etcd.
+    std::erase_if(m_episodes,
+                  [reporter](const Episode& one) { return root(one.kind) == Cause::Kind::no_answer && one.node == reporter->node; });
+    begin(diagnosis, {Cause::Kind::no_answer, commit::etcd::store_node(), {}, false, 0, {}, hlc});
 }
 
 void CauseHistory::end_cut(const Diagnosis& diagnosis, std::uint64_t fault, std::int64_t hlc) {

@@ -13,7 +13,7 @@ namespace indoubt::view {
 
 class Diagnosis;
 
-// A node that is away, a cut link, or unavailable external accounts. It is kept until the payments of that time have been retried.
+// A node that is away, a cut link, or unavailable etcd or external accounts. It is kept until the payments of that time have been retried.
 struct Outage {
     Cause::Kind kind;
     NodeId node, peer;  // As in Cause.
@@ -73,6 +73,7 @@ class CauseHistory {
     void node_away(const Diagnosis& diagnosis, NodeId id, NodeState state, CauseBegin known, std::int64_t hlc);
     void begin(const Diagnosis& diagnosis, Outage broken);
     void accounts_changed(const Diagnosis& diagnosis, NodeId id, bool available, std::int64_t hlc);
+    void etcd_changed(const Diagnosis& diagnosis, const NodeRow* reporter, std::int64_t hlc);  // Null: no coordinator lacks etcd.
     void end_cut(const Diagnosis& diagnosis, std::uint64_t fault, std::int64_t hlc);
     void fault_removed(const Diagnosis& diagnosis, std::uint64_t fault, std::int64_t hlc);
     void process_ended(const Diagnosis& diagnosis, std::int64_t hlc);  // Earlier faults, slowness and lock waits have ended with it.

@@ -4,12 +4,15 @@
 #include <algorithm>
 #include <set>
 
+#include "base/duration_text.h"
 #include "base/text.h"
 #include "engine/commit/declared.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/causes.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/reachability.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/fold/text_match.h"
 #include "view/fold/view.h"
 #include "view/fold/xa.h"
@@ -81,24 +84,26 @@ Text accounts_cause_text(const Text& name, const View& view, const Cause& cause)
     return with_report(msg("the external accounts of %1 do not confirm outcomes", name), first_accounts_wait(view, cause));
 }
 
-// A report has no payments in its view, so it cannot tell who ended an external branch.
-Text heuristic_cause_text(const Text& name, const View& view, const Cause& cause) {
-    const bool damage = cause.kind == Cause::Kind::damage;
-    if (ended_externally(view, cause))
-        return damage ? msg("a branch at %1 was ended outside Indoubt, against the decision", name)
-                      : msg("branches at %1 were ended outside Indoubt", name);
-    if (is_external(view, cause.node))
-        return damage ? msg("a heuristic outcome at %1 contradicts the decision", name)
-                      : msg("branches at %1 have heuristic outcomes", name);
-    return damage ? msg("an outcome forced at %1 contradicts the decision", name) : msg("outcomes were forced at %1", name);
+// Empty unless a slow disk explains the cause.
+Text slow_disk_text(const Text& name, const View& view, const Cause& cause) {
+    const std::int64_t sync_ns = disk_problem(view, cause).sync_ns;
+    if (sync_ns == 0) return {};
+    const Text sync = base::short_duration_text(sync_ns);
+    return with_report(cause.kind == Cause::Kind::not_known ? msg("the disks are slow (%1 per sync)", sync)
+                                                            : msg("%1 has a slow disk (%2 per sync)", name, sync),
+                       cause.said);
 }
 
-}  // namespace
+Text etcd_cause_text(const View& view, const Cause& cause) {
+    if (cause.repaired_hlc != 0) return msg("etcd is available again; waiting payments have not been retried yet");
+    const NodeRow* reporter = etcd_reporter(view.nodes());
+    return with_report(msg("decisions cannot be stored in etcd"), reporter ? reporter->store_problem : Text());
+}
 
-Text text(const View& view, const Cause& cause) {
+Text own_text(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
     const bool xa = !cause.payments.empty() && is_xa(cause.payments.front());
-    const Text manager = (xa || cause.over()) && !is_member(view, cause.node) ? manager_name(cause.node) : Text();
+    const Text manager = (xa || cause.over()) && !is_member(view, cause.node) && !is_etcd(cause.node) ? manager_name(cause.node) : Text();
     const Text name = manager.empty() ? name_in(view, cause.node) : manager;
     if (cause.over()) return over_text(name, cause);
     const bool repaired = cause.repaired_hlc != 0;
@@ -107,16 +112,17 @@ Text text(const View& view, const Cause& cause) {
         return msg("a PostgreSQL subscription has prepared transactions; do not resolve them, it will resolve them automatically");
     if (!manager.empty()) return msg("%1 has unresolved prepared transactions", name);
     if (cause.kind == Kind::damage && xa) return msg("the outcome of a transaction at %1 contradicts the decision", name);
+    if (is_etcd(cause.node)) return etcd_cause_text(view, cause);
+    if (Text disk = slow_disk_text(name, view, cause); !disk.empty()) return disk;
     switch (cause.kind) {
         case Kind::node_down:
+            if (disk_problem(view, cause).full) return msg("%1 is down because its disk is full", name);
             return repaired ? msg("%1 is up again; waiting payments have not been retried yet", name) : msg("%1 is down", name);
         case Kind::node_suspended:
             return repaired ? msg("%1 has resumed; waiting payments have not been retried yet", name) : msg("%1 is suspended", name);
         case Kind::node_unreachable:
             return unreachable_cause_text(name, view.node(cause.node), repaired);
         case Kind::no_answer:
-            if (const NodeRow* row = view.node(cause.node); row && !row->store_problem.empty())
-                return msg("%1 cannot store its decisions: %2", name, row->store_problem);
             if (!cause.said.empty()) return msg("%1 is slow: %2", name, cause.said);
             return cause.late ? msg("%1 is responding slowly", name) : msg("%1 is up but not responding", name);
         case Kind::external_accounts:
@@ -140,11 +146,13 @@ Text text(const View& view, const Cause& cause) {
             return msg("a vote from %1 was lost; it is responding to other payments", name);
         case Kind::heuristic:
         case Kind::damage:
-            return heuristic_cause_text(name, view, cause);
+            return forced_cause_text(view, cause, nodes_of(view, cause));
         case Kind::lost_records:
             return msg("%1 has lost its records, and no reachable branch knows the outcome", name);
         case Kind::not_known:
             if (!cause.said.empty()) return msg("slow node not identified: %1", cause.said);
+            if (const auto faults = faults_behind(view, cause); !faults.empty())
+                return msg("payments are waiting because of a fault: %1", base::fault_rule(faults.front().rule));
             return msg("unknown cause: the logs do not show why payments waited");
         case Kind::rule:
             return msg("%1: %2", cause.rule, cause.said);
@@ -152,15 +160,59 @@ Text text(const View& view, const Cause& cause) {
     return {};
 }
 
+}  // namespace
+
+Text text(const View& view, const Cause& cause) {
+    const Text own = own_text(view, cause);
+    const auto lost = lost_majority(view, cause);
+    if (!lost) return own;
+    const std::size_t all = lost->keepers.size();
+    if (lost->of_branches) return msg("%1, and the banks have no majority (%2 of %3 available)", own, lost->available, all);
+    return msg("%1, and the coordinators have no majority (%2 of %3 available)", own, lost->available, all);
+}
+
+std::vector<NodeId> nodes_of(const View& view, const Cause& cause) {
+    if (cause.kind == Cause::Kind::rule) return {};
+    std::vector<NodeId> nodes{cause.node};
+    if (!cause.peer.empty()) nodes.push_back(cause.peer);
+    const bool damage = cause.kind == Cause::Kind::damage;
+    if (!damage && cause.kind != Cause::Kind::heuristic) return nodes;
+    for (const Xid& xid : cause.payments) {
+        const TransactionPtr tx = view.find(xid);
+        if (!tx) continue;
+        for (const Branch& branch : tx->branches)
+            if ((damage ? damage_known(*tx, branch) : forced_open(*tx, branch)) && std::ranges::count(nodes, branch.node) == 0)
+                nodes.push_back(branch.node);
+    }
+    return nodes;
+}
+
+// A report has no payments in its view, so it cannot tell who ended an external branch.
+Text forced_cause_text(const View& view, const Cause& cause, const std::vector<NodeId>& nodes) {
+    std::vector<Text> names;
+    for (const NodeId node : nodes) names.push_back(name_in(view, node));
+    const Text name = base::join_and(names);
+    const bool damage = cause.kind == Cause::Kind::damage;
+    if (damage && nodes.size() > 1) return msg("the outcomes at %1 contradict the decision", name);
+    if (nodes.size() == 1 && ended_externally(view, cause))
+        return damage ? msg("a branch at %1 was ended outside Indoubt, against the decision", name)
+                      : msg("branches at %1 were ended outside Indoubt", name);
+    if (std::ranges::any_of(nodes, [&view](NodeId node) { return is_external(view, node); }))
+        return damage ? msg("a heuristic outcome at %1 contradicts the decision", name)
+                      : msg("branches at %1 have heuristic outcomes", name);
+    return damage ? msg("an outcome forced at %1 contradicts the decision", name) : msg("outcomes were forced at %1", name);
+}
+
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc) {
     const bool link = cause.kind == Cause::Kind::cut_link && cause.repaired_hlc == 0;
-    const bool node =
-        cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended || cause.kind == Cause::Kind::node_unreachable;
+    const bool node = node_is_away(cause.kind);
     if (!cause.payments.empty() || cause.over() || (!link && !node)) return false;
+    const bool no_majority = lost_majority(view, cause).has_value();
     const auto open = view.open_transactions();
     return std::ranges::any_of(open, [&](const Xid& xid) {
         const TransactionPtr tx = view.find(xid);
         if (!tx || !tx->stuck(now_hlc)) return false;
+        if (no_majority && !tx->decision_durable) return true;
         if (link) return keeps_apart({cause.node, cause.peer, cause.bidirectional}, *tx, coordinator_life(view, xid));
         const Branch* branch = tx->branch(cause.node);
         return branch ? branch->in_doubt() || vote_missing(*tx, *branch) : tx->xid.coordinator == cause.node;
@@ -176,7 +228,7 @@ bool lacks_votes(const View& view, const Cause& cause) {
 
 WaitsBesides waits_besides(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
-    const bool node = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended || cause.kind == Kind::node_unreachable;
+    const bool node = node_is_away(cause.kind);
     WaitsBesides besides;
     if (cause.repaired_hlc != 0 || (!node && cause.kind != Kind::cut_link)) return besides;
     std::vector<NodeId> away;

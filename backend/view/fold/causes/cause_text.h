@@ -12,6 +12,9 @@ namespace indoubt::view {
 
 // "Coordinator T does not answer", "what T sends does not reach B: the link is cut in that direction".
 Text text(const View& view, const Cause& cause);
+// The nodes that a cause names. A payment is listed once however many of its branches were forced, so such a cause names them all.
+std::vector<NodeId> nodes_of(const View& view, const Cause& cause);
+Text forced_cause_text(const View& view, const Cause& cause, const std::vector<NodeId>& nodes);  // text(), given nodes_of()
 // Each payment is listed under one cause. For a cause that lists none, returns whether payments that are listed under other causes also
 // wait for its node.
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc);

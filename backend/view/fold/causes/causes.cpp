@@ -2,12 +2,12 @@
 // Cause before cases: what is wrong, grouped by why, and the counters beside it.
 #include <algorithm>
 #include <charconv>
-#include <limits>
-#include <tuple>
 
 #include "events/notes.h"
+#include "view/fold/causes/cause_order.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/causes/causes.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/pace.h"
@@ -21,26 +21,11 @@ namespace {
 
 using Kind = Cause::Kind;
 
-// Wrong money first; then what holds up most payments, and of those alike what broke before what follows from it.
-std::tuple<int, std::size_t, std::size_t, std::int64_t> urgency(const Cause& cause, bool hurts) {
-    static constexpr Kind order[] = {Kind::node_down, Kind::node_suspended, Kind::node_unreachable, Kind::external_accounts, Kind::cut_link, Kind::lost_records, Kind::no_answer, Kind::held_message, Kind::lock_wait, Kind::not_known, Kind::heuristic};
-    enum Rank { wrong, holds_up, forced, firing, hurts_nobody, over };  // a forced outcome holds up nothing: it waits for a person
-    const Rank rank = cause.over()                    ? over
-                      : cause.kind == Kind::damage    ? wrong
-                      : cause.kind == Kind::heuristic ? forced
-                      : cause.kind == Kind::rule      ? firing  // somebody wants to know; a broken node that nobody waits for can wait
-                      : hurts                         ? holds_up
-                                                      : hurts_nobody;
-    const auto place = static_cast<std::size_t>(std::find(std::begin(order), std::end(order), root(cause.kind)) - std::begin(order));
-    return {rank, std::numeric_limits<std::size_t>::max() - cause.payments.size(), place, cause.since_hlc};
-}
-
 // Payments by why they are stuck.
 struct Groups {
     struct Group {
         Cause cause;
         std::size_t broken;  // in the state's outages
-        bool hurts = true;   // payments wait for it, or have
         std::vector<const Transaction*> members = {};
     };
     std::vector<Group> all;
@@ -133,7 +118,14 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
     // that got stuck for it, until it is mended.
     for (std::size_t i = 0; i < state.causes.outages().size(); ++i) {
         const Outage& one = state.causes.outages()[i];
-        if (one.lasts() && (one.hurts || one.kind != Kind::cut_link)) groups.of(one.kind, one.node, one.since_hlc, i);
+        const auto splits_replicas = [&] {
+            Cause cut;
+            cut.kind = one.kind;
+            cut.node = one.node;
+            cut.peer = one.peer;
+            return lost_majority(*this, cut).has_value();
+        };
+        if (one.lasts() && (one.hurts || one.kind != Kind::cut_link || splits_replicas())) groups.of(one.kind, one.node, one.since_hlc, i);
     }
     for (const Episode& one : state.causes.episodes()) {
         const auto stuck = [&](const Groups::Group& group) { return group.broken == none && root(group.cause.kind) == root(one.kind) && group.cause.node == one.node; };
@@ -149,7 +141,6 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
             cause.peer = broken.peer;
             cause.bidirectional = broken.bidirectional;
             cause.repaired_hlc = broken.repaired_hlc;
-            group.hurts = broken.hurts || !group.members.empty();
         } else if (const Episode* episode = state.causes.episode(cause.kind, cause.node, cause.since_hlc)) {
             cause.since_hlc = episode->since_hlc;
             const bool slow = episode->took_ns != 0 && group.members.empty();  // else it does not just take a while any more
@@ -175,11 +166,9 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
         cause.filter = std::move(alert.filter);
         groups.all.push_back({std::move(cause), none});
     }
-    std::stable_sort(groups.all.begin(), groups.all.end(), [](const Groups::Group& a, const Groups::Group& b) {
-        return urgency(a.cause, a.hurts) < urgency(b.cause, b.hurts);
-    });
     std::vector<Cause> causes;
     for (Groups::Group& group : groups.all) causes.push_back(std::move(group.cause));
+    sort_causes(*this, causes);
     return causes;
 }
 

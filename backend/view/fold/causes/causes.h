@@ -27,4 +27,8 @@ std::int64_t cause_time(std::string_view digits);              // 0: not a time
 // A slow node is late both with its votes and with applying decisions, so both are one cause.
 inline Cause::Kind root(Cause::Kind kind) { return kind == Cause::Kind::not_delivered ? Cause::Kind::no_answer : kind; }
 
+inline bool node_is_away(Cause::Kind kind) {
+    return kind == Cause::Kind::node_down || kind == Cause::Kind::node_suspended || kind == Cause::Kind::node_unreachable;
+}
+
 }  // namespace indoubt::view

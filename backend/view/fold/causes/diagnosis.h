@@ -23,11 +23,16 @@ class Diagnosis {
   private:
     std::optional<Reason> broken_node(NodeId id) const;
     std::optional<Reason> broken_link(const Transaction& tx) const;
+    std::optional<Reason> no_majority(const Transaction& tx) const;
+    bool ended_lost_majority(const Outage& outage, const Transaction& tx) const;
+    bool delayed(const Outage& outage, const Transaction& tx) const;
+    std::optional<Reason> held_message(Slot slot) const;
     std::optional<Reason> broken_accounts(const Transaction& tx, std::int64_t now_hlc) const;
+    std::optional<Reason> behind_accounts(const Transaction& tx) const;
     std::optional<Reason> repaired(const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_in_doubt(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_unsettled(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
-    std::optional<Reason> why_no_votes(const Transaction& tx, std::int64_t now_hlc) const;
+    std::optional<Reason> why_no_votes(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
     std::int64_t lost_since(const Transaction& tx) const;  // When its coordinator found records missing; 0 if unknown.
 
     const NodeTable& m_nodes;

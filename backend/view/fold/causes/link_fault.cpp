@@ -12,6 +12,24 @@ bool LinkFault::covers(NodeId sender, NodeId recipient) const {
     return (fits(from, sender) && fits(to, recipient)) || (bidirectional && fits(from, recipient) && fits(to, sender));
 }
 
+std::optional<NodeFault> node_fault_of(const std::string& rule) {
+    std::istringstream words(rule);
+    std::string act, word;
+    words >> act;
+    if (act != "crash" && act != "slow" && act != "full") return std::nullopt;
+    NodeFault fault;
+    fault.act = act == "crash" ? NodeFault::Act::crash : act == "slow" ? NodeFault::Act::slow_disk : NodeFault::Act::full_disk;
+    fault.once = act == "crash";
+    if (act == "slow" && words >> word >> fault.delay_ms >> word && word == "s") fault.delay_ms *= 1000;
+    while (words >> word) {
+        if (word == "at" && words >> word)
+            fault.at = NodeId::of(word);
+        else if (word == "always" || (word == "times" && words >> word && word != "1"))
+            fault.once = false;
+    }
+    return fault;
+}
+
 std::optional<LinkFault> link_fault_of(const std::string& rule) {
     std::string spaced = rule, act, word;
     std::ranges::replace(spaced, ',', ' ');

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the fault rules that act on messages. engine/runtime/faults.h defines their language and has already validated them.
+// Reads fault rules. engine/runtime/faults.h defines their language and has already validated them.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -23,6 +23,15 @@ struct LinkFault {
     bool covers(NodeId sender, NodeId recipient) const;
 };
 
+struct NodeFault {
+    enum class Act : std::uint8_t { crash, slow_disk, full_disk };
+    Act act = Act::crash;
+    NodeId at;
+    std::int64_t delay_ms = 0;
+    bool once = false;
+};
+
+std::optional<NodeFault> node_fault_of(const std::string& rule);  // Nothing for a rule that acts on messages.
 std::optional<LinkFault> link_fault_of(const std::string& rule);  // Nothing for a crash.
 std::vector<CutLink> links_cut_by(const std::string& rule);       // One for a cut, and several for a partition.
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/causes/obstacles.h"
+#include "view/fold/causes/causes.h"
 #include "view/fold/causes/link_fault.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/text_match.h"
 #include "view/fold/view.h"
 
 #include <algorithm>
 #include <iterator>
-#include <sstream>
 
 namespace indoubt::view {
 
@@ -49,10 +50,7 @@ std::vector<NodeId> nodes_in(const View& view, std::string_view cause) {
 // "crash before send YES at B", "drop COMMIT from T to B always", "cut T and B". An end that the rule omits matches any node, but a payment
 // needs no messages between branches.
 bool strikes_at(const View& view, const std::string& rule, const std::vector<NodeId>& place) {
-    std::istringstream words(rule);
-    std::string one, name;
-    while (words >> one)
-        if (one == "at" && words >> name) return place.size() == 1 && place.front() == NodeId::of(name);
+    if (const auto fault = node_fault_of(rule)) return place == std::vector{fault->at};
     const auto fault = link_fault_of(rule);
     if (!fault || place.empty()) return false;
     if (place.size() > 1)
@@ -64,6 +62,57 @@ bool strikes_at(const View& view, const std::string& rule, const std::vector<Nod
         return end == node || (end.empty() && (manages(node) || manages(other)));
     };
     return is_end(place.front(), from, to) || is_end(place.front(), to, from);
+}
+
+// A payment waits for up to four syncs at a node: for its vote and its outcome, and for the ones that were under way.
+bool explains_delay(std::int64_t sync_ns, const Cause& cause) { return sync_ns >= (cause.payments.empty() ? slow_ns / 4 : slow_ns); }
+
+bool is_delay(const Cause& cause) { return root(cause.kind) == Cause::Kind::no_answer || cause.kind == Cause::Kind::not_known; }
+
+bool is_behind(const NodeFault& fault, const Cause& cause) {
+    if (fault.act == NodeFault::Act::slow_disk)
+        return is_delay(cause) && (fault.at == cause.node || cause.kind == Cause::Kind::not_known) &&
+               explains_delay(fault.delay_ms * 1'000'000, cause);
+    return !fault.once && fault.at == cause.node && cause.kind == Cause::Kind::node_down;
+}
+
+// The fault drops or delays a message that a payment of the cause still needs.
+bool keeps_waiting(const View& view, const LinkFault& lost, const Cause& cause) {
+    const bool link = cause.kind == Cause::Kind::cut_link;
+    const auto ended = [](const Branch& branch) {
+        return branch.phase != BranchPhase::none && branch.phase != BranchPhase::active && !branch.in_doubt();
+    };
+    return std::ranges::any_of(cause.payments, [&](const Xid& xid) {
+        const TransactionPtr tx = view.find(xid);
+        if (!tx || !still_matters(lost.kind, *tx) || (!lost.xid.empty() && lost.xid != xid.text())) return false;
+        const NodeId answer = answer_at(*tx);
+        const auto crosses = [&](NodeId node) { return node != answer && (lost.covers(answer, node) || lost.covers(node, answer)); };
+        if (cause.node == answer && !tx->decision_durable && std::ranges::any_of(replicas_of(view.shape(), tx.get()), crosses)) return true;
+        return std::ranges::any_of(tx->branches, [&](const Branch& branch) {
+            const bool concerned = cause.node == answer || cause.node == branch.node || (link && cause.peer == branch.node);
+            return (is_delay(cause) || !ended(branch)) && concerned && crosses(branch.node);
+        });
+    });
+}
+
+bool is_behind(const View& view, const std::string& rule, const Cause& cause) {
+    using Kind = Cause::Kind;
+    if (const auto fault = node_fault_of(rule)) return is_behind(*fault, cause);
+    const auto fault = link_fault_of(rule);
+    if (!fault) return false;
+    if (cause.kind == Kind::held_message)
+        return fault->act == LinkFault::Act::hold && (fault->to.empty() || fault->to.front() == cause.node);
+    if (cause.kind == Kind::cut_link && cause.repaired_hlc == 0)
+        return fault->act == LinkFault::Act::cut && fault->covers(cause.node, cause.peer);
+    // Payments that time out before they are stuck have no cause of their own.
+    if (cause.rule.starts_with("failing-commits."))
+        return fault->times == 0 && fault->act != LinkFault::Act::duplicate && view.shape() &&
+               strikes_at(view, rule, {view.shape()->coordinator}) &&
+               (fault->act != LinkFault::Act::delay || fault->delay_ms * 1'000'000 >= slow_ns);
+    if (!lost_by(rule)) return false;
+    if (is_delay(cause) && cause.payments.empty()) return !is_etcd(cause.node) && strikes_at(view, rule, {cause.node});
+    const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is now being retried
+    return (is_delay(cause) || away || cause.kind == Kind::cut_link) && keeps_waiting(view, *fault, cause);
 }
 
 }  // namespace
@@ -102,33 +151,26 @@ std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults) {
     return cuts;
 }
 
-std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
-    using Kind = Cause::Kind;
-    const bool silent = cause.kind == Kind::not_delivered || cause.kind == Kind::no_answer;
-    const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is now being retried
-    const bool whole = cause.kind == Kind::cut_link && cause.repaired_hlc != 0;
-    if ((!silent && !away && !whole) || cause.over()) return std::nullopt;
-    const auto ended = [](const Branch& branch) {
-        return branch.phase != BranchPhase::none && branch.phase != BranchPhase::active && !branch.in_doubt();
-    };
-    const auto between = [&](const LinkFault& lost, const Transaction& tx) {
-        const NodeId answer = answer_at(tx);
-        return still_matters(lost.kind, tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
-               std::ranges::any_of(tx.branches, [&](const Branch& branch) {
-                   if (!silent && ended(branch)) return false;
-                   const bool concerned = cause.node == answer || cause.node == branch.node || (whole && cause.peer == branch.node);
-                   return concerned && (lost.covers(answer, branch.node) || lost.covers(branch.node, answer));
-               });
-    };
-    for (FaultRow& fault : view.faults()) {
-        const auto lost = fault.active ? lost_by(fault.rule) : std::nullopt;
-        const auto waits = [&](const Xid& xid) {
-            const TransactionPtr tx = view.find(xid);
-            return tx && between(*lost, *tx);
-        };
-        if (lost && std::ranges::any_of(cause.payments, waits)) return std::move(fault);
+std::vector<FaultRow> faults_behind(const View& view, const Cause& cause) {
+    if (cause.over()) return {};
+    std::vector<FaultRow> faults = view.faults();
+    std::erase_if(faults, [&](const FaultRow& fault) { return !fault.active || !is_behind(view, fault.rule, cause); });
+    return faults;
+}
+
+DiskProblem disk_problem(const View& view, const Cause& cause) {
+    DiskProblem disk;
+    if (cause.repaired_hlc != 0) return disk;
+    if (const NodeRow* row = view.node(cause.node); row && is_delay(cause) && explains_delay(row->sync_ns(), cause))
+        disk.sync_ns = row->sync_ns();
+    // A measurement needs several syncs, which a very slow disk has not completed yet.
+    for (const FaultRow& row : view.faults()) {
+        const auto fault = row.active ? node_fault_of(row.rule) : std::nullopt;
+        if (!fault || !is_behind(*fault, cause)) continue;
+        disk.full = disk.full || fault->act == NodeFault::Act::full_disk;
+        disk.sync_ns = std::max(disk.sync_ns, fault->delay_ms * 1'000'000);
     }
-    return std::nullopt;
+    return disk;
 }
 
 std::vector<FaultRow> faults_at(const View& view, std::string_view cause) {

@@ -22,10 +22,15 @@ bool keeps_apart(const CutLink& link, const Transaction& tx, Incarnation life);
 // Parses a fault rule that cuts a link, such as "cut T and B" or "cut T to B for XID". Empty for any other rule.
 std::optional<CutLink> cut_of(const std::string& rule);
 std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults);  // those that are cut now
-// The fault that drops or delays the messages that the payments of this cause wait for: "drop COMMIT to B always". It may also affect
-// payments that wait for a node that is down or has just returned. Empty if the node itself is slow, or if the fault has reached its
-// trigger count.
-std::optional<FaultRow> fault_behind(const View& view, const Cause& cause);
+// The injected faults that bring the cause about, or that would keep its payments waiting after a repair. A fault that strikes only once
+// is not among them, unless it still holds a message.
+std::vector<FaultRow> faults_behind(const View& view, const Cause& cause);
+// What is known about the disk of the node that a cause names.
+struct DiskProblem {
+    bool full = false;         // The node is down for that reason.
+    std::int64_t sync_ns = 0;  // The duration of a sync, if it is long enough to explain the cause; otherwise 0.
+};
+DiskProblem disk_problem(const View& view, const Cause& cause);
 // The faults at the node or link that a cause names ("not-delivered.B", "cut-link.T.B"). They may make the cause recur.
 std::vector<FaultRow> faults_at(const View& view, std::string_view cause);
 

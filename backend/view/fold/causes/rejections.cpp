@@ -7,7 +7,9 @@
 #include <utility>
 
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/majority.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/view.h"
 
@@ -17,6 +19,9 @@ bool turns_payments_away(const View& view, const Cause& cause) {
     const auto* shape = view.shape();
     const bool away = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
     if (!shape || !away || cause.repaired_hlc != 0 || !shape->manages(cause.node)) return false;
+    const commit::Declared& protocol = commit::declared_of(shape->protocol.name);
+    if (protocol.replicates && lost_majority(view, cause)) return true;
+    if (protocol.acceptors) return cause.node == shape->coordinator;  // The other acceptors only finish its open payments.
     const auto managers = shape->managers();
     return std::ranges::all_of(managers, [&](NodeId node) { return view.is_away(node); });
 }

@@ -10,7 +10,7 @@
 
 namespace indoubt::view {
 
-// The cause makes a manager unavailable, and no other manager is up, so new payments are rejected and must be resubmitted.
+// The cause makes a manager unavailable, and no other can take over, so new payments are rejected and must be resubmitted.
 bool turns_payments_away(const View& view, const Cause& cause);
 // text(), followed by the fact that new payments are rejected.
 Text text_at_the_door(const View& view, const Cause& cause);

@@ -5,6 +5,7 @@
 
 #include "base/money.h"
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "events/legacy_notes.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/outcomes/damage.h"
@@ -30,8 +31,19 @@ Text away(const Broken& broken, NodeId node) {
     return found ? found->text : Text();
 }
 
+// Empty unless so many replicas or acceptors are unavailable that the payment cannot be decided.
+Text no_majority_text(const Transaction& tx, const Broken& broken) {
+    const commit::Declared& protocol = commit::declared_of(tx.protocol.name);
+    if (tx.decision_durable || protocol.keepers != commit::Keepers::managers || protocol.uses_store) return {};
+    std::vector<NodeId> gone = broken.managers;
+    std::erase_if(gone, [&](NodeId node) { return !lost_of(broken, node); });
+    if (gone.size() < 2 || 2 * gone.size() < broken.managers.size()) return {};
+    return msg("the coordinators have no majority without %1", base::join_and(names_of(gone)));
+}
+
 // What is broken between the payment and its end, in the order in which causes blame it. Who has nothing to say or to hear any more is not.
 Text lock_blockers(const Transaction& tx, const Broken& broken) {
+    if (Text so = no_majority_text(tx, broken); !so.empty()) return so;
     if (Text so = away(broken, answer_at(tx)); !so.empty()) return so;
     for (const Branch& branch : tx.branches)
         if (Text so = away(broken, branch.node); !so.empty() && branch.in_doubt()) return so;
@@ -62,6 +74,7 @@ Text amounts(const events::Sums& sums) {
 // What keeps the outcome from a branch that is prepared.
 Text kept_from(const Transaction& tx, const Branch& branch, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
+    if (Text so = no_majority_text(tx, broken); !so.empty()) return so;
     for (const NodeId node : {branch.node, answer_at(tx)})
         if (Text so = away(broken, node); !so.empty()) return so;
     for (const CutLink& cut : broken.cuts)

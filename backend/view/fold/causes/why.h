@@ -34,6 +34,7 @@ struct Broken {
     LostNodes nodes;
     std::vector<CutLink> cuts;  // also of single payments
     std::vector<std::pair<NodeId, Incarnation>> lives = {};
+    std::vector<NodeId> managers = {};
     Incarnation life_of(NodeId node) const;  // 0: not known
 };
 

@@ -11,12 +11,13 @@ namespace indoubt::view {
 class NodeTable {
   public:
     struct Observation {
-        bool unreported = false;        // Its state was not recorded for some time (history_gaps.h).
-        bool from_log = false;          // Only its records are known: no messages, held messages or lock waits.
-        std::int64_t started_hlc = 0;   // Its last start.
-        std::int64_t answered_hlc = 0;  // The begin of the newest payment that it has voted on or decided.
-        std::int64_t election_hlc = 0;  // When it last became the Raft leader or stepped down.
-        std::int64_t term_hlc = 0;      // When it last logged a Raft term, which a leader does only when it is deposed.
+        bool unreported = false;             // Its state was not recorded for some time (history_gaps.h).
+        bool from_log = false;               // Only its records are known: no messages, held messages or lock waits.
+        std::int64_t started_hlc = 0;        // Its last start.
+        std::int64_t answered_hlc = 0;       // The begin of the newest payment that it has voted on or decided.
+        std::int64_t election_hlc = 0;       // When it last became the Raft leader or stepped down.
+        std::int64_t term_hlc = 0;           // When it last logged a Raft term, which a leader does only when it is deposed.
+        std::int64_t accounts_wait_hlc = 0;  // When its external accounts last kept a payment waiting.
         // While the node is unreachable, its own events change these members instead of its row.
         NodeState last_state = NodeState::unknown;
         std::int64_t last_state_hlc = 0;

@@ -415,7 +415,8 @@ class WatchCausesTest : public QObject {
             s.ask(s.xid(1), s.A);
             const Open watch(s);
             QTRY_COMPARE(watch.pane->causes(), 1);
-            QCOMPARE(watch.buttons().front(), decided ? QStringLiteral("step.cause.deliver") : QStringLiteral("step.fault.clear"));
+            QCOMPARE(watch.buttons().front(), QStringLiteral("step.fault.clear"));
+            QCOMPARE(watch.buttons().contains(QStringLiteral("step.cause.deliver")), decided);
             const auto* last = watch.card()->findChildren<QAbstractButton*>().back();
             QVERIFY2(last->visibleRegion().boundingRect() == last->rect(), qPrintable(last->text()));
         }
@@ -482,7 +483,7 @@ class WatchCausesTest : public QObject {
         Open watch(s, {1208, 610});
         QTRY_COMPARE(watch.pane->causes(), 1);
         QCOMPARE(watch.buttons(),
-                 (QStringList{QStringLiteral("step.cause.deliver"), QStringLiteral("step.fault.clear"), QStringLiteral("step.filter")}));
+                 (QStringList{QStringLiteral("step.fault.clear"), QStringLiteral("step.cause.deliver"), QStringLiteral("step.filter")}));
         const auto had = static_cast<std::ptrdiff_t>(s.log.size());
         for (const std::uint64_t number : {2, 3, 4}) {  // T never receives B's vote on these, so the decided payments are now the minority
             const auto payment = s.payment("INV-" + std::to_string(number));

@@ -228,7 +228,7 @@ class WatchClusterTest : public QObject {
         script.crash(T2);
         tests::Surroundings later;
         showAt(later, script);
-        QCOMPARE(remark(later), others ? QStringLiteral("2 of 3 coordinator nodes are down: restart any one to restore the quorum.") : QStringLiteral("No forced outcome is needed."));
+        QCOMPARE(remark(later), others ? QStringLiteral("Unavailable: T, T2. A majority needs 1 of them back.") : QStringLiteral("No forced outcome is needed."));
     }
 
     // Its log is lost: a restart will not do, and nobody should have to click to learn that.
