@@ -10,7 +10,9 @@ class RuleCommandsTest : public QObject {
     Q_OBJECT
     static QJsonObject alert_of(const Daemon& daemon) {
         for (const auto& cause : daemon.json({"alerts"}).json().value("alerts").toArray())
-            if (cause.toObject().value("rule") == QJsonValue("many refusals")) return cause.toObject();
+            if (cause.toObject().value("kind") == QJsonValue("rule") &&
+                cause.toObject().value("rule") != QJsonValue("insufficient-funds.cluster"))
+                return cause.toObject();
         return {};
     }
     static void refuse_payments(const Daemon& daemon, int count) {
