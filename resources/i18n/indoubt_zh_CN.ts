@@ -149,10 +149,6 @@
         <translation>%1 笔支付</translation>
     </message>
     <message>
-        <source>%1 undetermined</source>
-        <translation>%1 笔未定</translation>
-    </message>
-    <message>
         <source>%1 safe after one step</source>
         <translation>%1 笔再执行一步即可安全处置</translation>
     </message>
@@ -193,34 +189,6 @@
         <translation>其中 %1 笔已被其他用户认领。</translation>
     </message>
     <message>
-        <source>1 payment is undetermined and may need an operator&apos;s decision.</source>
-        <translation>1 笔支付结果未定，可能需要人工决定。</translation>
-    </message>
-    <message>
-        <source>%1 payments are undetermined and may need an operator&apos;s decision.</source>
-        <translation>%1 笔支付结果未定，可能需要人工决定。</translation>
-    </message>
-    <message>
-        <source>Until then, 1 payment is undetermined.</source>
-        <translation>在此之前，1 笔支付结果未定。</translation>
-    </message>
-    <message>
-        <source>Until then, %1 payments are undetermined.</source>
-        <translation>在此之前，%1 笔支付结果未定。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 coordinator nodes are down</source>
-        <translation>%2 个协调者节点中有 %1 个宕机</translation>
-    </message>
-    <message>
-        <source>%1: restart any one to restore the quorum.</source>
-        <translation>%1：重启任意 1 个即可恢复多数派。</translation>
-    </message>
-    <message>
-        <source>%1: restart any %2 to restore the quorum.</source>
-        <translation>%1：重启任意 %2 个即可恢复多数派。</translation>
-    </message>
-    <message>
         <source>Start failed: %1.</source>
         <translation>启动失败：%1。</translation>
     </message>
@@ -247,10 +215,6 @@
     <message>
         <source>Remove faults</source>
         <translation>移除故障</translation>
-    </message>
-    <message>
-        <source>An injected fault is also active.</source>
-        <translation>另有注入的故障仍在生效。</translation>
     </message>
     <message>
         <source>1 payment is decided; delivery is retried within seconds.</source>
@@ -308,10 +272,6 @@
     <message>
         <source>safe after one step</source>
         <translation>再执行一步即可安全处置</translation>
-    </message>
-    <message>
-        <source>undetermined</source>
-        <translation>未定</translation>
     </message>
     <message>
         <source>awaiting a response</source>
@@ -503,10 +463,6 @@
         <translation>重新查询 %1</translation>
     </message>
     <message>
-        <source>Delivery does not use the link. Restore the link afterwards.</source>
-        <translation>送达不经过该链路，之后再恢复链路即可。</translation>
-    </message>
-    <message>
         <source>Waiting for a lock since %1</source>
         <translation>自 %1 起等待锁</translation>
     </message>
@@ -575,10 +531,6 @@
         <translation>%1 自 %2 起重试中</translation>
     </message>
     <message>
-        <source>new payments with %1 abort</source>
-        <translation>涉及 %1 的新支付会中止</translation>
-    </message>
-    <message>
         <source>Ended outside Indoubt at %1</source>
         <translation>%1 的分支在 Indoubt 之外结束</translation>
     </message>
@@ -605,6 +557,66 @@
     <message>
         <source>Open alerts</source>
         <translation>打开告警</translation>
+    </message>
+    <message>
+        <source>%1 with an unknown outcome</source>
+        <translation>%1 笔结果未知</translation>
+    </message>
+    <message>
+        <source>1 payment is stuck and may need an operator&apos;s decision.</source>
+        <translation>1 笔支付滞留，可能需要操作员决定。</translation>
+    </message>
+    <message>
+        <source>%1 payments are stuck and may need an operator&apos;s decision.</source>
+        <translation>%1 笔支付滞留，可能需要操作员决定。</translation>
+    </message>
+    <message>
+        <source>Until then, 1 payment stays stuck.</source>
+        <translation>在此之前，1 笔支付仍将滞留。</translation>
+    </message>
+    <message>
+        <source>Until then, %1 payments stay stuck.</source>
+        <translation>在此之前，%1 笔支付仍将滞留。</translation>
+    </message>
+    <message>
+        <source>Unavailable: %1. A majority needs %2 of them back.</source>
+        <translation>不可用：%1。需恢复其中 %2 个才能形成多数。</translation>
+    </message>
+    <message>
+        <source>Remove fault</source>
+        <translation>移除故障</translation>
+    </message>
+    <message>
+        <source>No majority: %1</source>
+        <translation>未达多数：%1</translation>
+    </message>
+    <message>
+        <source>%1 disk full since %2</source>
+        <translation>%1 自 %2 起磁盘已满</translation>
+    </message>
+    <message>
+        <source>Disks slow since %1</source>
+        <translation>磁盘自 %1 起变慢</translation>
+    </message>
+    <message>
+        <source>%1 disk slow since %2</source>
+        <translation>%1 自 %2 起磁盘变慢</translation>
+    </message>
+    <message>
+        <source>etcd unavailable since %1</source>
+        <translation>etcd 自 %1 起不可用</translation>
+    </message>
+    <message>
+        <source>new payments with %1 fail</source>
+        <translation>涉及 %1 的新支付会失败</translation>
+    </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>Decisions can also be delivered without the link.</source>
+        <translation>也可以不经该链路送达决定。</translation>
     </message>
 </context>
 <context>
@@ -11337,10 +11349,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>同时放行被拦截的消息</translation>
     </message>
     <message>
-        <source>remove all faults</source>
-        <translation>移除所有故障</translation>
-    </message>
-    <message>
         <source>No faults to remove.</source>
         <translation>没有可移除的故障。</translation>
     </message>
@@ -11495,6 +11503,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>its status is %1</source>
         <translation>其状态为%1</translation>
+    </message>
+    <message>
+        <source>remove faults</source>
+        <translation>移除故障</translation>
     </message>
 </context>
 <context>
@@ -17529,10 +17541,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 至 %2</translation>
     </message>
     <message>
-        <source>the first that waited</source>
-        <translation>最先等待的支付</translation>
-    </message>
-    <message>
         <source>since %1</source>
         <translation>自 %1 起</translation>
     </message>
@@ -17576,6 +17584,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>paid in the time shown</source>
         <translation>笔在所示时间内已支付</translation>
+    </message>
+    <message>
+        <source>the first that waited or failed</source>
+        <translation>最先等待或失败的支付</translation>
     </message>
 </context>
 <context>

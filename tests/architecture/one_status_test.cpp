@@ -24,7 +24,7 @@ QStringList second_statuses(const QVector<SourceFile>& tree) {
         {R"(view::label\(|view::state_word\(|summary::state_text\(|view::word\((t|tx|row|payment|transaction)(\.|->)state\))",
          {"feed/text/wording.cpp"}},
         {R"(stateGlyph\()", {"feed/text/wording.cpp", "ui/"}},
-        {R"(tr\("[^"]*\b[Uu]ndetermined)", protocol + QStringList{"feed/text/cause_words.cpp"}},
+        {R"(tr\("[^"]*\b[Uu]ndetermined)", protocol},
         {R"(tr\("[^"]*\b[Pp]ayments? (is|are|was|were|stays?) (in doubt|blocked|prepared|pending|committed|aborted)\b)", protocol}};
     QStringList wrong;
     for (const StatusRule& rule : rules) {

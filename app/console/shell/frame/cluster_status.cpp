@@ -3,9 +3,7 @@
 
 #include <QDateTime>
 #include <algorithm>
-#include <functional>
 
-#include "alerts/rules/built_in.h"
 #include "base/time_zone.h"
 #include "feed/actions/traffic.h"
 #include "feed/queries/armed_faults.h"
@@ -122,7 +120,6 @@ void ClusterStatus::showActivity() {
     if (!m_feed.partly() && (m_feed.isPast() || (m_feed.actable() && !m_feed.behind()))) {
         auto causes = m_feed.isPast() ? m_feed.causes() : m_feed.newestCauses();
         std::erase_if(causes, [](const view::Cause& cause) { return cause.over(); });
-        std::ranges::stable_sort(causes, std::greater(), [](const view::Cause& cause) { return rules::severity_of(cause); });
         activity.problem = summary(causes);
         constexpr std::size_t listed_most = 8;
         QStringList titles;
