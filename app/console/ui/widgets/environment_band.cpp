@@ -288,6 +288,7 @@ void EnvironmentBand::setTime(const Time& time) {
     if (time == m_time) return;
     m_time = time;
     m_live->setText(time.word);
+    m_live->setAccessibleName(time.word);
     m_live->setIcon(theme::glyphIcon(time.glyph));
     m_live->setToolTip(time.toolTip);
     m_pause->setIcon(theme::glyphIcon(time.paused ? theme::Glyph::Play : theme::Glyph::Pause));
