@@ -66,6 +66,20 @@ class PaceTest : public QObject {
         }
     }
 
+    void a_slow_disk_is_named_although_payments_were_never_fast() {
+        for (const std::int64_t sync_ns : {ms, 500 * ms}) {
+            Payments s;
+            for (int i = 0; i < 100; ++i) s.pay({}, 200 * ms);
+            events::Note sync;
+            sync.duration_ns = sync_ns;
+            for (int i = 0; i < 8; ++i) {
+                for (int j = 0; j < 9; ++j) s.note(events::EventKind::sync, s.B, {}, sync);
+                s.pay(s.B, 600 * ms);
+            }
+            QVERIFY2(sync_ns == ms ? s.said().empty() : s.said().starts_with("Banque du Lac has a slow disk"), s.said().c_str());
+        }
+    }
+
     // The lock holder may be slow, but the node with the lock queue is not.
     void a_node_where_payments_queue_is_not_called_slow() {
         Payments s;

@@ -103,7 +103,12 @@ void PaceMonitor::observe(const Transaction& tx, bool waited_for_lock, NodeTable
     measure_votes(tx, late, nodes);
     const std::int64_t took = tx.ended_hlc - tx.begun_hlc;
     if (took > stuck_after_ns) return;  // It was stuck, and its cause has been recorded.
-    if (took < slow_ns || (m_usual_ns != 0 && took < times_usual * m_usual_ns)) {
+    // A disk that is this slow is never usual, even if payments were not fast before.
+    const auto has_slow_disk = [&nodes](NodeId id) { return nodes.find(id)->sync_ns() >= slow_ns; };
+    const auto disk_is_slow = [&] {
+        return has_slow_disk(tx.xid.coordinator) || std::ranges::any_of(tx.branches, has_slow_disk, &Branch::node);
+    };
+    if (took < slow_ns || (m_usual_ns != 0 && took < times_usual * m_usual_ns && !disk_is_slow())) {
         // It falls faster than it rises, so that a slow start does not hide a slow node.
         m_usual_ns = m_usual_ns == 0 ? took : m_usual_ns + (took - m_usual_ns) / (took < m_usual_ns ? 2 : 16);
         const auto end = [&](std::map<NodeId, SlowRun>& runs, NodeId id) {
