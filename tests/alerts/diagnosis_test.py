@@ -97,7 +97,7 @@ class Fault:
             command(site) if callable(command) else site.json(*command)
 
     def is_named_by(self, alert):
-        return alert["name"] in self.causes and all(alert[key] == value for key, value in self.facts.items())
+        return alert["name"] in self.causes and all(value(alert[key]) if callable(value) else alert[key] == value for key, value in self.facts.items())
 
 
 def rule(name, text, *causes, **options):
@@ -112,7 +112,7 @@ def faults_at(bank, rng):
             Fault("suspended", [("node", "pause", bank)], [f"node-suspended.{bank}"]),
             rule("crash", f"crash {rng.choice(['before', 'after'])} force {rng.choice(['PREPARED', 'COMMIT'])} at {bank} always", down),
             rule("drop", f"drop {message()} always", silent),
-            rule("delay", f"delay {rng.choice([900, 3000])}ms {message()}", silent, stuck=False),
+            rule("delay", f"delay {rng.choice([1500, 3000])}ms {message()}", silent, stuck=False),
             rule("hold", f"hold {rng.choice(['PREPARE', 'COMMIT'])} from T to {bank} always", f"held-message.{bank}"),
             rule("cut", f"cut {rng.choice([f'T and {bank}', f'T to {bank}', f'{bank} to T'])}", *links),
             rule("partition", f"partition {bank} from {','.join(sorted(set('T' + BANKS) - {bank}))}", *links),
@@ -127,7 +127,10 @@ def faults_at_the_coordinator(rng):
 
 
 def lost_majority(members, away, *others):
-    fact = {"members": members, "away": away, "needed": 2}
+    """In three-phase commit, the members are the banks of one payment, which may be only two."""
+    def fact(lost):
+        return lost and set(lost["members"]) <= set(members) and lost["away"] == [node for node in away if node in lost["members"]] and lost["needed"] == 2
+
     return Fault("majority", [("node", "crash", node) for node in (*away, *others)], [f"node-down.{node}" for node in (*away, *others)], {"lost_majority": fact})
 
 

@@ -124,7 +124,8 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(column(causes, 1) != QStringList{"ongoing"}, report.text());
         const QStringList happened = column(rows(report, "Events"), 2);
         QVERIFY2(!happened.filter("went down").isEmpty() && happened.contains("restarted"), report.text());
-        QCOMPARE(column(rows(report, "Affected payments"), 0), QStringList{"INV-7"});
+        QCOMPARE(column(rows(report, "Affected payments"), 0), (QStringList{"INV-7", "NOBODY"}));
+        QCOMPARE(column(rows(report, "Affected payments"), 5), (QStringList{"paid", "rejected"}));
         QCOMPARE(report.json().value("summary").toArray().at(0).toString(),
                  QString("1 payment of 120.00 EUR took more than two seconds or was forced."));
         QCOMPARE(report.json().value("summary").toArray().at(1).toString(), QString("1 payment was rejected: T was down."));

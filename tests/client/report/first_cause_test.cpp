@@ -112,7 +112,8 @@ class OldCaseAndShortOutage : public MarkedHistory {
         const auto old = pay(1, "A", "C");
         old->damage = old->branches[0].damage = true;
         old->heuristic = old->branches[0].heuristic = events::Heuristic::rollback;
-        pay(100, "C", "A")->ended_hlc = at_noon + 100 * sec + 20 * msec;
+        old->branches[0].phase = view::BranchPhase::aborted;
+        pay(100, "B", "C");
         for (const auto refusal : {events::Refusal::insufficient_funds, events::Refusal::wrong_incarnation}) {
             const auto failed = pay(100, "B", "C");
             failed->decision = events::Outcome::abort;
