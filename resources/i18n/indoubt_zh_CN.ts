@@ -2188,10 +2188,6 @@
         <translation>提示</translation>
     </message>
     <message>
-        <source>over %1 aborted within %2</source>
-        <translation>%2内中止率超过 %1</translation>
-    </message>
-    <message>
         <source>p99 latency over %1 within %2</source>
         <translation>%2内 p99 延迟超过 %1</translation>
     </message>
@@ -2230,6 +2226,10 @@
     <message>
         <source>The cluster evaluates rules even when no console is open.</source>
         <translation>即使未打开控制台，集群也会评估规则。</translation>
+    </message>
+    <message>
+        <source>over %1 failed within %2</source>
+        <translation>%2 内超过 %1 失败</translation>
     </message>
 </context>
 <context>
@@ -2610,7 +2610,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>其中 %1 笔；共 %2</translation>
+        <translation>%1/%2</translation>
     </message>
     <message>
         <source>%1, NO from %2</source>
@@ -6942,7 +6942,7 @@ All views will show that point in time. The history starts at %1.</source>
     <name>indoubt::console::feed::RequestReader</name>
     <message>
         <source>%1 of %2</source>
-        <translation>其中 %1 笔；共 %2</translation>
+        <translation>%1/%2</translation>
     </message>
 </context>
 <context>
@@ -16656,12 +16656,12 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>其中 %1 笔；共 %2</translation>
+        <translation>%1/%2</translation>
     </message>
     <message>
         <source>%1 %2</source>
         <comment>a number of requests and why they failed</comment>
-        <translation>%1 笔%2</translation>
+        <translation>%1 %2</translation>
     </message>
     <message>
         <source>1 connection was refused</source>
@@ -17251,7 +17251,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>From</source>
-        <translation>自</translation>
+        <translation>来源节点</translation>
     </message>
     <message>
         <source>any</source>

@@ -255,7 +255,7 @@ void build_messages(TimelineModel& model, bool finished, std::int64_t now_hlc) {
             const std::int64_t awake = message.to < 0 ? 0 : awake_since(model, model.lanes[static_cast<std::size_t>(message.to)].node);
             return std::max(sent, awake) < now_hlc - longest_way_ns;
         };
-        if (gone || (message.fate == MessageFate::under_way && (finished || overdue()))) message.fate = MessageFate::lost;
+        if (gone || (message.fate == MessageFate::under_way && ((finished && !message.injected) || overdue()))) message.fate = MessageFate::lost;
     }
 }
 

@@ -92,8 +92,7 @@ class ShellMenusTest : public QObject {
     }
 
     void the_manual_opens_at_the_current_view_and_can_be_searched() {
-        const QStringList headings{
-            "Watch during an incident", "Resolve a stuck payment", "The timeline", "Write reports", "Manage accounts", "The Lab"};
+        const QStringList headings{"Watch", "Resolve a stuck payment", "The timeline", "Write reports", "Manage accounts", "The Lab"};
         for (int place = 1; place <= 6; ++place) {
             m_console->go(place);
             m_console->keys(Qt::Key_F1, {});

@@ -112,8 +112,7 @@ class ShellTypingTest : public QObject {
         tag->setFocus();
         QTest::keyClick(tag, Qt::Key_Space);
         QTRY_COMPARE(m_console->faultTags().size(), 1);
-        QVERIFY(QApplication::focusWidget());
-        QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("clusterMap"));
+        QCOMPARE(m_console->window().focusWidget(), m_console->find<QWidget>("clusterMap"));
     }
 
   private:

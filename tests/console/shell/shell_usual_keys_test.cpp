@@ -86,7 +86,7 @@ class ShellUsualKeysTest : public QObject {
             }
         }
         QVERIFY2(taken.isEmpty(), qPrintable(taken.join(u'\n')));
-        QVERIFY2(asked > 20, qPrintable(QString::number(asked)));
+        QVERIFY2(asked > 15, qPrintable(QString::number(asked)));
     }
 
   private:

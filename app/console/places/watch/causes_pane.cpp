@@ -78,7 +78,7 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     auto* rest = new widgets::Surface(this);
     rest->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     outer->addWidget(rest, 1);
-    m_stuck = addCounter(theme::Glyph::InDoubt, tr("stuck in all"), QStringLiteral("is:stuck"));
+    m_stuck = addCounter(theme::Glyph::Blocked, tr("stuck in all"), QStringLiteral("is:stuck"));
     m_stuck->setToolTip(tr("A payment is stuck if it is blocked, or has been open for more than 2 seconds."));
     m_undelivered = addCounter(theme::Glyph::Committing, tr("decided, not delivered"), QStringLiteral("is:unheard"));
     m_pastDue = addCounter(theme::Glyph::Clock, tr("overdue"), QStringLiteral("is:overdue"));

@@ -309,7 +309,8 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     painter.setFont(theme::font(node.troubled ? theme::TextRole::AxisStrong : theme::TextRole::Axis));
     painter.setPen(down || node.troubled ? tokens.text : tokens.muted);
     const QRectF figure(box.left() + 6, box.top() + 29, box.width() - 6 - menu_size, 14);
-    theme::drawTabular(painter, figure, Qt::AlignLeft | Qt::AlignVCenter, theme::elidedTabular(painter.font(), node.first, figure.width()));
+    const bool withoutAge = (down || suspended) && theme::tabularWidth(painter.font(), node.first) > figure.width();
+    theme::drawTabular(painter, figure, Qt::AlignLeft | Qt::AlignVCenter, theme::elidedTabular(painter.font(), withoutAge ? node.first.section(u' ', 0, 0) : node.first, figure.width()));
 }
 
 void ClusterMap::paintEvent(QPaintEvent*) {

@@ -26,6 +26,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::console::watch {
@@ -131,8 +132,15 @@ void ClusterPane::showControls() {
     const auto index = static_cast<int>(std::ranges::find(traffic_rates, rate) - traffic_rates.begin()), other = static_cast<int>(traffic_rates.size());
     const QSignalBlocker quiet(m_traffic);
     m_traffic->setLabel(other, index == other ? tr("%1/s").arg(rate) : QString());
+    constexpr int all_rates_from = 384;  // in a narrower pane, the highest rate has no room
+    m_traffic->setLabel(other - 1, index == other - 1 || (width() >= all_rates_from && index != other) ? tr("%1/s").arg(traffic_rates.back()) : QString());
     m_traffic->setCurrentIndex(index);
     feed::allow(m_traffic, rate > 0 ? QString() : feed::whyNoOrder(m_context), tr("Sample payments per second that this window generates"));
+}
+
+void ClusterPane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    showControls();
 }
 
 void ClusterPane::showFaultMenu() {
@@ -214,7 +222,7 @@ void ClusterPane::refresh() {
             else if (declared.uses_store) node.first = !row.store_problem.empty() ? tr("no etcd") : row.leads_term > 0 ? tr("schedule owner") : tr("ready");
             else if (row.node == rows.front().node) node.first = tr("%1 started/s").arg(std::lround(begunPerSecond(view, now)));
             else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
-            const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return one.repaired_hlc == 0 && troubledNode(view, one) == row.node; });
+            const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return one.repaired_hlc == 0 && (one.kind == view::Cause::Kind::damage ? std::ranges::count(view::nodes_of(view, one), row.node) > 0 : troubledNode(view, one) == row.node); });
             node.troubled = cause != causes.end();
             // While payments are stuck, the locks matter more than the votes of those that finished.
             if (!row.coordinator && row.vote_ns != 0 && (causes.empty() || !causes.front().said.empty())) node.first = tr("vote %1").arg(feed::ageText(row.vote_ns));

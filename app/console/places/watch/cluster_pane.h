@@ -34,6 +34,9 @@ class ClusterPane : public QWidget {
     void showFaultMenu();
     ClusterMap* map() const { return m_map; }
 
+  protected:
+    void resizeEvent(QResizeEvent* event) override;
+
   private:
     QWidget* makeControls();
     void showControls();

@@ -103,7 +103,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
                    {{"state", tr("status"), 132}, state},
                    {{"votes", tr("votes"), 0}, votesText},  // as wide as there are participants
                    {{"decision", tr("decision"), 72, left, Tone::Small}, decision},
-                   {{"age", tr("duration"), 68, right}, age},
+                   {{"age", tr("duration"), 100, right}, age},
                    {{"reference", tr("reference"), 112, left, Tone::Reference}, reference},
                    {{"xid", tr("XID"), 92, left, Tone::MonoMuted}, xid},
                    {{"parties", tr("payer → payee"), -1}, parties},

@@ -49,7 +49,7 @@ class GrowingDelegate : public widgets::RowDelegate {
   protected:
     void paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index, const theme::Tokens& tokens) const override {
         const int whole = wholeWidth(index);
-        const int wanted = index.column() == PaymentsModel::LastEvent ? whole : std::min(whole, (m_table->viewport()->width() - 500) * 2 / 5);
+        const int wanted = index.column() == PaymentsModel::LastEvent ? whole : std::min(whole, (m_table->viewport()->width() - 600) * 3 / 5);
         if (wanted > option.rect.width()) m_table->needRoom(index.column(), wanted);
         RowDelegate::paintCell(painter, cell, option, index, tokens);
     }
@@ -99,7 +99,7 @@ void PaymentsPane::makeHead(widgets::ListPage& list) {
     m_head = new widgets::PaneHead(tr("Payments"), this);
     m_count = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
     m_count->setObjectName(QStringLiteral("paymentsCount"));
-    m_count->setMinimumWidth(44);
+    m_count->setMinimumWidth(64);
     m_head->addLeft(m_count);
     list.moveFieldTo(m_head);
     m_clear = widgets::quietButton(tr("Clear"), this);
@@ -222,7 +222,7 @@ void PaymentsPane::showRemark() {
 
 // A pinned filter without room is in the menu.
 void PaymentsPane::fitHead() {
-    constexpr int others = 270, remark = 100, field_least = 200, field_most = 420;
+    constexpr int others = 290, remark = 100, field_least = 200, field_most = 420;
     const int field = std::clamp(width() * 3 / 10, field_least, field_most);
     m_field->setFixedWidth(field);
     int room = width() - others - field - (m_context.feed->actable() && !m_model->stale() ? 0 : remark);

@@ -25,7 +25,7 @@ QString limitText(const rules::Rule& rule) {
     const QString time = limit->more_than % s == 0 ? spanText(limit->more_than / s) : feed::ageText(limit->more_than);
     switch (limit->measure) {
         case rules::Measure::refused:
-            return Rules::tr("over %1 aborted within %2").arg(written, span);
+            return Rules::tr("over %1 failed within %2").arg(written, span);
         case rules::Measure::took:
             return Rules::tr("p99 latency over %1 within %2").arg(time, span);
         case rules::Measure::age:

@@ -44,8 +44,9 @@
 namespace indoubt::console::watch {
 
 namespace {
-constexpr int half_least = 648, timeline_from = 940;  // Between these widths, the problems take the place of the timeline.
-constexpr int left_width = 400, left_width_small = 352, top_height = 288, top_least = 240;
+constexpr int half_least = 648;
+constexpr int timeline_from = 940, timeline_height_from = 540;  // In a smaller place, the problems replace the timeline.
+constexpr int left_width = 400, left_width_small = 352, top_height = 280, top_least = 240;
 }
 
 WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : Place(context, parent), m_file(file) {
@@ -154,6 +155,7 @@ QWidget* WatchPlace::makeOverview() {
     m_cluster = new ClusterPane(context(), m_top);
     m_timeline = new LiveTimeline(context(), m_top);
     m_causes = new CausesPane(context(), m_bottom);
+    m_causes->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);  // It fits its cards to its height.
     m_payments = new PaymentsPane(context(), m_bottom);
     const auto fill = [](QWidget* holder, QWidget* left, QWidget* right) {
         auto* row = theme::tight<QHBoxLayout>(holder);
@@ -377,7 +379,7 @@ void WatchPlace::resizeEvent(QResizeEvent* event) {
 }
 
 void WatchPlace::arrangeOverview() {
-    const bool wide = width() >= timeline_from;
+    const bool wide = width() >= timeline_from && height() >= timeline_height_from;
     const int left = width() >= 1200 ? left_width : left_width_small;
     m_cluster->setFixedWidth(left);
     m_timeline->setVisible(wide);
@@ -394,7 +396,7 @@ void WatchPlace::arrangeOverview() {
     m_top->layout()->activate();  // now: the next turn of the event loop comes after the picture
 }
 
-// In a narrow window, the upper panes grow to show every cause, but leave room for the payments.
+// In a small window, the upper panes grow to show every cause, but leave room for the payments.
 void WatchPlace::fitCauses() {
     constexpr int max_percent = 55;
     const bool withCauses = m_causes->parentWidget() == m_top;

@@ -5,6 +5,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QSettings>
 #include <QSignalSpy>
 #include <QtTest>
 
@@ -233,6 +234,7 @@ class DeskPlaceTest : public QObject {
         place.resize(1368, 828);
         place.show();
         place.activate();
+        QSettings().setValue("watch/charts", true);
         watch::WatchPlace watch(fed.context(), nullptr);
         watch.resize(1368, 828);
         watch.show();
@@ -244,7 +246,7 @@ class DeskPlaceTest : public QObject {
         };
         const auto* evidence = part<widgets::DataTable>(place, "evidenceTable")->model();
         const auto* what = part<widgets::DataTable>(place, "whatIfTable")->model();
-        QVERIFY(remarks(watch).contains(QStringLiteral("live, newest first")));
+        QVERIFY(!remarks(watch).contains(QStringLiteral("as of ")));
         QCOMPARE(evidence->index(1, 5).data().toString(), QStringLiteral("now"));
         QCOMPARE(what->headerData(1, Qt::Horizontal).toString(), QStringLiteral("now"));
         fed.feed->pause();

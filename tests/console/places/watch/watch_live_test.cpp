@@ -93,6 +93,16 @@ class WatchLiveTest : public QObject {
         film(20);
         QTRY_VERIFY2(requests(console).contains("timed out waiting for Banque du Lac"), qPrintable(requests(console)));
         QCOMPARE(tests::cutTexts(console.window()), QStringList());
+        for (const auto& message : livePanel(console)->payment()->scene()->messages) QVERIFY(!message.lost);
+
+        // The offered step removes the fault that causes the problem, and no other.
+        QVERIFY(console.client().add_fault("duplicate ACK from A to T always", "test").ok());
+        QTRY_COMPARE(console.faultTags().size(), 2);
+        auto* step = console.find<QWidget>("causesPane")->findChildren<QPushButton*>(QRegularExpression("^step\\..*fault")).value(0);
+        QVERIFY(step != nullptr);
+        step->click();
+        QTRY_COMPARE(console.faultTags(), QStringList{"ACK duplicated"});
+        QTRY_COMPARE(console.feed().newest().counters(console.feed().liveHlc()).stuck, 0U);
         QVERIFY(console.chooseOnMap("watch.nextSteps", "drill.stuck"));
         QCOMPARE(console.context().traffic->rate(), 0);
     }

@@ -93,7 +93,7 @@ class WatchPaymentsModelTest : public QObject {
         QTRY_COMPARE(m_model->rowCount(), 2);
         QVERIFY(m_model->isGroup(0));
         QVERIFY2(cell(0, 0).startsWith(QStringLiteral("T down since")), qPrintable(cell(0, 0)));
-        QCOMPARE(cell(1, PaymentsModel::LastEvent), QStringLiteral("undetermined"));
+        QCOMPARE(cell(1, PaymentsModel::LastEvent), QStringLiteral("outcome unknown"));
         m_model->toggleGroup(0);
         QCOMPARE(m_model->rowCount(), 1);
         m_model->toggleGroup(0);
