@@ -42,7 +42,7 @@ class ReportCommandsTest : public QObject {
 
         const Answer report = daemon.json({"report", "payment", reference});
         QVERIFY2(report.code == 0, report.text());
-        QVERIFY2((QStringList{"in progress", "stuck"}.contains(fact(report, "state"))), report.text());
+        QVERIFY2((QStringList{"in doubt", "blocked"}.contains(fact(report, "state"))), report.text());
         QVERIFY2(!fact(report, "start time").isEmpty() && !fact(report, "age").isEmpty(), report.text());
         QVERIFY2(fact(report, "cause").contains("T is down"), report.text());
         QCOMPARE(fact(report, "advice"), QString("undetermined"));
@@ -125,14 +125,15 @@ class ReportCommandsTest : public QObject {
         const QStringList happened = column(rows(report, "Events"), 2);
         QVERIFY2(!happened.filter("went down").isEmpty() && happened.contains("restarted"), report.text());
         QCOMPARE(column(rows(report, "Affected payments"), 0), (QStringList{"INV-7", "NOBODY"}));
-        QCOMPARE(column(rows(report, "Affected payments"), 5), (QStringList{"paid", "rejected"}));
+        QCOMPARE(column(rows(report, "Affected payments"), 5), (QStringList{"committed", "rejected"}));
         QCOMPARE(report.json().value("summary").toArray().at(0).toString(),
                  QString("1 payment of 120.00 EUR took more than two seconds or was forced."));
         QCOMPARE(report.json().value("summary").toArray().at(1).toString(), QString("1 payment was rejected: T was down."));
-        QCOMPARE(rows(report, "Payments delayed over 2 s or forced"), (QJsonArray{QJsonValue(QJsonArray{"paid", "1", "120.00 EUR"})}));
+        QCOMPARE(rows(report, "Payments delayed over 2 s or forced"), (QJsonArray{QJsonValue(QJsonArray{"committed", "1", "120.00 EUR"})}));
         const QJsonArray plots = report.json().value("plots").toArray();
         QCOMPARE(plots.size(), 2);
-        QVERIFY2(plots.at(0).toObject().value("caption").toString().startsWith("Paid: 1, failed: 0. The chart runs from "), report.text());
+        QVERIFY2(plots.at(0).toObject().value("caption").toString().startsWith("Committed: 1, aborted: 0. The chart runs from "),
+                 report.text());
         const QString page = daemon.ctl({"report", "incident", "--since", begin, "--html"}).out;
         QVERIFY2(page.count("<svg") == 2 && page.contains("Longest time without a commit decision"), qPrintable(page));
         const QStringList who = column(rows(report, "Operator actions"), 1);
@@ -143,7 +144,7 @@ class ReportCommandsTest : public QObject {
         const Answer shift = daemon.json({"report", "shift", "--hours", "1"});
         QVERIFY2(shift.code == 0, shift.text());
         const QJsonArray paid = rows(shift, "Attempts started in this time range");
-        QCOMPARE(paid.at(0).toArray().at(0).toString(), QString("successful"));
+        QCOMPARE(paid.at(0).toArray().at(0).toString(), QString("committed"));
         QCOMPARE(paid.at(0).toArray().at(1).toString(), QString("2"));
         QCOMPARE(paid.at(0).toArray().at(2).toString(), QString("240.00 EUR"));
 

@@ -77,7 +77,7 @@ Json requests_json(const rpcs::RequestHealth& health) {
 void print_incident(const OpenIncident& open) {
     say("\nIncident since {}: {}\n", local_time(open.incident.from_hlc), report::causes_text(open.incident));
     Table table({{"IMPACT"}, {"PAYMENTS", Align::right}, {"AMOUNT", Align::right, 0}});
-    for (const auto& row : report::impact_table(open.range.impact).rows) table.row({row.at(0), row.at(1), row.at(2)});
+    for (const auto& row : report::impact_table(open.range, false).rows) table.row({row.at(0), row.at(1), row.at(2)});
     table.print();
     if (const Text requests = summary::requests_text(open.range.impact.requests); !requests.empty())
         say("In this incident, {}.\n", requests);

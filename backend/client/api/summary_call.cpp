@@ -15,7 +15,8 @@ Result<summary::RangeSummary> read_summary(Target& target, const summary::Reques
     message.set_from_hlc(request.span.from_hlc);
     message.set_until_hlc(request.span.until_hlc);
     message.set_incidents(request.incidents);
-    message.set_of_incident(request.of_incident);
+    message.set_of_incident(request.options.of_incident);
+    message.set_statuses(request.options.statuses);
     for (const std::int64_t start : request.hours) message.add_hours(start);
     if (request.list) wire::to_generated(*request.list, *message.mutable_list());
     const auto reply = target.ask(&Stub::GetSummary, message, std::chrono::minutes(10), nullptr, stop);

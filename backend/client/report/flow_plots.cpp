@@ -69,14 +69,16 @@ Text bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s)
                      : msg("Each bar covers %1; the last covers %2.", each, base::duration_text(rest * second_ns));
 }
 
-Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
+Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock, bool statuses) {
     plot.title = msg("Payments by outcome");
-    plot.series = {{msg("paid"), Series::Look::full, {}}, {msg("failed"), Series::Look::hollow, {}}};
+    plot.series = {{statuses ? msg("paid") : msg("committed"), Series::Look::full, {}},
+                   {statuses ? msg("failed") : msg("aborted"), Series::Look::hollow, {}}};
     for (const summary::Bar& bar : flow.bars) {
         plot.series[0].values.push_back(static_cast<double>(bar.committed));
         plot.series[1].values.push_back(static_cast<double>(bar.aborted));
     }
-    plot.caption = {msg("Paid: %1, failed: %2.", count_text(flow.all.committed), count_text(flow.all.aborted)),
+    const std::string paid = count_text(flow.all.committed), failed = count_text(flow.all.aborted);
+    plot.caption = {statuses ? msg("Paid: %1, failed: %2.", paid, failed) : msg("Committed: %1, aborted: %2.", paid, failed),
                     msg("The chart runs from %1 until %2.", clock(flow.from_s), clock(flow.until_s)),
                     bars_text(flow.from_s, flow.until_s, flow.bucket_s)};
     if (flow.all.rejected > 0) {
@@ -107,11 +109,11 @@ Plot latencies(Plot plot, const summary::Flow& flow, const Clock& clock) {
 
 }  // namespace
 
-std::vector<Plot> flow_plots(const summary::Flow& flow, const std::vector<Trouble>& troubles, view::Zone zone) {
+std::vector<Plot> flow_plots(const summary::Flow& flow, const std::vector<Trouble>& troubles, view::Zone zone, bool statuses) {
     if (flow.bars.empty() || flow.bucket_s <= 0) return {};
     const Plot empty = frame(flow.from_s, flow.until_s, flow.bucket_s, troubles, zone);
     const Clock clock{zone, flow.until_s - flow.from_s > day_s};
-    std::vector<Plot> plots{outcomes(empty, flow, clock)};
+    std::vector<Plot> plots{outcomes(empty, flow, clock, statuses)};
     if (flow.longest_at_s != 0) plots.push_back(latencies(empty, flow, clock));
     return plots;
 }

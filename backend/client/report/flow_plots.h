@@ -13,6 +13,6 @@ struct Trouble {
 };
 
 // There are none if nothing was decided.
-std::vector<Plot> flow_plots(const summary::Flow& flow, const std::vector<Trouble>& troubles, view::Zone zone);
+std::vector<Plot> flow_plots(const summary::Flow& flow, const std::vector<Trouble>& troubles, view::Zone zone, bool statuses);
 
 }  // namespace indoubt::report

@@ -168,7 +168,7 @@ Table payments_table(const RangeSummary& range) {
 }
 
 // How much was committed, and why the rest was not.
-Table totals_table(const RangeSummary& range) {
+Table totals_table(const RangeSummary& range, const Reader& reader) {
     std::map<Text, Figure> refusals;
     Figure committed, dismissed, open;
     for (const summary::Total& total : range.totals) {
@@ -179,8 +179,8 @@ Table totals_table(const RangeSummary& range) {
     }
     Table table = figures_table(msg("Attempts started in this time range"));
     table.columns.at(1).title = msg("Attempts");
-    add_row(table, msg("successful"), committed);
-    for (const auto& [why, figure] : refusals) add_row(table, msg("failed: %1", why), figure);
+    add_row(table, reader.statuses ? msg("successful") : msg("committed"), committed);
+    for (const auto& [why, figure] : refusals) add_row(table, reader.statuses ? msg("failed: %1", why) : msg("aborted: %1", why), figure);
     if (dismissed.count > 0) add_row(table, view::label(view::PaymentStatus::dismissed), dismissed);
     add_row(table, msg("in progress"), open);
     if (!range.complete_until.exact()) table.remarks.push_back(msg("These counts and sums are lower bounds."));
@@ -201,17 +201,17 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
     std::vector<Trouble> troubles;
     for (const summary::CauseTotal& cause : range.causes)
         if (!is_alert(cause)) troubles.push_back({cause.since_hlc, cause.until_hlc});
-    report.plots = flow_plots(range.flow, troubles, reader.zone);
+    report.plots = flow_plots(range.flow, troubles, reader.zone, reader.statuses);
     report.tables = {causes_table(range, span, reader), steps_table(range, nodes, span.until_hlc, reader), outcomes_table(range),
                      payments_table(range, span, reader), orders_table(range.actions, span.until_hlc, reader, true)};
     if (Table alerts = alerts_table(range, span, reader); !alerts.rows.empty())
         report.tables.insert(report.tables.begin() + 1, std::move(alerts));
-    report.tables.push_back(impact_table(range.impact));
+    report.tables.push_back(impact_table(range, reader.statuses));
 }
 
 base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool totals, Span span, const Reader& reader,
                              const std::stop_token& stop) {
-    auto range = client.summarise({.span = span, .of_incident = !totals}, stop);
+    auto range = client.summarise({.span = span, .options = {!totals, reader.statuses}}, stop);
     if (!range) return range.error();
     const auto info = client.info();
     if (!info) return info.error();
@@ -221,7 +221,7 @@ base::Result<Report> of_span(client::OperatorClient& client, const Text& title, 
         add_databases(report, *range, *info, nodes, span, reader);
     else
         add_payments(report, *range, nodes, span, reader);
-    if (totals && !range->databases) report.tables.insert(report.tables.begin(), totals_table(*range));
+    if (totals && !range->databases) report.tables.insert(report.tables.begin(), totals_table(*range, reader));
     if (totals && !range->databases && !range->payments.empty()) report.tables.push_back(payments_table(*range));
     if (!range->complete_until.exact())
         report.summary.insert(report.summary.begin(), view::incomplete_text(range->complete_until, reader.zone));
@@ -266,12 +266,14 @@ base::Result<Report> of_shift(client::OperatorClient& client, Span span, const R
     return of_span(client, msg("Shift"), true, span, reader, stop);
 }
 
-Table impact_table(const summary::Impact& impact) {
+Table impact_table(const RangeSummary& range, bool statuses) {
+    const summary::Impact& impact = range.impact;
     Table table = figures_table(msg("Impact"));
     add_row(table, msg("stuck"), impact.stuck);
-    add_row(table, msg("failed"), impact.aborted);
+    add_row(table, statuses ? msg("failed") : msg("aborted by a failure"), impact.aborted);
     add_row(table, msg("rejected"), impact.rejected);
-    add_row(table, msg("paid late"), impact.delayed);
+    add_row(table, statuses ? msg("paid late") : msg("committed late"), impact.delayed);
+    if (const Figure declined = summary::declined_in(range); declined.count > 0) add_row(table, msg("declined"), declined);
     return table;
 }
 

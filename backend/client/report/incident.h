@@ -18,7 +18,7 @@ base::Result<Report> of_incident(client::OperatorClient& client, Span span, cons
 base::Result<Report> of_shift(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop = {});
 
 Table causes_table(const summary::RangeSummary& range, Span span, const Reader& reader);
-Table impact_table(const summary::Impact& impact);
+Table impact_table(const summary::RangeSummary& range, bool statuses);
 Text causes_text(const summary::Incident& incident);  // in one line
 
 }  // namespace indoubt::report

@@ -6,6 +6,7 @@
 
 #include "base/wide_sum.h"
 #include "events/notes.h"
+#include "view/audit/order_result.h"
 #include "view/summary/action_lines.h"
 #include "view/summary/steps.h"
 #include "view/summary/summarise.h"
@@ -56,7 +57,8 @@ std::string party_name(const events::Party& party, const Reader& reader) {
 }
 
 Text state_text(const view::Transaction& t, const Reader& reader) {
-    return summary::state_text(t, amounts_text(t.damages()), reader.now_hlc);
+    const std::string damage = amounts_text(t.damages());
+    return reader.statuses ? summary::status_text(t, damage, reader.now_hlc) : summary::state_text(t, damage);
 }
 
 void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts) {
@@ -124,11 +126,12 @@ Table steps_table(const summary::RangeSummary& range, const view::View& view, st
 namespace {
 
 // "done", or "done: 20, without effect: 10".
-Text results_text(const summary::ActionLine& line) {
-    if (line.results.size() == 1) return line.results.front().text;
+Text results_text(const summary::ActionLine& line, const Reader& reader) {
+    const auto label = [&reader](const Text& result) { return reader.statuses ? view::as_status(result) : result; };
+    if (line.results.size() == 1) return label(line.results.front().text);
     Text text;
     for (const summary::Count& result : line.results) {
-        const Text one = msg("%1: %2", result.text, count_text(result.count));
+        const Text one = msg("%1: %2", label(result.text), count_text(result.count));
         text = text.empty() ? one : msg("%1, %2", text, one);
     }
     return text;
@@ -157,7 +160,7 @@ Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const
                                    : !order.payment.empty() ? order.payment
                                    : order.xid.empty()      ? account_text(order.account, reader)
                                                             : order.xid.short_text()));
-        row.insert(row.end(), {order.reason, verbatim(order.ticket), results_text(one)});
+        row.insert(row.end(), {order.reason, verbatim(order.ticket), results_text(one, reader)});
     }
     if (actions.more) table.remarks.push_back(msg("Older actions are not shown. The audit log lists all of them."));
     if (table.rows.empty()) table.remarks.push_back(msg("There are no operator actions or notes."));

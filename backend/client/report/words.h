@@ -22,6 +22,8 @@ struct Reader {
     view::Zone zone = nullptr;
     std::string name = {};
     bool unmasked = false;  // may see full account numbers, and this access has been logged
+    // The console describes a payment by its status. Programs read the reports of `indoubtctl`, which keep the words of the protocol.
+    bool statuses = false;
 };
 
 using summary::Span;

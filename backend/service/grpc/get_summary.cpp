@@ -10,7 +10,7 @@ namespace indoubt::operators {
 grpc::Status get_summary(Host& host, const v1::GetSummaryRequest& request, v1::GetSummaryReply& reply,
                          const std::function<bool()>& cancelled) {
     summary::Request wanted{{request.from_hlc(), request.until_hlc()}, request.incidents()};
-    wanted.of_incident = request.of_incident();
+    wanted.options = {request.of_incident(), request.statuses()};
     wanted.hours.assign(request.hours().begin(), request.hours().end());
     if (wire::Failure failure; request.has_list() && !wire::from_generated(request.list(), wanted.list.emplace(), failure))
         return to_status(base::invalid_argument("list." + failure.path + ": " + failure.what));

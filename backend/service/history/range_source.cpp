@@ -143,7 +143,7 @@ Result<summary::RangeSummary> summarise_history(Host& host, const summary::Reque
     if (!reading) return reading.error();
     if (auto grouped = reading->group(); !grouped) return grouped.error();
     RangeSource source(host, *reading);
-    auto found = summary::summarise(source, cluster, span, reading->now_hlc(), request.of_incident);
+    auto found = summary::summarise(source, cluster, span, reading->now_hlc(), request.options);
     if (found) found->impact.requests = host.requests().between(span.from_hlc, span.until_hlc);
     if (found) found->complete_until = view::earlier_of(reading->complete_until(), journal_bound(host.journal(), span.from_hlc));
     return found;

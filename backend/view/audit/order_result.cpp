@@ -29,8 +29,8 @@ Text result_label(const Text& result) {
     constexpr std::pair<Became, std::string_view> labels[] = {
         {became::refused, translatable("rejected")},    {became::awaited, translatable("awaiting approval")},
         {became::invalidated, translatable("expired")}, {became::no_effect, translatable("no effect")},
-        {became::pending, translatable("in progress")}, {became::paid, translatable("paid")},
-        {became::not_paid, translatable("failed")},     {became::not_known, translatable("unknown")}};
+        {became::pending, translatable("in progress")}, {became::paid, translatable("committed")},
+        {became::not_paid, translatable("aborted")},    {became::not_known, translatable("unknown")}};
     for (const auto& [value, label] : labels)
         if (result == value) return base::term(label);
     return result;
@@ -106,6 +106,8 @@ bool needs_payment(const GivenOrder& order) {
 }  // namespace
 
 Text submission_result(events::Outcome outcome) { return result_label(payment_result(outcome)); }
+
+Text as_status(const Text& result) { return result == "committed" ? msg("paid") : result == "aborted" ? msg("failed") : result; }
 
 Text shown_result(const GivenOrder& order) {
     if (order.action == "withdraw parked") return msg("cancelled");

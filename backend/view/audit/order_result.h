@@ -20,5 +20,7 @@ Text submission_result(events::Outcome outcome);
 
 // The result as users see it. An older service reports only the outcome of the payment.
 Text shown_result(const GivenOrder& order);
+// A shown result in the words of the console, which describes a payment by its status.
+Text as_status(const Text& result);
 
 }  // namespace indoubt::view

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "view/fold/causes/causes.h"
+#include "view/fold/causes/rejections.h"
 #include "view/summary/incidents.h"
 
 namespace indoubt::summary {
@@ -53,6 +54,15 @@ Text title_of(const Incident& incident) {
     const std::size_t more = titles.size() - std::min(titles.size(), named_most);
     titles.resize(titles.size() - more);
     return more == 0 ? base::join(titles) : msg("%1 and %2 more", base::join(titles), more);
+}
+
+bool is_declined(const Total& total) { return total.outcome == events::Outcome::abort && !view::is_failure(total.refusal); }
+
+Figure declined_in(const RangeSummary& range) {
+    Figure declined;
+    for (const Total& total : range.totals)
+        if (is_declined(total)) declined.add(total.figure);
+    return declined;
 }
 
 Text requests_text(const RequestTotals& requests) {

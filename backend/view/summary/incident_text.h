@@ -11,6 +11,10 @@ Span span_of(const Incident& incident, std::int64_t now_hlc);  // the range of i
 
 Text title_of(const Incident& incident);  // "T down", "B slow, C flapping"
 
+// The attempts that a participant or a rule has declined, whether or not the incident was the reason.
+bool is_declined(const Total& total);
+Figure declined_in(const RangeSummary& range);
+
 // "807 of 807 requests failed, 294 connections refused". Empty if there were no failures.
 Text requests_text(const RequestTotals& requests);
 // The same, followed by "5 stuck (600.00 EUR), 308 rejected (36,960.00 EUR)". Empty if no payment was affected. The figures of an

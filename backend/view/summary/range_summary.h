@@ -155,17 +155,22 @@ struct RiskSelection {
     base::Currency currency = {};  // empty: all
 };
 
+struct Options {
+    // Only the payments that were under way or forced in the range, including those that an outage ended at once. Otherwise, older cases
+    // that are still open count as well.
+    bool of_incident = false;
+    bool statuses = false;  // describe payments by their status instead of their protocol state
+};
+
 struct Request {
     Span span;
     bool incidents = false;                  // only list the incidents that overlap the range
     std::vector<std::int64_t> hours = {};    // if not empty, only `day` is wanted: the start of each of its hours
     std::optional<RiskSelection> list = {};  // with `hours`: the payments to list
-    // Only the payments that were under way or forced in the range, including those that an outage ended at once. Otherwise, older cases
-    // that are still open count as well.
-    bool of_incident = false;
+    Options options = {};
 };
 
-inline Request incident_request(Span span) { return {.span = span, .of_incident = true}; }
+inline Request incident_request(Span span) { return {.span = span, .options = {.of_incident = true}}; }
 
 struct DaySummary;  // day_summary.h
 

@@ -2,6 +2,7 @@
 #include "view/summary/summarise.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <tuple>
@@ -50,13 +51,13 @@ void keep_first(std::vector<view::Transaction>& first, const view::Transaction& 
 
 class PaymentPass {
   public:
-    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, bool of_incident, RangeSummary& result,
+    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, Options options, RangeSummary& result,
                 std::vector<Submitter>& submitters)
         : m_source(source),
           m_nodes(cluster.nodes),
           m_span(span),
           m_now_hlc(now_hlc),
-          m_of_incident(of_incident),
+          m_options(options),
           m_result(result),
           m_submitters(submitters),
           m_breaks(cluster.breaks),
@@ -78,15 +79,15 @@ class PaymentPass {
             if (amount) m_result.impact.aborted.add(Figure{1, amount->currency.empty() ? Sums{} : Sums{{amount->currency, amount->minor}}});
         if (auto read = look_around(); !read) return read;
         if (auto read = m_source.rejections(m_span, [this](const events::Event& event) { add_rejected(event); }); !read) return read;
-        if (auto read = m_of_incident ? list_failed_at_once() : base::Ok{}; !read) return read;
         // Only its alert shows a slow node for which no payment waited long.
         auto alerts = alerts_in(m_source, m_span, [](const events::Alert& alert) {
             return !events::repeats_a_cause(alert) || alert.rule.starts_with("no-answer.") || alert.rule.starts_with("not-known.");
         });
         if (!alerts) return alerts.error();
+        if (auto read = m_options.of_incident ? list_failed_at_once(*alerts) : base::Ok{}; !read) return read;
         add_causes(std::move(*alerts));
         for (const auto& [key, state] : m_states)
-            m_result.waited.push_back({state_text(*state.sample, sums_text(state.damage), m_now_hlc), state.figure});
+            m_result.waited.push_back({state_of(*state.sample, sums_text(state.damage)), state.figure});
         m_result.flow = m_flow.flow();
         m_result.flow.unbooked = m_unbooked;
         m_result.pause = m_flow.pause(m_result.lasting > 0);
@@ -105,6 +106,10 @@ class PaymentPass {
         return payment.begun_hlc <= m_span.until_hlc && (payment.begun_hlc >= m_span.from_hlc || end_of(payment) > m_span.from_hlc);
     }
 
+    Text state_of(const view::Transaction& payment, const std::string& damage) const {
+        return m_options.statuses ? status_text(payment, damage, m_now_hlc) : state_text(payment, damage);
+    }
+
     bool forced_in_range(const view::Transaction& payment) const {
         return std::ranges::any_of(payment.branches, [this](const view::Branch& branch) {
             return branch.heuristic != events::Heuristic::none && branch.decided_hlc >= m_span.from_hlc &&
@@ -112,23 +117,31 @@ class PaymentPass {
         });
     }
 
-    void list_if_failed(const view::Transaction& payment) {
-        const bool failed = payment.stored ? payment.stored->outage : view::ended_unpaid(payment) && view::is_failure(payment.refusal);
-        if (m_of_incident && failed && in_range(payment) && std::ranges::count(m_result.first, payment.xid, &view::Transaction::xid) == 0)
+    void list_if_failed(const view::Transaction& payment, bool also_declined = false) {
+        const bool failed =
+            payment.stored ? payment.stored->outage : view::ended_unpaid(payment) && (also_declined || view::is_failure(payment.refusal));
+        if (m_options.of_incident && failed && in_range(payment) &&
+            std::ranges::count(m_result.first, payment.xid, &view::Transaction::xid) == 0)
             keep_first(m_result.first, payment, payments_listed, payment_rank);
     }
 
-    // A short outage ends payments before any has waited. They are found among the ordinary ones, so only its beginning is read.
-    base::Result<> list_failed_at_once() {
+    // A short outage or a frozen account ends payments before any has waited. They are found among the ordinary ones, so only the
+    // beginning of each cause is read.
+    base::Result<> list_failed_at_once(const std::vector<CauseTotal>& alerts) {
         constexpr std::int64_t read_ns = 5 * ns_per_second;
-        int outages = 10;
-        const VisitPayment each = [this](const view::TransactionPtr& payment) { list_if_failed(*payment); };
-        for (const PastCause& one : m_breaks) {
+        std::vector<CauseTotal> causes(m_breaks.begin(), m_breaks.end());
+        std::ranges::copy_if(alerts, std::back_inserter(causes),
+                             [](const CauseTotal& one) { return one.alert.starts_with("failing-commits."); });
+        int most = 10;
+        for (const CauseTotal& one : causes) {
             if (!one.meets(m_span.from_hlc, m_span.until_hlc)) continue;
-            if (m_result.first.size() == payments_listed || outages-- == 0) break;
+            if (m_result.first.size() == payments_listed || most-- == 0) break;
+            const bool is_alert = !one.alert.empty();
+            const VisitPayment each = [&](const view::TransactionPtr& payment) { list_if_failed(*payment, is_alert); };
             const std::int64_t from = std::max(one.since_hlc, m_span.from_hlc);
-            const Span begun{from - ordinary_ns, std::min(from + read_ns, one.until_hlc == 0 ? m_span.until_hlc : one.until_hlc)};
-            if (m_result.impact.aborted.count > 0)
+            const Span begun{is_alert ? from : from - ordinary_ns,
+                             std::min(from + read_ns, one.until_hlc == 0 ? m_span.until_hlc : one.until_hlc)};
+            if (is_alert || m_result.impact.aborted.count > 0)
                 if (auto read = m_source.ordinary(begun, each); !read) return read;
             if (m_result.impact.rejected.count > 0)
                 if (auto read = m_source.requests({from, begun.until_hlc}, each); !read) return read;
@@ -138,7 +151,7 @@ class PaymentPass {
 
     void take(const view::TransactionPtr& pointer) {
         const view::Transaction& payment = *pointer;
-        const bool older_case = !m_of_incident && (payment.forced_open() || payment.last_hlc >= m_span.from_hlc);
+        const bool older_case = !m_options.of_incident && (payment.forced_open() || payment.last_hlc >= m_span.from_hlc);
         const bool may_stand = was_forced(payment) && (in_range(payment) || forced_in_range(payment) || older_case);
         const bool forced = may_stand && m_forced.add(payment, m_source.records_of(payment.xid), m_span, m_now_hlc);
         const bool waited = view::had_to_wait(payment, m_span.from_hlc, m_span.until_hlc, m_now_hlc);
@@ -200,7 +213,7 @@ class PaymentPass {
     }
 
     void add_waited(const view::TransactionPtr& payment) {
-        State& state = m_states[state_text(*payment, {}, m_now_hlc)];
+        State& state = m_states[state_of(*payment, {})];
         state.sample = payment;
         state.figure.add(*payment);
         if (payment->damage)
@@ -289,7 +302,7 @@ class PaymentPass {
     const view::View& m_nodes;
     const Span m_span;
     const std::int64_t m_now_hlc;
-    const bool m_of_incident;
+    const Options m_options;
     RangeSummary& m_result;
     std::vector<Submitter>& m_submitters;
     std::vector<PastCause> m_breaks;
@@ -336,30 +349,40 @@ base::Result<> add_actions(RangeSummary& result, Source& source, Span span, cons
     return base::Ok{};
 }
 
+Text with_harm(const Text& state, const view::Transaction& payment, const std::string& damage) {
+    const Text harm = view::compensated(payment) ? msg("heuristic damage compensated")
+                      : payment.damage           ? msg("heuristic damage of %1", damage)
+                                                 : view::forced_text(payment);
+    return harm.empty() ? state : msg("%1, %2", state, harm);
+}
+
 }  // namespace
 
-base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, bool of_incident) {
+base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, Options options) {
     RangeSummary result;
     result.databases = cluster.nodes.shape() && view::has_databases(*cluster.nodes.shape());
     std::vector<Submitter> submitters;
     const auto counted = result.databases ? add_transactions(result, source, cluster, span)
-                                          : PaymentPass(source, cluster, span, now_hlc, of_incident, result, submitters).run();
+                                          : PaymentPass(source, cluster, span, now_hlc, options, result, submitters).run();
     if (!counted) return counted.error();
     if (auto read = add_steps(result, source, cluster.marks, span); !read) return read.error();
     if (auto read = add_actions(result, source, span, submitters); !read) return read.error();
     return result;
 }
 
-Text state_text(const view::Transaction& payment, const std::string& damage, std::int64_t now_hlc) {
-    const Text state = !view::is_xa(payment.xid)                       ? view::label(view::status_of(payment, now_hlc))
-                       : payment.contradictory()                       ? msg("mixed outcome")
+Text state_text(const view::Transaction& payment, const std::string& damage) {
+    if (view::was_kept(payment)) return view::is_paid(payment) ? msg("closed as paid") : msg("closed as unpaid");
+    const Text state = payment.contradictory()                         ? msg("mixed outcome")
                        : payment.state == view::PaymentState::in_doubt ? msg("in doubt")
+                       : payment.stored && payment.stored->outage      ? view::label(view::PaymentStatus::rejected)
                                                                        : base::term(view::word(payment.state));
-    if (view::was_kept(payment)) return msg("%1, forced outcome kept", state);
-    const Text harm = view::compensated(payment) ? msg("heuristic damage compensated")
-                      : payment.damage           ? msg("heuristic damage of %1", damage)
-                                                 : view::forced_text(payment);
-    return harm.empty() ? state : msg("%1, %2", state, harm);
+    return with_harm(state, payment, damage);
+}
+
+Text status_text(const view::Transaction& payment, const std::string& damage, std::int64_t now_hlc) {
+    if (view::is_xa(payment.xid)) return state_text(payment, damage);
+    const Text status = view::label(view::status_of(payment, now_hlc));
+    return view::was_kept(payment) ? msg("%1, forced outcome kept", status) : with_harm(status, payment, damage);
 }
 
 }  // namespace indoubt::summary

@@ -10,11 +10,13 @@
 
 namespace indoubt::summary {
 
-// The caller sets complete_until. For `of_incident`, see Request.
-base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, bool of_incident = false);
+// The caller sets complete_until.
+base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, Options options = {});
 
-// The status of a payment and what was forced: "stuck", "damaged, heuristic damage of 120.00 EUR". An XA transaction is no payment, and has
-// its protocol state instead. `damage` is the amount to name, if there is damage.
-Text state_text(const view::Transaction& payment, const std::string& damage, std::int64_t now_hlc);
+// The protocol state of a payment and what was forced: "in doubt", "committed, heuristic damage of 120.00 EUR". `damage` is the amount to
+// name, if there is damage.
+Text state_text(const view::Transaction& payment, const std::string& damage);
+// The same with its status: "stuck", "damaged, heuristic damage of 120.00 EUR". An XA transaction is no payment, and keeps its state.
+Text status_text(const view::Transaction& payment, const std::string& damage, std::int64_t now_hlc);
 
 }  // namespace indoubt::summary

@@ -146,7 +146,7 @@ class FirstCauseTest : public QObject {
     void an_incident_lists_its_own_payments_and_a_shift_also_older_cases() {
         const auto listed = [](bool of_incident) {
             OldCaseAndShortOutage cluster;
-            const auto range = cluster.summarise({.span = {at_noon + 90 * sec, at_noon + 106 * sec}, .of_incident = of_incident}, {});
+            const auto range = cluster.summarise({.span = {at_noon + 90 * sec, at_noon + 106 * sec}, .options = {of_incident}}, {});
             std::vector<std::uint64_t> numbers;
             for (const view::Transaction& one : range->first) numbers.push_back(one.xid.counter);
             return numbers;

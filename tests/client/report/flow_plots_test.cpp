@@ -35,7 +35,7 @@ summary::Tally paused_flow() {
 std::vector<report::Plot> plots_of(const summary::Tally& tally, report::Span span, const std::vector<report::Trouble>& troubles) {
     summary::FlowCounter counter(span);
     counter.add(tally);
-    return report::flow_plots(counter.flow(), troubles, nullptr);
+    return report::flow_plots(counter.flow(), troubles, nullptr, true);
 }
 
 QString words(const report::Plot& plot) { return QString::fromStdString(report::joined({plot.caption.begin(), plot.caption.end()}, " ")); }

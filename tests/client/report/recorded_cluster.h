@@ -37,7 +37,7 @@ class RecordedCluster : public FakeCluster, private summary::Source {
     base::Result<summary::RangeSummary> summarise(const summary::Request& request, const std::stop_token&) override {
         const summary::Cluster cluster(shape(), marks);
         if (request.incidents) return summary::list_incidents(cluster, request.span);
-        auto found = summary::summarise(*this, cluster, request.span, now_hlc, request.of_incident);
+        auto found = summary::summarise(*this, cluster, request.span, now_hlc, request.options);
         if (found) found->complete_until = complete_until;
         return found;
     }

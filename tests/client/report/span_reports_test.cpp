@@ -81,7 +81,7 @@ class SpanReportsTest : public QObject {
         const report::Report report = incident(cluster, 0, 240);
         QVERIFY2(!report.plots.empty(), report.title.c_str());
         const QString caption = QString::fromStdString(report.plots[0].caption[0] + " " + report.plots[0].caption[1]);
-        QVERIFY2(caption.startsWith("Paid: 5, failed: 1,200. The chart runs from 12:00:00 "), qPrintable(caption));
+        QVERIFY2(caption.startsWith("Committed: 5, aborted: 1,200. The chart runs from 12:00:00 "), qPrintable(caption));
         const auto& aborted = report.plots[0].series[1].values;
         QCOMPARE(aborted.at(10), 60.0);  // of six seconds, in the middle of it
         QCOMPARE(waited(report), 1200);
@@ -289,7 +289,7 @@ class SpanReportsTest : public QObject {
         QCOMPARE(payments->rows[2][0], std::string("INV-800"));
         QCOMPARE(payments->rows[3][0], std::string("INV-0"));
         const auto* ends = table(report, "Payments delayed over 2 s or forced");
-        const auto paid = std::ranges::find_if(ends->rows, [](const auto& row) { return row[0].english() == "paid"; });
+        const auto paid = std::ranges::find_if(ends->rows, [](const auto& row) { return row[0].english() == "committed"; });
         QVERIFY(paid != ends->rows.end());
         QCOMPARE((*paid)[1], std::string("1197"));  // as programs read it
         QVERIFY(QString::fromStdString(report::plain_text(report)).contains(QStringLiteral("  1,197  1,197.00 EUR")));
@@ -439,7 +439,7 @@ class SpanReportsTest : public QObject {
         std::vector<std::string> rows;
         for (const auto& row : table(report, "Operator actions")->rows)
             rows.push_back(row[1].english() + "|" + row[2].english() + "|" + row[3].english() + "|" + row[6].english());
-        const std::vector<std::string> expected{"shop|pay, for 1200 payments||paid: 900, failed: 300", "ana|pay|INV-1201|paid",
+        const std::vector<std::string> expected{"shop|pay, for 1200 payments||committed: 900, aborted: 300", "ana|pay|INV-1201|committed",
                                                 "ben|restart node T||done"};
         QCOMPARE(rows, expected);
         QCOMPARE(report.figures->range.actions.records, std::uint64_t{1202});

@@ -75,7 +75,7 @@ def a_kept_commit_is_paid_everywhere(bank):
         equal((shown["state"], shown["customer"]), ("paid", "Your payment was successful."))
         equal([bank("tx", "show", xid)[name] for name in ("decision", "booked_result", "iso_status")], ["ABORT", "kept-commit", "ACSC"])
         equal([row["xid"] for row in bank("payment", "list", "--filter", "state:paid")["payments"]], [xid])
-        matches("State:? +paid, forced outcome kept", bank.ctl("report", "payment", "kept"))
+        matches("State:? +closed as paid", bank.ctl("report", "payment", "kept"))
         matches(r"paid +1 +120.00 EUR", bank.ctl("report", "day"))
         assert "ongoing" not in bank.ctl("report", "day")
         check_filters_of_the_day(bank)

@@ -16,7 +16,7 @@ namespace indoubt::console::feed {
 report::Reader readerOf(const Context& context) {
     const Session& session = *context.session;
     const bool recorded = session.unmasked() && session.environment() != theme::Environment::Sandbox;
-    return {context.feed->nowHlc(), clockOf(session.zone()), session.actor(), recorded};
+    return {context.feed->nowHlc(), clockOf(session.zone()), session.actor(), recorded, true};
 }
 
 void sayReport(report::Report& report) {

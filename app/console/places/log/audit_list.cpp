@@ -47,7 +47,7 @@ std::string auditKey(const view::GivenOrder& order, AuditColumn column) {
         case AuditColumn::Ticket:
             return order.ticket;
         default:
-            return events::display_text(view::shown_result(order));
+            return events::display_text(view::as_status(view::shown_result(order)));
     }
 }
 
@@ -204,7 +204,7 @@ AuditColumns auditColumns() {
             {{"node", Audit::tr("node"), 52}, [](const Order& order, const AuditLook&) { return qs(view::node_of(order).name()); }},
             {{"outcome", Audit::tr("outcome"), 90, left, Tone::Muted, false, true}, [](const Order& order, const AuditLook&) {
                  // The reported outcome of opening several accounts only repeats the action.
-                 const Text result = view::shown_result(order);
+                 const Text result = view::as_status(view::shown_result(order));
                  return result == "several accounts" ? Audit::tr("done") : feed::localized(result);
              }}};
 }

@@ -7,6 +7,7 @@
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
+#include "view/summary/incident_text.h"
 
 namespace indoubt::console::watch {
 
@@ -15,10 +16,11 @@ ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* 
         theme::Glyph glyph;
         const char *name, *filter;
     };
-    constexpr std::array<Kind, 4> kinds{{{theme::Glyph::Blocked, "stuck", "is:stuck"},
+    constexpr std::array<Kind, 5> kinds{{{theme::Glyph::Blocked, "stuck", "is:stuck"},
                                          {theme::Glyph::Aborted, "aborted", "result:unpaid"},
                                          {theme::Glyph::Lost, "rejected", "state:rejected"},
-                                         {theme::Glyph::Clock, "delayed", "result:paid took>2s"}}};
+                                         {theme::Glyph::Clock, "delayed", "result:paid took>2s"},
+                                         {theme::Glyph::Aborted, "declined", ""}}};
     setObjectName(QLatin1String(name));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = theme::tight<QVBoxLayout>(this);
@@ -27,10 +29,10 @@ ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* 
         row->setObjectName(objectName() + u'.' + QLatin1String(kinds.at(i).name));
         row->setCheckable(false);
         column->addWidget(row);
-        connect(row, &QAbstractButton::clicked, this, [this, kind = kinds.at(i)] {
+        connect(row, &QAbstractButton::clicked, this, [this, row, kind = kinds.at(i)] {
             const QString times = feed::timeRangeText(m_span.from_hlc, m_span.until_hlc + 1'000'000'000, m_context.feed->liveHlc(),
                                                       m_context.session->zone());
-            const QString filter = QLatin1String(kind.filter);
+            const QString filter = row == m_rows.back() ? m_declined : QLatin1String(kind.filter);
             const bool isStuck = filter == QLatin1String("is:stuck");  // They may have begun before the incident.
             m_context.navigator->openFiltered(QStringLiteral("watch"), isStuck ? filter : QStringLiteral("%1 at:%2").arg(filter, times));
         });
@@ -39,10 +41,18 @@ ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* 
 
 void ImpactRows::setImpact(const summary::Impact& impact, const report::Figures& figures) {
     m_span = figures.span;
-    const std::array<std::pair<QString, const summary::Figure*>, 4> shown{{{tr("%1 stuck"), &impact.stuck},
+    const summary::Figure declined = summary::declined_in(figures.range);
+    QStringList reasons;
+    for (const summary::Total& total : figures.range.totals)
+        if (summary::is_declined(total)) reasons << QStringLiteral("refusal:\"%1\"").arg(feed::qs(events::word(total.refusal)));
+    reasons.removeDuplicates();
+    m_declined = u'(' + reasons.join(QStringLiteral(" or ")) + u')';
+    m_rows.back()->setVisible(declined.count > 0);
+    const std::array<std::pair<QString, const summary::Figure*>, 5> shown{{{tr("%1 stuck"), &impact.stuck},
                                                                            {tr("%1 failed", "payments"), &impact.aborted},
                                                                            {tr("%1 rejected"), &impact.rejected},
-                                                                           {tr("%1 paid late"), &impact.delayed}}};
+                                                                           {tr("%1 paid late"), &impact.delayed},
+                                                                           {tr("%1 declined"), &declined}}};
     const QString atLeast = figures.range.complete_until.exact() ? QString() : QStringLiteral("≥ ");
     for (std::size_t i = 0; i < shown.size(); ++i) {
         const auto& [words, figure] = shown.at(i);

@@ -21,7 +21,8 @@ class ImpactRows : public QWidget {
 
   private:
     feed::Context m_context;
-    std::array<widgets::CountRow*, 4> m_rows{};
+    std::array<widgets::CountRow*, 5> m_rows{};
+    QString m_declined;  // the filter of the last row
     summary::Span m_span;
 };
 

@@ -134,7 +134,8 @@ void IncidentsPage::showReading() {
     m_list.head->setRemark(m_reader.stale() ? tr("out of date") : QString());
     if (!any) return m_empty->setText(tr("No incidents."), tr("Outages, slow nodes and injected faults appear here."), theme::Glyph::Check);
     if (!m_list.view->currentIndex().isValid()) m_list.view->selectRow(static_cast<int>(reading->chosen));
-    const summary::Incident& incident = reading->incidents.at(reading->chosen);
+    summary::Incident incident = reading->incidents.at(reading->chosen);
+    incident.causes = summary::weightiest(std::move(incident.causes), 3);  // The report has all of them.
     const QString start = moment(incident.from_hlc), causes = feed::localized(report::causes_text(incident));
     m_head->setRemark(incident.until_hlc == 0 ? tr("since %1").arg(start) : tr("%1 to %2").arg(start, moment(incident.until_hlc)));
     const QString requests = feed::localized(summary::requests_text(reading->figures.range.impact.requests));
