@@ -213,7 +213,8 @@ def run(site, faults, seed):
         traffic.done.set()
     eventually(lambda: compare_shares(site, traffic.requests) or True, 10)
     eventually(lambda: equal(site.json("tx", "list", "--filter", "is:stuck")["matched"], 0))
-    equal([one["rule"] for one in site.webhook.received if one["cause"] == "not-known"], [])
+    true = {*SYMPTOMS, *(name for fault in faults for name in fault.causes)}
+    equal({one["rule"] for one in site.webhook.received if not one["rule"].startswith("flapping.")} - true, set())
 
 
 class StalledBank(ExternalBank):

@@ -112,7 +112,7 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");
     if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
     if (rule == checks::risk_history) return msg("restore the missing host or log, or review the held payments");
-    if (rule == checks::failing_commits) return msg("look at the reasons in Watch, or run `indoubtctl status`");
+    if (rule == checks::failing_commits) return msg("look at the payments of its most frequent reason");
     if (rule == checks::insufficient_funds) return msg("check the balances of the payers");
     if (rule == checks::flapping) return msg("find out why the node keeps failing");
     if (rule == checks::no_primary) return msg("start the primary's host, or restore etcd, or take over");

@@ -4,9 +4,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "view/fold/causes/rejections.h"
+
 namespace indoubt::rules {
 namespace {
 
+constexpr std::int64_t one_second_ns = 1'000'000'000;
 constexpr std::size_t recovery_seconds_min = 10;
 constexpr std::uint64_t recovery_margin = 4;  // A small sample is often below the threshold by chance, but rarely this far.
 constexpr std::ptrdiff_t idle_seconds = 4;    // shorter than the delay before an alert resolves
@@ -29,14 +32,17 @@ void RequestAlerts::Share::update(const RequestWindow::Reading& reading, bool ma
     std::uint64_t answered = 0, failures = 0;
     std::size_t seconds = 0;
     std::optional<bool> latest_are_fine;
+    // The failures that an alert has already reported must not start the next one.
+    const std::int64_t new_seconds = reading.health.until_ns / one_second_ns - ended_ns / one_second_ns;
     for (auto second = reading.seconds.rbegin(); second != reading.seconds.rend(); ++second) {
+        if (!found && recovered && std::cmp_greater_equal(seconds, new_seconds)) break;
         answered += second->answered;
         failures += failed(*second);
         if (++seconds >= recovery_seconds_min && answered >= enough && !latest_are_fine)
             latest_are_fine = failures * 100 * recovery_margin < answered * threshold;
     }
     const bool is_high = answered > 0 && failures * 100 >= answered * threshold && !latest_are_fine.value_or(false);
-    const bool was_found = std::exchange(found, is_high && (found || may_begin));
+    const bool was_found = std::exchange(found, is_high && (found || (may_begin && answered >= enough)));
     if (!was_found || found) return;
     ended_ns = reading.health.until_ns;
     // After traffic has stopped, the share changes only because older requests leave the window.
@@ -47,7 +53,6 @@ void RequestAlerts::Share::update(const RequestWindow::Reading& reading, bool ma
 
 // The second from which the failures exceed the threshold by most, so that an earlier stray failure does not date the alert.
 std::int64_t RequestAlerts::Share::since_ns(const RequestWindow::Reading& reading) const {
-    constexpr std::int64_t one_second_ns = 1'000'000'000;
     std::int64_t excess = 0, largest = INT64_MIN, number = reading.health.until_ns / one_second_ns, first = number;
     for (auto second = reading.seconds.rbegin(); second != reading.seconds.rend(); ++second, --number) {
         excess += static_cast<std::int64_t>(failed(*second) * 100) -
@@ -62,6 +67,7 @@ std::int64_t RequestAlerts::Share::since_ns(const RequestWindow::Reading& readin
 Findings RequestAlerts::update(const RequestWindow::Reading& reading) {
     m_critical.update(reading, reading.health.level == rpcs::RequestLevel::critical);
     m_warning.update(reading, reading.health.level == rpcs::RequestLevel::warning && !m_critical.found);
+    if (m_critical.found && m_warning.found) m_warning = {.counts_funds = true, .recovered = true, .ended_ns = reading.health.until_ns};
     Findings found;
     if (m_critical.found)
         found.push_back({checks::failing_commits,
@@ -70,7 +76,7 @@ Findings RequestAlerts::update(const RequestWindow::Reading& reading) {
                          m_critical.since_ns(reading),
                          {},
                          true,
-                         "is:refused"});
+                         reading.health.reasons.front().code == "timeout" ? std::string(view::timed_out_filter) : "is:refused"});
     if (m_warning.found)
         found.push_back({checks::insufficient_funds,
                          whole_cluster,
@@ -85,6 +91,7 @@ Findings RequestAlerts::update(const RequestWindow::Reading& reading) {
 std::optional<RequestAlerts::Ending> RequestAlerts::ending_of(const BuiltInRule& rule, const RequestWindow::Reading& reading) const {
     const Ending stopped{traffic_stopped_text(), true};
     if (rule.word == checks::failing_commits || rule.word == checks::insufficient_funds) {
+        if (rule.word == checks::insufficient_funds && m_critical.found) return Ending{msg("requests now fail for other reasons too")};
         if (!(rule.word == checks::failing_commits ? m_critical : m_warning).recovered) return stopped;
         if (rule.word == checks::failing_commits && m_warning.found) return Ending{msg("requests now fail mostly for lack of funds")};
         return Ending{msg("the share of failed requests is below the threshold again")};

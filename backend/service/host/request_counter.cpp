@@ -32,7 +32,8 @@ void RequestCounter::answered(const Progress& answer, base::Amount amount, std::
     const bool has_begun = !answer.xid.empty();
     if (answer.stage != Progress::Stage::failed) {
         if (answer.outcome != events::Outcome::abort) return succeeded();
-        return failed({aborted_request(answer.refusal, answer.text), amount, waited_ns, has_begun});
+        return failed({aborted_request(answer.refusal, answer.text), amount, waited_ns,
+                       has_begun || answer.refusal == events::Refusal::risk_control});
     }
     if (has_begun) return failed({{.kind = rules::RequestFailure::Kind::interrupted}, amount, waited_ns, true, answer.xid});
     // The journal keeps the payments that an outage has rejected.

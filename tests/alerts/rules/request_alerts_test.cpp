@@ -101,7 +101,8 @@ class RequestAlertsTest : public QObject {
         QCOMPARE(service.run(1, 80, 19), "");
         QCOMPARE(service.run(1, 0, 1, Refusal::insufficient_funds), "insufficient-funds");
         QCOMPARE(service.read().health.level, rpcs::RequestLevel::warning);
-        QCOMPARE(service.run(1, 0, 2), "failing-commits insufficient-funds");
+        QCOMPARE(service.run(1, 0, 2), "failing-commits");  // It replaces the warning.
+        QVERIFY(!service.traffic_stopped("insufficient-funds"));
         QCOMPARE(service.read().health.level, rpcs::RequestLevel::critical);
     }
 
@@ -113,8 +114,17 @@ class RequestAlertsTest : public QObject {
         QCOMPARE(service.run(1, 10), "");
         QVERIFY(!service.traffic_stopped());
         const std::int64_t ended = service.now;
+        QCOMPARE(service.run(5, 9, 1), "");  // Most requests of the last minute have still failed.
         QCOMPARE(service.run(1, 0, 10), "failing-commits");
         QVERIFY(first < ended && service.found.front().since_ns >= ended);
+    }
+
+    void only_timeouts_select_the_payments_that_timed_out() {
+        for (const auto& [why, filter] : {std::pair(Refusal::timeout, "refusal:timeout"), {Refusal::account_frozen, "is:refused"}}) {
+            Service service;
+            service.run(3, 0, 10, why);
+            QCOMPARE(service.found.at(0).filter, filter);
+        }
     }
 
     void a_stray_failure_does_not_date_the_alert() {
