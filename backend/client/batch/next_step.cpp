@@ -112,6 +112,8 @@ NextStep next_step(const view::View& view, const view::Cause& cause) {
         if (!repairs.empty()) step.text = msg("%1, then %2", step.text, step_for_kind(view, cause, nullptr));
         return step;
     }
+    if (cause.over() && view::root(cause.kind) == CauseKind::no_answer && !cause.in_time)
+        return {msg("No later payment has shown a recovery, so the problem may persist."), true};
     if (cause.over()) return {msg("No action needed."), true};
     const view::TransactionPtr first = cause.payments.empty() ? nullptr : view.find(cause.payments.front());
     // Indoubt cannot act inside a user's service or database.

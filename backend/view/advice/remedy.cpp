@@ -95,7 +95,7 @@ Text settled_by(const commit::Advice& advice) {
     Text answer = msg("a response from %1", nodes.front().name());
     if (nodes.size() == 1) return answer;
     if (advice.ground != Ground::only_coordinator_knows && advice.ground != Ground::only_store_knows)
-        return msg("a response from any of %1", together(nodes));
+        return msg("a response from any of %1", base::join(view::names_of(nodes)));
     // A YES vote from an unavailable branch would leave the outcome undetermined.
     const Text others = together({nodes.begin() + 1, nodes.end()});
     return nodes.size() == 2 ? msg("%1, or a NO vote from %2", answer, others) : msg("%1, or a NO vote from any of %2", answer, others);

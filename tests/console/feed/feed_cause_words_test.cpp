@@ -247,7 +247,7 @@ class FeedCauseWordsTest : public QObject {
             Cause over = repaired;
             repaired.payments = {s.xid(1)};
             list.push_back({repaired, title, sentence});
-            list.push_back({over, "no payments waiting for B", "no more payments are waiting for %1"});
+            list.push_back({over, "No payments waiting for B", "no more payments are waiting for %1"});
             over.in_time = true;
             list.push_back({over, "B responsive again", "%1 is responding normally again"});
         }
@@ -308,6 +308,22 @@ class FeedCauseWordsTest : public QObject {
     }
 
     // Every COMMIT to A is dropped, and A was down. "Try again now" cannot succeed while the fault is active.
+    void a_delay_is_resolved_only_when_a_later_payment_is_in_time() {
+        tests::Script s;
+        Cause over = causeOf(Cause::Kind::no_answer);
+        over.repaired_hlc = over.since_hlc + 1;
+        const auto words = [&] { return feed::wordsOf(tests::fold(s.log), over, s.now, *tests::Surroundings().session); };
+        QVERIFY2(words().best.contains(QStringLiteral("may persist")) && words().glyph != theme::Glyph::Check, qPrintable(words().best));
+        events::Note rule;
+        rule.text = "delay 12s YES from B to T always";
+        rule.count = 7;
+        s.note(events::EventKind::fault_on, s.T, {}, rule);
+        QCOMPARE(words().best, QStringLiteral("Next step: remove the fault."));
+        QCOMPARE(words().steps.value(0).command, QStringLiteral("fault.clear"));
+        over.in_time = true;
+        QCOMPARE(words().best, QStringLiteral("No action needed."));
+    }
+
     void retrying_a_restarted_node_does_not_help_while_a_fault_is_active() {
         tests::Script s;
         const auto pay = s.payment("INV-1");

@@ -14,6 +14,7 @@
 #include "view/advice/evidence.h"
 #include "feed/text/fault_words.h"
 #include "feed/text/localized.h"
+#include "view/fold/causes/cause_order.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/causes.h"
@@ -174,10 +175,10 @@ QString dependenciesText(const view::View& view, const std::vector<std::string>&
 // What nothing waits for any more is still listed for a while. It says since when it is over and when it goes, and asks for nothing.
 void fillOver(CauseDraft& words, const view::Cause& cause, const QString& id, const QString& since, const QString& leaves) {
     using Kind = view::Cause::Kind;
-    words.glyph = theme::Glyph::Check;
+    words.glyph = cause.in_time || view::root(cause.kind) != Kind::no_answer ? theme::Glyph::Check : theme::Glyph::Undetermined;
     words.title = cause.kind == Kind::lock_wait ? Causes::tr("No lock waits since %1").arg(since)
                   : cause.in_time               ? Causes::tr("%1 responsive again since %2").arg(id, since)
-                                                : Causes::tr("Resolved at %1: no payments waiting for %2").arg(since, id);
+                                                : Causes::tr("No payments waiting for %1 since %2").arg(id, since);
     words.setRemark(Causes::tr("This entry will be removed at %1.").arg(leaves));
     words.steps.clear();
 }
@@ -401,6 +402,10 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             if (builtIn) {
                 words.title = sentence;
                 words.steps = {SafeStep{Causes::tr("Open alerts"), QStringLiteral("watch.alerts")}};
+            }
+            if (view::reports_failed_requests(cause)) {  // Its text has the figures of the moment when it fired.
+                words.title = (rules::only_warns(cause) ? Causes::tr("Insufficient funds since %1") : Causes::tr("Requests failing since %1")).arg(since);
+                words.steps = {SafeStep{Causes::tr("List payments"), {}}};
             }
             if (events::is_subscription_alert(cause.rule)) {
                 words.steps = {SafeStep{Causes::tr("Open subscriptions"), QStringLiteral("watch.subscriptions")}};

@@ -24,17 +24,21 @@ static Harm harm_of_alert(std::string_view name) {
 }
 
 Harm harm_of(const View& view, const Cause& cause) {
-    using Kind = Cause::Kind;
     if (cause.over()) return Harm::over;
-    if (cause.kind == Kind::rule) return harm_of_alert(cause.rule);
-    if (cause.kind == Kind::damage) return Harm::damage;
-    if (cause.kind == Kind::heuristic) return Harm::review;
+    if (cause.kind == Cause::Kind::rule) return harm_of_alert(cause.rule);
+    if (cause.kind == Cause::Kind::damage) return Harm::damage;
+    if (cause.kind == Cause::Kind::heuristic) return Harm::review;
     const auto lost = lost_majority(view, cause);
     if (turns_payments_away(view, cause) || (lost && !lost->of_branches) || (is_etcd(cause.node) && cause.repaired_hlc == 0))
         return Harm::rejects_all;
+    if (cause.late && cause.payments.empty()) return Harm::review;
     const auto* shape = view.shape();
     const bool only_manages = shape && shape->manages(cause.node) && !shape->participates(cause.node) && shape->managers().size() > 1;
     return node_is_away(cause.kind) && only_manages && cause.payments.empty() ? Harm::spare : Harm::stops_some;
+}
+
+bool reports_failed_requests(const Cause& cause) {
+    return cause.rule.starts_with("failing-commits.") || cause.rule.starts_with("insufficient-funds.");
 }
 
 void sort_causes(const View& view, std::vector<Cause>& causes) {

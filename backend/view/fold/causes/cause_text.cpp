@@ -27,6 +27,11 @@ Text name_in(const View& view, NodeId node) {
     if (view.shape() && view.shape()->manages(node) && commit::declared_of(view.shape()->protocol.name).uses_store)
         return msg("Coordinator %1", node.name());
     const NodeRow* row = view.node(node);
+    if (view.shape() && view.shape()->manages(node) && !view.shape()->participates(node)) {
+        const commit::Declared declared = commit::declared_of(view.shape()->protocol.name);
+        if (declared.replicates) return msg("Replica %1", node.name());
+        if (declared.acceptors) return msg("Acceptor %1", node.name());
+    }
     return base::verbatim(row && !row->title.empty() ? row->title : node.name());
 }
 

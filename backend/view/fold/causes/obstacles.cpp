@@ -3,6 +3,7 @@
 #include "view/fold/causes/causes.h"
 #include "view/fold/causes/link_fault.h"
 #include "view/fold/causes/majority.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/text_match.h"
 #include "view/fold/view.h"
 
@@ -96,23 +97,23 @@ bool keeps_waiting(const View& view, const LinkFault& lost, const Cause& cause) 
 }
 
 bool is_behind(const View& view, const std::string& rule, const Cause& cause) {
-    using Kind = Cause::Kind;
     if (const auto fault = node_fault_of(rule)) return is_behind(*fault, cause);
     const auto fault = link_fault_of(rule);
     if (!fault) return false;
-    if (cause.kind == Kind::held_message)
+    if (cause.kind == Cause::Kind::held_message)
         return fault->act == LinkFault::Act::hold && (fault->to.empty() || fault->to.front() == cause.node);
-    if (cause.kind == Kind::cut_link && cause.repaired_hlc == 0)
+    if (cause.kind == Cause::Kind::cut_link && cause.repaired_hlc == 0)
         return fault->act == LinkFault::Act::cut && fault->covers(cause.node, cause.peer);
     // Payments that time out before they are stuck have no cause of their own.
     if (cause.rule.starts_with("failing-commits."))
-        return fault->times == 0 && fault->act != LinkFault::Act::duplicate && view.shape() &&
+        return cause.filter == timed_out_filter && fault->times == 0 && fault->act != LinkFault::Act::duplicate && view.shape() &&
                strikes_at(view, rule, {view.shape()->coordinator}) &&
                (fault->act != LinkFault::Act::delay || fault->delay_ms * 1'000'000 >= slow_ns);
     if (!lost_by(rule)) return false;
     if (is_delay(cause) && cause.payments.empty()) return !is_etcd(cause.node) && strikes_at(view, rule, {cause.node});
-    const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is now being retried
-    return (is_delay(cause) || away || cause.kind == Kind::cut_link) && keeps_waiting(view, *fault, cause);
+    const bool away =
+        cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;  // or it was, and is now being retried
+    return (is_delay(cause) || away || cause.kind == Cause::Kind::cut_link) && keeps_waiting(view, *fault, cause);
 }
 
 }  // namespace
@@ -152,7 +153,7 @@ std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults) {
 }
 
 std::vector<FaultRow> faults_behind(const View& view, const Cause& cause) {
-    if (cause.over()) return {};
+    if (cause.over() && (cause.in_time || !is_delay(cause))) return {};  // Otherwise it may only lack payments to delay.
     std::vector<FaultRow> faults = view.faults();
     std::erase_if(faults, [&](const FaultRow& fault) { return !fault.active || !is_behind(view, fault.rule, cause); });
     return faults;

@@ -3,6 +3,7 @@
 // event reports all rejections since the previous one.
 #pragma once
 #include <cstdint>
+#include <string_view>
 #include <vector>
 
 #include "base/text.h"
@@ -17,6 +18,8 @@ Text text_at_the_door(const View& view, const Cause& cause);
 
 // A failure of the cluster caused the abort, and not the payment's content or an account.
 bool is_failure(events::Refusal refusal);
+// The filter of the alert about failed requests if most of them have timed out.
+inline constexpr std::string_view timed_out_filter = "refusal:timeout";
 
 // `node` should have accepted the payments, but was unavailable for the reason `why`.
 // `sum` is their amount, which released versions did not record.
