@@ -249,10 +249,6 @@
         <translation>%1 自 %2 起响应正常</translation>
     </message>
     <message>
-        <source>Resolved at %1: no payments waiting for %2</source>
-        <translation>已于 %1 恢复：没有支付在等待 %2</translation>
-    </message>
-    <message>
         <source>This entry will be removed at %1.</source>
         <translation>此条目将于 %1 移除。</translation>
     </message>
@@ -617,6 +613,18 @@
     <message>
         <source>Decisions can also be delivered without the link.</source>
         <translation>也可以不经该链路送达决定。</translation>
+    </message>
+    <message>
+        <source>No payments waiting for %1 since %2</source>
+        <translation>自 %2 起没有支付等待 %1</translation>
+    </message>
+    <message>
+        <source>Insufficient funds since %1</source>
+        <translation>自 %1 起余额不足</translation>
+    </message>
+    <message>
+        <source>Requests failing since %1</source>
+        <translation>自 %1 起请求失败</translation>
     </message>
 </context>
 <context>
@@ -16449,6 +16457,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Cannot acknowledge the alert. %1</source>
         <translation>无法确认告警。%1</translation>
     </message>
+    <message>
+        <source>Acknowledged: %1.</source>
+        <translation>已确认：%1。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::AlertsPage</name>
@@ -16715,6 +16727,11 @@ All views will show that point in time. The history starts at %1.</source>
         <source>now</source>
         <translation>现在</translation>
     </message>
+    <message>
+        <source>live figures</source>
+        <comment>while the other panes show the past</comment>
+        <translation>实时数据</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::CausesPane</name>
@@ -16751,16 +16768,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>在处置台中打开这些支付</translation>
     </message>
     <message>
-        <source>Resolved</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
         <source>No payments are waiting.</source>
         <translation>没有等待中的支付。</translation>
-    </message>
-    <message>
-        <source>No action needed.</source>
-        <translation>无需操作。</translation>
     </message>
     <message>
         <source>See the remaining causes.</source>
@@ -16809,6 +16818,11 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 requests failed in the last minute</source>
         <translation>最近一分钟内 %1 个请求失败</translation>
+    </message>
+    <message>
+        <source>In the last minute: %1 %2</source>
+        <comment>a number of requests and why they failed</comment>
+        <translation>最近一分钟：%1 %2</translation>
     </message>
 </context>
 <context>
@@ -17289,12 +17303,12 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::watch::FiringAlerts</name>
     <message>
-        <source>Alerts</source>
-        <translation>告警</translation>
-    </message>
-    <message>
         <source>%1 firing</source>
         <translation>%1 条触发中</translation>
+    </message>
+    <message>
+        <source>Other alerts</source>
+        <translation>其他告警</translation>
     </message>
 </context>
 <context>
@@ -17457,6 +17471,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 paid late</source>
         <translation>%1 笔延迟支付</translation>
     </message>
+    <message>
+        <source>%1 declined</source>
+        <translation>%1 笔被拒付</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::IncidentsPage</name>
@@ -17593,12 +17611,12 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::watch::LastIncident</name>
     <message>
-        <source>Last incident, %1 to %2, now over: %3.</source>
-        <translation>最近一次事故（%1 至 %2，现已结束）：%3。</translation>
-    </message>
-    <message>
         <source>Impact: %1.</source>
         <translation>影响：%1。</translation>
+    </message>
+    <message>
+        <source>Last incident, %1 to %2: %3.</source>
+        <translation>最近一次事故（%1 至 %2）：%3。</translation>
     </message>
 </context>
 <context>

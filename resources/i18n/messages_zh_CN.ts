@@ -816,8 +816,8 @@
         <translation>请恢复缺失的主机或日志，或审核这些待审核的支付</translation>
     </message>
     <message>
-        <source>look at the reasons in Watch, or run `indoubtctl status`</source>
-        <translation>在监控中查看原因，或运行 `indoubtctl status`</translation>
+        <source>look at the payments of its most frequent reason</source>
+        <translation>查看最常见原因对应的支付</translation>
     </message>
     <message>
         <source>check the balances of the payers</source>
@@ -1010,6 +1010,10 @@
     <message>
         <source>%1 of %2 requests (%3 %) failed within a minute: %4</source>
         <translation>一分钟内 %2 个请求中有 %1 个（%3 %）失败：%4</translation>
+    </message>
+    <message>
+        <source>requests now fail for other reasons too</source>
+        <translation>请求现在也因其他原因失败</translation>
     </message>
     <message>
         <source>requests now fail mostly for lack of funds</source>
@@ -1842,6 +1846,10 @@
     <message>
         <source>%1, then %2</source>
         <translation>%1，然后%2</translation>
+    </message>
+    <message>
+        <source>No later payment has shown a recovery, so the problem may persist.</source>
+        <translation>此后没有支付表明已恢复，问题可能仍然存在。</translation>
     </message>
     <message>
         <source>No action needed.</source>
@@ -3024,8 +3032,16 @@
         <translation>按结果统计的支付</translation>
     </message>
     <message>
+        <source>aborted</source>
+        <translation>已中止</translation>
+    </message>
+    <message>
         <source>Paid: %1, failed: %2.</source>
         <translation>已支付 %1 笔，失败 %2 笔。</translation>
+    </message>
+    <message>
+        <source>Committed: %1, aborted: %2.</source>
+        <translation>已提交 %1 笔，已中止 %2 笔。</translation>
     </message>
     <message>
         <source>The chart runs from %1 until %2.</source>
@@ -3196,6 +3212,10 @@
         <translation>失败：%1</translation>
     </message>
     <message>
+        <source>aborted: %1</source>
+        <translation>已中止：%1</translation>
+    </message>
+    <message>
         <source>These counts and sums are lower bounds.</source>
         <translation>这些笔数和合计是下限。</translation>
     </message>
@@ -3256,8 +3276,20 @@
         <translation>滞留</translation>
     </message>
     <message>
+        <source>aborted by a failure</source>
+        <translation>因故障中止</translation>
+    </message>
+    <message>
         <source>paid late</source>
         <translation>延迟支付</translation>
+    </message>
+    <message>
+        <source>committed late</source>
+        <translation>延迟提交</translation>
+    </message>
+    <message>
+        <source>declined</source>
+        <translation>已驳回</translation>
     </message>
     <message>
         <source>and %1 more</source>
@@ -5434,10 +5466,6 @@
     <message>
         <source>aborting</source>
         <translation>中止中</translation>
-    </message>
-    <message>
-        <source>aborted</source>
-        <translation>已中止</translation>
     </message>
     <message>
         <source>heuristic</source>
@@ -16400,10 +16428,6 @@
         <translation>已批准</translation>
     </message>
     <message>
-        <source>declined</source>
-        <translation>已驳回</translation>
-    </message>
-    <message>
         <source>awaiting approval</source>
         <translation>等待审批</translation>
     </message>
@@ -17928,20 +17952,20 @@
         <translation>移除故障：%1</translation>
     </message>
     <message>
-        <source>mixed outcome</source>
-        <translation>分支结果不一致</translation>
-    </message>
-    <message>
-        <source>%1, forced outcome kept</source>
-        <translation>%1，已保留强制结果</translation>
-    </message>
-    <message>
         <source>heuristic damage compensated</source>
         <translation>启发式不一致已补偿</translation>
     </message>
     <message>
         <source>heuristic damage of %1</source>
         <translation>启发式不一致 %1</translation>
+    </message>
+    <message>
+        <source>mixed outcome</source>
+        <translation>分支结果不一致</translation>
+    </message>
+    <message>
+        <source>%1, forced outcome kept</source>
+        <translation>%1，已保留强制结果</translation>
     </message>
     <message>
         <source>hours: expected at most %1 whole minutes in ascending order, starting with from_hlc</source>

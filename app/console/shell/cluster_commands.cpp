@@ -152,7 +152,6 @@ void ClusterCommands::order(const base::Xid& xid, client::Action action, const Q
                             });
 }
 
-// What a cause's card offers is meant for the payments of that cause. The other steps are about its node, or about faults.
 // Removes the faults behind a cause. If there is no such cause, or none is known for it, it removes all.
 void ClusterCommands::removeFaults(const QString& ofCause) {
     std::vector<std::optional<std::uint64_t>> ids;
@@ -175,6 +174,7 @@ void ClusterCommands::removeFaults(const QString& ofCause) {
     });
 }
 
+// What a cause's card offers is meant for the payments of that cause. The other steps are about its node, or about faults.
 void ClusterCommands::remedy(const QString& command, const QString& cause) {
     if (command == QLatin1String("fault.clear") && past().isEmpty()) return removeFaults(cause);
     const bool asks = command == QLatin1String("cause.retry");

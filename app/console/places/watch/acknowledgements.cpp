@@ -2,6 +2,7 @@
 #include "places/watch/acknowledgements.h"
 
 #include "client/api/operator_client.h"
+#include "feed/text/cause_words.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::watch {
@@ -29,15 +30,17 @@ void Acknowledgements::refresh() {
 void Acknowledgements::add(const view::Cause& cause) {
     if (!m_context.executor->hasClient()) return m_local.add(m_context.feed->newest(), cause);
     m_pending.insert(cause.place());
+    const QString title = feed::headOf(m_context.feed->newest(), cause, m_context.feed->liveHlc(), *m_context.session).title;
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(
         this, tr("acknowledge an alert"),
         [place = cause.place(), by](client::OperatorClient& c) { return c.rules().acknowledge(place, by); },
-        [this, cause](const base::Result<rules::Acknowledgement>& answer) {
+        [this, cause, title](const base::Result<rules::Acknowledgement>& answer) {
             m_pending.erase(cause.place());
             m_poller.restart();  // A list that was requested before this change lacks it.
             if (answer.ok()) {
                 m_list.acknowledgements.push_back(*answer);
+                m_context.navigator->say(tr("Acknowledged: %1.").arg(title));
             } else if (answer.error().code == base::ErrorCode::unimplemented || answer.error().code == base::ErrorCode::permission_denied) {
                 m_local.add(m_context.feed->newest(), cause);
                 m_context.navigator->say(tr("The alert is hidden only in this console. %1").arg(feed::errorText(answer.error())));

@@ -74,6 +74,7 @@ QString Banner::headline() const {
 
 QString Banner::totals() const {
     QStringList pieces;
+    if (m_context.feed->isPast()) pieces << tr("live figures", "while the other panes show the past");
     if (m_requests->answered >= rpcs::RequestHealth::requests_min)
         pieces << tr("%1 of %2").arg(feed::countText(m_requests->failed), feed::countText(m_requests->answered));
     std::map<base::Currency, std::int64_t> sums;
@@ -135,13 +136,18 @@ int Banner::textEnd() const { return wordsEnd() - (hasStrip() ? strip_width + ba
 void Banner::placeParts() {
     layout()->activate();
     constexpr int top = banner_height - banner_line - 4, room_for_more = 70;
+    // The worst problem keeps its place, however many reasons there are.
+    const int problem = leads() && m_namesCause && !isCalm()
+                            ? static_cast<int>(theme::tabularWidth(theme::font(theme::TextRole::Body), lastWords())) + 1
+                            : 0;
+    const int partsEnd = textEnd() - std::min(problem, (textEnd() - textLeft()) * 45 / 100);
     int x = textLeft(), shown = 0;
     for (int i = 0; i <= banner_links; ++i) {
         QPushButton* link = m_links[i];
         const bool more = i == banner_links;
         link->setText(more ? tr("%1 more").arg(m_parts.size() - shown) : widgets::buttonText(m_parts.value(i).text));
         link->setAccessibleName(link->text());
-        const int end = textEnd() - (i + 1 < m_parts.size() ? room_for_more : 0);
+        const int end = partsEnd - (i + 1 < m_parts.size() ? room_for_more : 0);
         const bool visible = more ? shown < m_parts.size() : i == shown && i < m_parts.size() && x + link->sizeHint().width() <= end;
         const bool leadsSomewhere = more || !m_parts.value(i).filter.isEmpty();
         if (!visible || !leadsSomewhere) widgets::restFocus(link);
@@ -179,7 +185,8 @@ void Banner::paintEvent(QPaintEvent*) {
         if (const QPushButton* link = m_links[i]; link->isHidden() && link->width() > 0 && i < m_parts.size())
             drawPiece(painter, link->geometry().adjusted(0, 0, banner_gap, 0), body, t.text, m_parts[i].text);
     const QRectF last(m_partsEnd, m_links.first()->y(), textEnd() - m_partsEnd, banner_line);
-    if (theme::tabularWidth(body, lastWords()) <= last.width()) drawPiece(painter, last, body, leads() ? t.text : t.muted, lastWords());
+    if ((leads() && m_namesCause && !isCalm()) || theme::tabularWidth(body, lastWords()) <= last.width())
+        drawPiece(painter, last, body, leads() ? t.text : t.muted, lastWords());
     if (hasStrip()) paintStrip(painter);
 }
 

@@ -19,6 +19,7 @@ class Banner : public widgets::AlertBar {
   public:
     Banner(const feed::Context& context, const feed::RequestReader& reader, QWidget* parent);
     void refresh(bool affectsCustomers);  // Call it after setText() or setCalm(); the argument is about that problem.
+    void setNamesCause(bool namesCause) { m_namesCause = namesCause; }  // false: the problem only repeats the share of failed requests
     QSize sizeHint() const override;
 
   signals:
@@ -49,7 +50,7 @@ class Banner : public widgets::AlertBar {
     QList<Part> m_parts;
     QList<QPushButton*> m_links;
     int m_partsEnd = 0;
-    bool m_affectsCustomers = false;
+    bool m_affectsCustomers = false, m_namesCause = false;
 };
 
 }  // namespace indoubt::console::watch

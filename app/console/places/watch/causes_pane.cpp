@@ -7,11 +7,11 @@
 #include <QVBoxLayout>
 #include <algorithm>
 #include <initializer_list>
-#include <iterator>
 #include <utility>
 
 #include "feed/filter/cause_filter.h"
 #include "feed/actions/cause_steps.h"
+#include "feed/text/localized.h"
 #include "places/watch/cluster_pane.h"
 #include "places/watch/firing_alerts.h"
 #include "places/watch/subscriptions_page.h"
@@ -24,6 +24,7 @@
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/wrapping_row.h"
+#include "view/fold/causes/cause_order.h"
 #include "view/fold/causes/rejections.h"
 
 namespace indoubt::console::watch {
@@ -124,9 +125,13 @@ void CausesPane::refresh() {
     setCounter(m_undelivered, counters.not_delivered, all);
     setCounter(m_pastDue, counters.past_due, all);
     m_head->setRemark(!m_context.feed->actable() ? tr("as of %1").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : tr("worst first"));
+    // An alert that interrupts payments is a card, so that it stands above lesser problems. So is a symptom that nothing worse explains.
     std::vector<view::Cause> causes, alerts;
-    std::ranges::partition_copy(m_context.feed->causes(), std::back_inserter(alerts), std::back_inserter(causes),
-                                [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::rule; });
+    for (view::Cause& cause : m_context.feed->causes()) {
+        const view::Harm harm = view::harm_of(view, cause);
+        const bool isCard = cause.kind != view::Cause::Kind::rule || harm < view::Harm::symptom || (harm == view::Harm::symptom && causes.empty());
+        (isCard ? causes : alerts).push_back(std::move(cause));
+    }
     m_alerts->setAlerts(alerts);
     const auto isForced = [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage; };
     m_head->setTitle(!causes.empty() && counters.stuck == 0 && std::ranges::all_of(causes, isForced) ? tr("To review") : tr("Problems"));
@@ -292,7 +297,8 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
         const QString figures = words.due.isEmpty() || words.detail.isEmpty() ? words.due + words.detail : words.due + u'\n' + words.detail;
         std::uint64_t failed = view::turns_payments_away(view, cause) ? std::exchange(failures[{}], 0) : 0;
         if (const base::NodeId node = troubledNode(view, cause); !node.empty() && cause.kind != view::Cause::Kind::damage) failed += std::exchange(failures[node], 0);
-        const QString size = failed == 0 || past ? words.size : feed::counted(failed, tr("1 request failed in the last minute"), tr("%1 requests failed in the last minute")) + u'\n' + words.size;
+        QString size = failed == 0 || past ? words.size : feed::counted(failed, tr("1 request failed in the last minute"), tr("%1 requests failed in the last minute")) + u'\n' + words.size;
+        if (view::reports_failed_requests(cause) && !past && !m_mainReason.isEmpty()) size = m_mainReason;
         entry.text = {words.glyph, words.title, words.age, size, figures, {}, past ? QString() : words.best, past ? QString() : words.remark, words.spare, {}};
         QStringList lines{entry.text.bestStep, entry.text.remark, size, figures};
         lines.removeAll(QString());
@@ -346,10 +352,9 @@ void CausesPane::orderTabs() {
 }
 
 // What is below it would move up under the hand, and take the click that was meant for this one. Its payments may be another card's by now:
-// of what was forced it turns out that it is damage. Only when no card is left nothing is to be done.
+// of what was forced it turns out that it is damage.
 void CausesPane::leaveStanding(Entry& entry, bool last) {
-    if (last) entry.text = {theme::Glyph::Check, tr("Resolved"), {}, tr("No payments are waiting."), {}, {}, tr("No action needed."), {}, false, {}};
-    else entry.text = {theme::Glyph::None, tr("No longer a cause"), {}, {}, {}, {}, tr("See the remaining causes."), {}, false, {}};
+    entry.text = {theme::Glyph::None, tr("No longer a cause"), {}, {}, {}, {}, last ? tr("No payments are waiting.") : tr("See the remaining causes."), {}, false, {}};
     entry.card->setToolTip({});
     entry.row->setText(entry.text.title);
     entry.row->setValue({});
@@ -366,7 +371,14 @@ void CausesPane::setRequests(const rpcs::RequestHealth* requests) {
     if (requests != nullptr)
         for (const rpcs::FailureReason& reason : requests->reasons)
             if (!reason.node.empty() || reason.code == "unavailable" || reason.code == "outcome-unknown") failures[reason.node] += reason.requests;
-    if (std::exchange(m_failures, failures) != failures && !m_entries.empty()) m_context.feed->countAnew();
+    QString mainReason;
+    if (requests != nullptr && !requests->reasons.empty())
+        mainReason = tr("In the last minute: %1 %2", "a number of requests and why they failed")
+                         .arg(feed::countText(requests->reasons.front().requests), feed::localized(requests->reasons.front().text));
+    const bool changed = failures != m_failures || mainReason != m_mainReason;
+    m_failures = std::move(failures);
+    m_mainReason = mainReason;
+    if (changed && !m_entries.empty()) m_context.feed->countAnew();
 }
 
 void CausesPane::setLastIncident(const QString& sentence, std::int64_t untilHlc) {

@@ -69,6 +69,7 @@ class CausesPane : public QWidget {
     FiringAlerts* m_alerts;
     std::map<QString, Entry> m_entries;
     std::map<base::NodeId, std::uint64_t> m_failures;  // without a node: those that found no coordinator
+    QString m_mainReason;  // the most frequent one, with its count
     int m_neededHeight = 0;
     QString m_selected, m_alerted;
     QString m_lastIncident;

@@ -13,7 +13,7 @@
 namespace indoubt::console::watch {
 
 FiringAlerts::FiringAlerts(const feed::Context& context, QWidget* parent)
-    : QWidget(parent), m_context(context), m_head(new widgets::PaneHead(tr("Alerts"), this)) {
+    : QWidget(parent), m_context(context), m_head(new widgets::PaneHead(tr("Other alerts"), this)) {
     setObjectName(QStringLiteral("firingAlerts"));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = theme::tight<QVBoxLayout>(this);

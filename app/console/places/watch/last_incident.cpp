@@ -38,8 +38,8 @@ void LastIncident::announce() {
     const summary::Incident& last = reading->incidents.front();
     if (last.until_hlc == 0) return emit changed({}, 0);
     const auto time = [this](std::int64_t hlc) { return feed::momentText(hlc, m_context.feed->liveHlc(), m_context.session->zone()); };
-    QString text = tr("Last incident, %1 to %2, now over: %3.")
-                       .arg(time(last.from_hlc), time(last.until_hlc), feed::localized(summary::title_of(last)));
+    QString text =
+        tr("Last incident, %1 to %2: %3.").arg(time(last.from_hlc), time(last.until_hlc), feed::localized(summary::title_of(last)));
     summary::Impact impact = reading->figures.range.impact;
     impact.stuck = {};  // What is stuck now does not belong to an incident that is over.
     if (const Text totals = summary::impact_text(impact, reading->figures.range.complete_until.exact()); !totals.empty())

@@ -26,6 +26,7 @@
 #include "places/watch/live_timeline.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
+#include "view/fold/causes/cause_order.h"
 #include "view/fold/causes/rejections.h"
 #include "places/watch/acknowledgements.h"
 #include "places/watch/causes_pane.h"
@@ -300,15 +301,16 @@ bool WatchPlace::showProblem() {
     if (words.key != m_alerted) m_alert->leaveButtons();
     m_alerted = words.key;
     m_causes->setAlerted(m_alerted);
-    const auto showQuietly = [this](const QString& calm) {
+    m_alert->setNamesCause(!view::reports_failed_requests(*alerted));
+    const auto showQuietly = [this](const QString& calm, theme::Glyph glyph) {
         const QString all = feed::withSentenceSpacing(calm.trimmed());
-        m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(all) : all);
+        m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(all) : all, glyph);
         return false;
     };
     // It says so until it goes, and there is nothing to press.
     if (alerted->over()) {
         const QString summary = QStringList{words.sentence, words.best, words.remark}.join(u' ');
-        return showQuietly(summary);
+        return showQuietly(summary, words.glyph);
     }
     const auto onlyAwaitsClosing = [&view](const view::Cause& cause) {
         if (cause.over()) return true;
@@ -318,7 +320,7 @@ bool WatchPlace::showProblem() {
                });
     };
     if (std::ranges::all_of(open, onlyAwaitsClosing))
-        return showQuietly(tr("Every forced outcome agrees with its decision. The cases only need to be closed."));
+        return showQuietly(tr("Every forced outcome agrees with its decision. The cases only need to be closed."), theme::Glyph::Check);
     const auto count = alerted->payments.size();
     const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waiting"), tr("%1 payments waiting"));
     using Kind = view::Cause::Kind;

@@ -16,6 +16,7 @@
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/rail.h"
 #include "ui/widgets/typed_text.h"
+#include "view/fold/causes/cause_order.h"
 
 namespace indoubt::console::shell {
 
@@ -103,8 +104,13 @@ void ClusterStatus::showTime() {
 // The summary of Watch's banner, for the other places. Empty: nothing is wrong.
 QString ClusterStatus::summary(const std::vector<view::Cause>& worstFirst) const {
     const rpcs::RequestHealth* requests = m_feed.isPast() ? nullptr : m_requests->requests();
-    if (requests != nullptr && requests->level != rpcs::RequestLevel::normal)
-        return tr("%1 of requests failed").arg(feed::failedShare(*requests));
+    if (requests != nullptr && requests->level != rpcs::RequestLevel::normal) {
+        const QString share = tr("%1 of requests failed").arg(feed::failedShare(*requests));
+        const auto cause = std::ranges::find_if_not(worstFirst, view::reports_failed_requests);
+        return cause == worstFirst.end()
+                   ? share
+                   : share + QStringLiteral(" · ") + feed::headOf(m_feed.view(), *cause, m_feed.nowHlc(), m_session).title;
+    }
     if (worstFirst.empty()) return {};
     const QString title = feed::headOf(m_feed.view(), worstFirst.front(), m_feed.nowHlc(), m_session).title;
     return worstFirst.size() == 1 ? title : tr("%1, and %2 more").arg(title).arg(worstFirst.size() - 1);

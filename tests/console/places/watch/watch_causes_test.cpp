@@ -217,7 +217,7 @@ class WatchCausesTest : public QObject {
         payment->debtor.name = "Kyoto Ceramics Europe GmbH";
         s.all_yes(s.xid(1), payment);
         for (const auto node : {s.A, s.B, s.C}) s.force(s.xid(1), payment, node, events::Outcome::commit);
-        Open watch(s, {1528, 648});
+        Open watch(s, {1768, 648});
         QTRY_VERIFY(watch.pane->causes() > 0);
         for (const auto* row : watch.pane->findChildren<widgets::CountRow*>(QRegularExpression(QStringLiteral("^counter"))))
             QVERIFY2(!row->isVisible(), qPrintable(row->accessibleName()));

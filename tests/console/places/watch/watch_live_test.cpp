@@ -29,6 +29,12 @@ class WatchLiveTest : public QObject {
         return std::ranges::any_of(labels, [](const auto* label) { return label->isVisible() && label->text() == "out of date"; });
     }
     static QString requests(tests::ConsoleUnderTest& console) { return console.find<QWidget>("alertBar")->accessibleDescription(); }
+    static QString problems(tests::ConsoleUnderTest& console) {
+        QString text;
+        for (const auto* label : console.find<QWidget>("causesPane")->findChildren<QLabel*>())
+            if (label->isVisible()) text += label->text() + u'\n';
+        return text;
+    }
     static console::timeline::TimelinePanel* livePanel(tests::ConsoleUnderTest& console) {
         return console.find<QWidget>("liveTimeline")->findChild<console::timeline::TimelinePanel*>();
     }
@@ -125,6 +131,25 @@ class WatchLiveTest : public QObject {
         QTRY_VERIFY2(requests(console).startsWith("10% of requests failed in the last minute; 3 of 30"), qPrintable(requests(console)));
         QVERIFY(console.press("failureReason.0"));
         QTRY_VERIFY2(console.rows("paymentsTable").size() == 3 && rows(console).count("SHORT-") == 3, qPrintable(rows(console)));
+    }
+
+    void failures_without_a_cause_are_a_problem_with_their_current_reason() {
+        tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, small);
+        QVERIFY(console.untilLive());
+        console.go(1);
+        QVERIFY(submit(console, "PAID", client::Wait::applied));
+        int sent = 0;
+        for (const int total : {20, 25}) {
+            while (sent < total) {
+                events::Payment payment = tests::story_payment("LOST-" + std::to_string(++sent), 100, 1);
+                payment.legs[1].account = payment.creditor.account = "NO-SUCH-ACCOUNT";
+                QVERIFY(console.client().submit(payment, std::nullopt, client::Wait::applied).ok());
+            }
+            QTRY_VERIFY2(problems(console).contains(QStringLiteral("In the last minute: %1 declined").arg(total)),
+                         qPrintable(problems(console)));
+        }
+        QVERIFY(console.find<QWidget>("nothingStuck") == nullptr && console.press("step.filter"));
+        QTRY_COMPARE(console.find<QTableView>("paymentsTable")->model()->rowCount(), 25);
     }
 
     void the_live_timeline_follows_until_a_row_is_selected_and_remembers_the_charts() {
