@@ -324,6 +324,18 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(words().best, QStringLiteral("No action needed."));
     }
 
+    void a_cause_with_a_fault_behind_it_is_not_called_unknown() {
+        tests::Script s;
+        events::Note rule;
+        rule.text = "drop PREPARE always";
+        rule.count = 7;
+        s.note(events::EventKind::fault_on, s.T, {}, rule);
+        s.begin(s.xid(1), s.payment("INV-1"));
+        s.wait_ns(3 * a_second);
+        const QString title = cardOf(s.log, s.now).title;
+        QVERIFY2(title.startsWith(QStringLiteral("Injected fault since")), qPrintable(title));
+    }
+
     void retrying_a_restarted_node_does_not_help_while_a_fault_is_active() {
         tests::Script s;
         const auto pay = s.payment("INV-1");

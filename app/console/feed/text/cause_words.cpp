@@ -415,6 +415,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
     const batch::NextStep next = batch::next_step(view, cause);
     words.best = next.is_wait || next.text.empty() ? localized(next.text) : Causes::tr("Next step: %1.").arg(localized(next.text));
     const auto faults = view::faults_behind(view, cause);
+    if (cause.kind == Kind::not_known && !faults.empty()) words.title = Causes::tr("Injected fault since %1").arg(since);
     if (cause.over()) {
         fillOver(words, cause, id, since, timeText(cause.leaves_hlc, session.zone(), Precision::Seconds));
     } else if (cause.repaired_hlc) {
