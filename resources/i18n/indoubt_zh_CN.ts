@@ -626,6 +626,10 @@
         <source>Requests failing since %1</source>
         <translation>自 %1 起请求失败</translation>
     </message>
+    <message>
+        <source>Injected fault since %1</source>
+        <translation>自 %1 起存在注入的故障</translation>
+    </message>
 </context>
 <context>
     <name>CountRow</name>

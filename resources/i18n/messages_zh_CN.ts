@@ -17864,6 +17864,14 @@
         <translation>%1 缓慢或无响应</translation>
     </message>
     <message>
+        <source>payments stuck or slow</source>
+        <translation>支付滞留或缓慢</translation>
+    </message>
+    <message>
+        <source>requests failing</source>
+        <translation>请求失败</translation>
+    </message>
+    <message>
         <source>daemon stopped</source>
         <translation>守护进程已停止</translation>
     </message>
@@ -17910,6 +17918,10 @@
     <message>
         <source>%1 paid late</source>
         <translation>%1 笔延迟支付</translation>
+    </message>
+    <message>
+        <source>%1; payments: %2</source>
+        <translation>%1；支付：%2</translation>
     </message>
     <message>
         <source>the daemon was started</source>

@@ -14,6 +14,8 @@ namespace {
 Text alert_title(const std::string& alert) {
     const auto dot = alert.find('.');
     if (view::cause_kind(alert.substr(0, dot)) == view::Cause::Kind::no_answer) return msg("%1 slow or silent", alert.substr(dot + 1));
+    if (view::cause_kind(alert.substr(0, dot)) == view::Cause::Kind::not_known) return msg("payments stuck or slow");
+    if (alert.starts_with("failing-commits.")) return msg("requests failing");
     return base::verbatim(alert.ends_with(".cluster") ? alert.substr(0, dot) : alert);
 }
 
@@ -84,7 +86,7 @@ Text impact_text(const Impact& impact, bool exact) {
     Text payments = exact || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
     Text requests = requests_text(impact.requests);
     if (requests.empty()) return payments;
-    return payments.empty() ? requests : base::join(std::vector{requests, payments});
+    return payments.empty() ? requests : msg("%1; payments: %2", requests, payments);
 }
 
 }  // namespace indoubt::summary

@@ -29,7 +29,7 @@ IncidentsPage::IncidentsPage(const feed::Context& context, QWidget* parent)
                        {"duration", tr("duration"), 100, Qt::AlignRight},
                        {"impact", tr("impact"), -1},
                        {"incident", tr("incident"), 240}});
-    m_list.view->parentWidget()->setFixedHeight(theme::grid::paneHead + theme::grid::tableHead + 4 * theme::grid::row);
+    m_list.view->parentWidget()->setFixedHeight(theme::grid::paneHead + theme::grid::tableHead + 3 * theme::grid::row);
     row->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     row->addWidget(m_detail = makeDetail(), 1);
     m_empty = new widgets::EmptyState(this);
@@ -70,7 +70,7 @@ QWidget* IncidentsPage::makeDetail() {
             emit m_context.navigator->incidentReportRequested(reading->figures.span.from_hlc, reading->figures.span.until_hlc);
     });
     auto* top = new QHBoxLayout;
-    m_causes = widgets::wrappedLabel("incident.causes", theme::TextRole::Strong, widgets::Ink::Text, detail);
+    m_causes = widgets::wrappedLabel("incident.causes", theme::TextRole::Body, widgets::Ink::Text, detail);
     m_causes->setAlignment(Qt::AlignTop);
     m_causes->setContentsMargins(12, 10, 12, 8);
     auto* story = new QVBoxLayout;
@@ -78,7 +78,7 @@ QWidget* IncidentsPage::makeDetail() {
     top->addLayout(story, 1);
     top->addWidget(m_impact = new ImpactRows(m_context, "incident.impact", detail), 0, Qt::AlignTop);
     m_impact->setFixedWidth(340);
-    column->addLayout(top, 1);
+    column->addLayout(top, 3);
     m_chart = new plots::TimeSeriesPlot(tr("Payments per second"), detail);
     m_chart->addSeries({tr("paid"), plots::SeriesInk::Committed, true, false});
     m_chart->addSeries({tr("failed"), plots::SeriesInk::Aborted, false, false});
@@ -98,7 +98,7 @@ QWidget* IncidentsPage::makeDetail() {
         if (const auto xid = base::Xid::parse(m_payments.rows->keyAt(index.row()).toStdString()))
             m_context.navigator->openPayment(QStringLiteral("desk"), *xid);
     });
-    column->addLayout(bottom, 1);
+    column->addLayout(bottom, 2);
     return detail;
 }
 

@@ -245,7 +245,7 @@ class WatchLiveTest : public QObject {
             return empty ? empty->findChildren<QLabel*>().last()->text() : QString();
         };
         QTRY_VERIFY2(lastIncident().contains(QRegularExpression(
-                         "T down. Impact: .*4 of 4 requests failed, 1 \\w+ \\(120.00 EUR\\), 3 rejected \\(360.00 EUR\\).")),
+                         "T down. Impact: .*4 of 4 requests failed; payments: 1 \\w+ \\(120.00 EUR\\), 3 rejected \\(360.00 EUR\\).")),
                      qPrintable(lastIncident()));
         auto* table = console.find<console::widgets::DataTable>("paymentsTable");
         emit table->rowActivated(table->model()->index(0, 0));
