@@ -89,7 +89,7 @@ Findings RequestAlerts::update(const RequestWindow::Reading& reading) {
 }
 
 std::optional<RequestAlerts::Ending> RequestAlerts::ending_of(const BuiltInRule& rule, const RequestWindow::Reading& reading) const {
-    const Ending stopped{traffic_stopped_text(), true};
+    Ending stopped{traffic_stopped_text(), true};
     if (rule.word == checks::failing_commits || rule.word == checks::insufficient_funds) {
         if (rule.word == checks::insufficient_funds && m_critical.found) return Ending{msg("requests now fail for other reasons too")};
         if (!(rule.word == checks::failing_commits ? m_critical : m_warning).recovered) return stopped;

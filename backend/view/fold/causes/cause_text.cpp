@@ -168,7 +168,7 @@ Text own_text(const View& view, const Cause& cause) {
 }  // namespace
 
 Text text(const View& view, const Cause& cause) {
-    const Text own = own_text(view, cause);
+    Text own = own_text(view, cause);
     const auto lost = lost_majority(view, cause);
     if (!lost) return own;
     const std::size_t all = lost->keepers.size();
