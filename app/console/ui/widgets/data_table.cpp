@@ -109,6 +109,7 @@ DataTable::DataTable(QWidget* parent) : QTableView(parent), m_rest(new QTimer(th
     setFrameShape(NoFrame);
     setTabKeyNavigation(false);
     setMouseTracking(true);
+    viewport()->setAttribute(Qt::WA_StaticContents);  // The rows are not painted again when the time bar changes the height.
     setItemDelegate(new RowDelegate(this));
     setContextMenuPolicy(Qt::CustomContextMenu);
     connect(this, &QWidget::customContextMenuRequested, this, [this](QPoint pos) {
@@ -241,6 +242,7 @@ void DataTable::setHoverRow(int row) {
 
 void DataTable::resizeEvent(QResizeEvent* event) {
     QTableView::resizeEvent(event);
+    if (event->size().width() != event->oldSize().width()) viewport()->update();
     stretch();
     showWaiting();
 }
