@@ -372,7 +372,7 @@ def a_flapping_coordinator_notifies(site):
         equal(len(site.json("status", codes=(1,))["incidents"]), 1)
     first = site.webhook.of("failing-commits.cluster")[0]
     assert first["impact"]["rejected"]["payments"] >= 10, first
-    matches(r"on [^:]*: [^;]*\d+ rejected \([\d,.]+ EUR\)[^;]*; \d+ of \d+ requests \(\d+ %\) failed", first["text"])
+    matches(r"on [^:]*: [^;]*; payments: [^;]*\d+ rejected \([\d,.]+ EUR\)[^;]*; \d+ of \d+ requests \(\d+ %\) failed", first["text"])
     # A call that a crash has interrupted was not rejected.
     rejected = [one for one in transfers if one.answers[-1].outcome == "unknown" and not one.answers[-1].xid and "is down" in one.answers[-1].detail]
     equal(site.webhook.expect("flapping.T", "firing", "resolved")["impact"]["rejected"], figure(rejected))
