@@ -43,7 +43,7 @@ QStringList protocol_code() {
             "backend/view/advice/evidence.cpp", "backend/view/advice/remedy.cpp", "backend/view/advice/whole_outcome.cpp",
             "backend/view/audit/order_result.cpp", "backend/client/batch/run.cpp", "backend/client/batch/summary.cpp",
             "app/cli/common/compensation.cpp", "app/cli/tx/advise.cpp", "app/console/places/desk/advice_",
-            "app/console/places/desk/case_pane.cpp", "app/console/places/desk/compensate_dialog.cpp",
+            "app/console/places/desk/what_if_pane.cpp", "app/console/places/desk/compensate_dialog.cpp",
             "app/console/places/desk/outcome_check.cpp", "app/console/places/desk/what_if.cpp",
             // Displays and filters of votes, decisions, protocol states and waits.
             "backend/view/timeline/", "backend/view/queries/votes.cpp", "backend/view/queries/waited.cpp",

@@ -35,6 +35,15 @@
 
 namespace indoubt::console::shell {
 
+namespace {
+
+// The expanded timeline and the tour show a payment, so they belong to the Desk.
+QString railItemOf(const QString& place) {
+    return place == QLatin1String("timeline") || place == QLatin1String("story") ? QStringLiteral("desk") : place;
+}
+
+}  // namespace
+
 Workspace::Workspace(Parts& parts, ClusterConnection& cluster, QMainWindow* window) : m_context(parts.context), m_cluster(cluster) {
     auto* root = new QWidget(window);
     auto* outer = theme::tight<QVBoxLayout>(root);
@@ -93,7 +102,7 @@ QWidget* Workspace::buildBody(imports::FileRun& file) {
     row->addLayout(middle, 1);
     for (const auto& made : makePlaces(m_context, file, m_places)) {
         m_places->addPlace(made.place);
-        m_rail->addItem(made.place->id(), made.glyph, made.place->title());
+        if (made.place->id() != QLatin1String("timeline")) m_rail->addItem(made.place->id(), made.glyph, made.place->title());
     }
     m_firstRun = new FirstRun(m_context, m_places, m_body);
     middle->addWidget(m_firstRun->reminder());
@@ -105,11 +114,11 @@ QWidget* Workspace::buildBody(imports::FileRun& file) {
     row->addWidget(m_firstRun->card());
 
     connect(m_rail, &widgets::Rail::chosen, this, &Workspace::openPlace);
-    connect(m_firstRun, &FirstRun::wayGiven, this, [this] { openPlace(QStringLiteral("timeline")); });
+    connect(m_firstRun, &FirstRun::wayGiven, this, [this] { openPlace(QStringLiteral("desk")); });
     connect(m_places, &PlaceStack::currentChangedTo, this, [this, room](const QString& id) {
         // A place opens at its top left corner, even if the focused list is further down.
         QTimer::singleShot(0, room, [room] { room->ensureVisible(0, 0); });
-        m_rail->setCurrent(id == QLatin1String("story") ? QStringLiteral("timeline") : id);
+        m_rail->setCurrent(railItemOf(id));
     });
     return notificationRoom;
 }
@@ -169,7 +178,12 @@ void Workspace::connectNavigator() {
 
 watch::WatchPlace* Workspace::watchPlace() const { return qobject_cast<watch::WatchPlace*>(m_places->place(QStringLiteral("watch"))); }
 
-QStringList Workspace::placeIds() const { return m_rail->items(); }
+// In the order of their shortcuts.
+QStringList Workspace::placeIds() const {
+    QStringList ids = m_rail->items();
+    ids.insert(ids.indexOf(QStringLiteral("desk")) + 1, QStringLiteral("timeline"));
+    return ids;
+}
 
 // The time bar and the search field have no use without a cluster.
 void Workspace::showStartPage() {
@@ -191,10 +205,10 @@ void Workspace::openPlace(const QString& id) {
     // A running tour replaces the timeline, except for a payment that the user has selected.
     if (id == QLatin1String("timeline") && m_firstRun->active() && !m_firstRun->givesWay()) {
         m_places->setCurrent(QStringLiteral("story"));
-        m_rail->setCurrent(id);
+        m_rail->setCurrent(railItemOf(id));
     } else if (m_places->place(id) && placeIds().contains(id)) {
         m_places->setCurrent(id);
-        m_rail->setCurrent(id);
+        m_rail->setCurrent(railItemOf(id));
         m_status->showHealth();  // the badge must agree with what the place has just counted
     } else if (id != QLatin1String("watch")) {
         openPlace(QStringLiteral("watch"));
@@ -220,9 +234,6 @@ void Workspace::openStartPlace() {
         m_context.session->environment() == theme::Environment::Sandbox && m_cluster.bundled() &&
         (!m_cluster.options().saved || m_cluster.host()->dataDirectory() == defaultDataDirectory());  // The tour needs the demo banks.
     if (!sandbox || !m_firstRun->beginOrGoOn(m_cluster.host()->dataDirectory(), m_cluster.options().freshStory)) openPlace(startPlace());
-    if (m_firstRun->unfinished() && m_places->current() != QLatin1String("story"))
-        m_notice->offer(tr("The tour is paused."), theme::Glyph::Timeline, tr("Resume the tour"),
-                        [this] { m_places->setCurrent(QStringLiteral("story")); });
 }
 
 bool Workspace::showsFile() const { return watchPlace()->page() == watch::WatchPlace::File; }

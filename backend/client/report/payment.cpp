@@ -158,8 +158,6 @@ Text by_whom(const auto& order) {
 
 // Adds when, by whom and why a branch was forced, from the operator action in its log. A later repair is a separate step.
 void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Branch& branch, const client::OrderList& known) {
-    if (branch.ended_externally)
-        return steps.push_back({branch.decided_hlc, branch.node, view::ended_externally_text(branch.heuristic), branch.decided_lsn});
     const bool commits = branch.heuristic == events::Heuristic::commit, compensated = view::compensated(t, branch);
     const auto action = events::word(commits ? events::OrderKind::force_commit : events::OrderKind::force_rollback);
     const auto order = std::find_if(known.orders.begin(), known.orders.end(),
@@ -183,20 +181,11 @@ Text ended_text(const view::Branch& branch) {
 
 // A short timeline, including crashes and faults. Operator actions have their own table.
 std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, const Reader& reader) {
-    std::vector<Step> steps{{t.begun_hlc, t.xid.coordinator, msg("started the payment")}};
-    for (const auto& branch : t.branches) {
-        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, msg("voted YES"), branch.prepared_lsn});
-        if (branch.decided_hlc == 0) continue;
-        if (branch.heuristic != events::Heuristic::none)
+    std::vector<Step> steps = protocol_steps(t, known.marks, reader);
+    steps.insert(steps.begin(), {t.begun_hlc, t.xid.coordinator, msg("started the payment")});
+    for (const auto& branch : t.branches)
+        if (branch.decided_hlc != 0 && branch.heuristic != events::Heuristic::none && !branch.ended_externally)
             add_forced(steps, t, branch, known.orders);
-        else
-            steps.push_back({branch.decided_hlc, branch.node, ended_text(branch), branch.decided_lsn});
-    }
-    // After a takeover, the failed coordinator logs the outcome only when it returns.
-    const bool taken_over = commit::declared_of(t.protocol.name).uses_store && t.refusal == events::Refusal::coordinator_restart;
-    if (t.decided_hlc != 0 && !t.decided_at.empty() && !taken_over)
-        steps.push_back({t.decided_hlc, t.decided_at, msg("decided %1", events::word(t.decision)), t.decision_lsn});
-    add_steps_of_nodes(steps, known.marks, t, reader);
     return steps;
 }
 
@@ -229,6 +218,24 @@ Table money_table(const View& view, const Transaction& t, const Reader& reader) 
 }
 
 }  // namespace
+
+std::vector<Step> protocol_steps(const Transaction& t, const std::vector<events::Event>& marks, const Reader& reader) {
+    std::vector<Step> steps;
+    for (const auto& branch : t.branches) {
+        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, msg("voted YES"), branch.prepared_lsn});
+        if (branch.decided_hlc == 0) continue;
+        if (branch.heuristic == events::Heuristic::none)
+            steps.push_back({branch.decided_hlc, branch.node, ended_text(branch), branch.decided_lsn});
+        else if (branch.ended_externally)
+            steps.push_back({branch.decided_hlc, branch.node, view::ended_externally_text(branch.heuristic), branch.decided_lsn});
+    }
+    // After a takeover, the failed coordinator logs the outcome only when it returns.
+    const bool taken_over = commit::declared_of(t.protocol.name).uses_store && t.refusal == events::Refusal::coordinator_restart;
+    if (t.decided_hlc != 0 && !t.decided_at.empty() && !taken_over)
+        steps.push_back({t.decided_hlc, t.decided_at, msg("decided %1", events::word(t.decision)), t.decision_lsn});
+    add_steps_of_nodes(steps, marks, t, reader);
+    return steps;
+}
 
 client::OrderList orders_in(const std::vector<events::Event>& events) {
     client::OrderList found;

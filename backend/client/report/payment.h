@@ -27,6 +27,10 @@ Report of_request(const view::PaymentStory& story, const view::View& view, const
 base::Result<Report> of_payment(client::OperatorClient& client, const base::Xid& xid,
                                 const Reader& reader);  // queries the cluster; not for a GUI's thread
 
+// The votes, the decision, what each bank did by itself, and the crashes and faults among `marks`, in no order. Operator actions are left
+// out.
+std::vector<Step> protocol_steps(const view::Transaction& payment, const std::vector<events::Event>& marks, const Reader& reader);
+
 client::OrderList orders_in(const std::vector<events::Event>& events);  // each once, newest first
 view::Broken broken_in(const view::View& view);
 

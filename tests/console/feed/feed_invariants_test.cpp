@@ -112,21 +112,13 @@ class FeedInvariantsTest : public QObject {
         tests::Surroundings around;
         const feed::Context context = around.context();
         feed::ClusterInvariants all(context);
-        timeline::PaymentHead head;
+        timeline::PaymentHead head(context, nullptr);
         auto* badge = new feed::InvariantsBadge(context, &all, &head);
-        head.setInvariants(badge);
-        timeline::PaymentHeadText text;
-        text.reference = QStringLiteral("INV-2042");
-        text.amount = QStringLiteral("120.00");
-        text.currency = QStringLiteral("EUR");
-        text.parties = QStringLiteral("Mara Lindholm → Velo Atelier");
-        text.state = theme::PaymentState::Blocked;
-        text.age = QStringLiteral("1 min 35 s");
-        text.faults = 1;
-        head.setText(text);
+        head.addChip(badge);
         head.show();
         around.feed->inject(life.trace);
         QTRY_VERIFY_WITH_TIMEOUT(all.verdict().broken(), 10000);
+        head.setPayment(around.feed->view().find(all.verdict().brokenAt));
         const auto* state = head.findChild<widgets::StateChip*>();
         bool seen = false;
         for (int width = 480; width <= 1400; width += 20) {
@@ -185,20 +177,20 @@ class FeedInvariantsTest : public QObject {
             }
         };
         tests::Surroundings around;
+        auto payment = std::make_shared<view::Transaction>();
+        payment->payment = std::make_shared<events::Payment>(tests::story_payment("REFUND-1993-31G"));
         for (const auto name : checks::check_names()) {
             Fixed fixedResult(name);
             QWidget window;
-            window.resize(1400, 64);
-            timeline::PaymentHead head(&window);
+            window.resize(1400, 200);
+            timeline::PaymentHead head(around.context(), &window);
             auto* badge = new feed::InvariantsBadge(around.context(), &fixedResult, &head);
-            head.setInvariants(badge);
-            head.addRight(new QPushButton(QStringLiteral("Report")));
-            head.setText({QStringLiteral("REFUND-1993-31G"), QStringLiteral("12,000.00"), QStringLiteral("EUR"),
-                          QStringLiteral("Mara Lindholm → Velo Atelier"), theme::PaymentState::Blocked, QStringLiteral("1 min 41 s"), 2,
-                          QStringLiteral("120.00 = 119.40 shop + 0.60 fee"), QStringLiteral("7f3a..b6d0"), QStringLiteral("presumed abort")});
+            head.addChip(badge);
+            head.setPayment(payment);
             window.show();
             for (int width = 560; width <= 1400; width += 24) {  // the narrowest window leaves 584
                 head.resize(width, head.height());
+                QCoreApplication::processEvents();
                 const QByteArray at = QByteArray::fromStdString(std::string(name)) + " at " + QByteArray::number(width);
                 QVERIFY2(badge->isVisible() && head.rect().contains(badge->geometry()), at);
                 QVERIFY2(badge->width() >= badge->sizeHint().width(), at);

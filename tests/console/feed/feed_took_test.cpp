@@ -6,7 +6,7 @@
 #include "feed/text/wording.h"
 #include "shell/startup/parts.h"
 #include "support/test_main.h"
-#include "places/timeline/payment_head.h"
+#include "places/timeline/state_span.h"
 #include "places/timeline/timeline_pane.h"
 #include "view/timeline/timeline_model.h"
 #include "places/watch/flow_series.h"
@@ -50,7 +50,7 @@ class FeedTookTest : public QObject {
         const auto events = parts.feed.eventsOf(story->xid());
         const auto model = view::make_timeline(story->xid(), events);
         QCOMPARE(console::feed::ageText(model.age_ns), took);
-        QCOMPARE(console::timeline::headTextOf(*t, model, parts.feed.nowHlc()).age, tr("after %1").arg(took));
+        QCOMPARE(console::timeline::stateSpan(*t, parts.feed.nowHlc()), tr("after %1").arg(took));
 
         for (const auto& [filter, matches] : {std::pair{"took>=3s", true}, {"took<1s", false}, {"age>=3s", true}}) {
             const auto compiled = console::feed::compilePaymentFilter(QString::fromLatin1(filter), parts.context);

@@ -77,7 +77,8 @@ class SecuritiesTest : public QObject {
         m_console->context().navigator->openFiltered("desk", "ref:T-1");
         QTRY_COMPARE(m_console->text("caseReference"), QString("T-1"));
         QVERIFY(console::feed::partiesText(view.at(0)).startsWith("for 10 ACME"));
-        QVERIFY(console::desk::accountsLine(view, view.at(0), false).startsWith("IDA → BEN  ·  OUT → IN  ·"));
+        const auto legs = console::desk::moneyRows(view, view.at(0), *m_console->context().session);
+        QCOMPARE(std::ranges::count(legs, console::widgets::RowTint::None, &console::widgets::CellRow::tint), 4);  // cash and securities
         QVERIFY(m_console->context().commands->run("payment.commit") && tests::appears(*m_console, "wholeDialog"));
         QVERIFY(m_console->type("wholeReason", "T has decided") && m_console->press("wholeConfirm"));
         QTRY_VERIFY(balance("IDA") == 87'500 && balance("BEN") == 12'500 && balance("IN") == 10 && balance("OUT") == 20);

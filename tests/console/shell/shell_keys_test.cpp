@@ -364,15 +364,15 @@ class ShellKeysTest : public QObject {
         QVERIFY(!in_doubt_at_the_desk(console, "KEYS-10").empty());
         QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("act.2")));
         auto* page = console.find<console::widgets::SegmentedControl>(QStringLiteral("caseTab"));
-        for (const auto& [tab, table] : {std::pair{0, "evidenceTable"}, {2, "caseEventsTable"}}) {
+        for (const auto& [tab, control, table] : {std::tuple{1, "readAgain", "evidenceTable"}, {0, "historyEvents", "historyTable"}}) {
             page->setCurrentIndex(tab);
             page->setFocus(Qt::TabFocusReason);
-            for (const char* next : {"readAgain", table}) {
+            for (const char* next : {control, table}) {
                 press(Qt::Key_Tab);
                 QCOMPARE(focused(), QLatin1String(next));
             }
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab, Qt::ShiftModifier);
-            QCOMPARE(focused(), QStringLiteral("readAgain"));
+            QCOMPARE(focused(), QLatin1String(control));
         }
         // From pane to pane, and from line to line within each.
         page->setFocus(Qt::TabFocusReason);
@@ -455,7 +455,6 @@ class ShellKeysTest : public QObject {
             QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == to);
         }
         // The cycle continues whatever else is pressed in between.
-        page->setCurrentIndex(page->count() - 1);
         for (const char* next : {"caseTab", "historyTable", "queueTable", "act.2", "caseTab", "historyTable", "queueTable", "act.2"}) {
             console.keys(Qt::Key_F6, {});
             QCOMPARE(focused(), QLatin1String(next));

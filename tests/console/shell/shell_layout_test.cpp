@@ -114,9 +114,8 @@ class ShellLayoutTest : public QObject {
             QTRY_VERIFY_WITH_TIMEOUT(window->live(), 15000);
             QCOMPARE(window->places()->current(), QStringLiteral("watch"));
             QVERIFY(window->firstRun()->unfinished());
-            auto* notice = window->findChild<widgets::Notice*>(QStringLiteral("notice"));
-            QVERIFY(notice && notice->isVisible() && notice->text().contains(QStringLiteral("The tour is paused")));
-            notice->findChild<QAbstractButton*>()->click();
+            QVERIFY(window->firstRun()->reminder()->isVisible());
+            window->firstRun()->reminder()->findChild<QAbstractButton*>()->click();
             QCOMPARE(window->places()->current(), QStringLiteral("story"));
             QVERIFY(act(*window));
             QTRY_COMPARE_WITH_TIMEOUT(window->firstRun()->step(), 4, 15000);

@@ -86,7 +86,7 @@ class ShellNavigationTest : public QObject {
         const base::Xid opened = console.context().selection->xid();
         QTest::keyClick(table, Qt::Key_Return);
         const auto* places = console.window().places();
-        QCOMPARE(places->current(), QStringLiteral("timeline"));
+        QCOMPARE(places->current(), QLatin1String(place == QLatin1String("desk") ? "timeline" : "desk"));
 
         console.keys(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(places->current(), place);
@@ -94,7 +94,7 @@ class ShellNavigationTest : public QObject {
         QTRY_VERIFY(table->model()->rowCount() == 3 && table->currentIndex().row() == 1);
         QCoreApplication::processEvents();
         console.keys(Qt::Key_Right, Qt::AltModifier);
-        QCOMPARE(places->current(), QStringLiteral("timeline"));
+        QCOMPARE(places->current(), QLatin1String(place == QLatin1String("desk") ? "timeline" : "desk"));
         QCOMPARE(console.context().selection->xid(), opened);
     }
 
@@ -136,15 +136,15 @@ class ShellNavigationTest : public QObject {
         QVERIFY(!xid.empty());
         console.context().navigator->openPayment(QStringLiteral("desk"), xid);
         const auto focus = [] { return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString(); };
-        const auto next = QStringLiteral("act.4"), evidence = QStringLiteral("evidenceTable"), queue = QStringLiteral("queueTable");
+        const auto next = QStringLiteral("act.4"), history = QStringLiteral("historyTable"), queue = QStringLiteral("queueTable");
         for (const auto& clicked : {QStringLiteral("act.3"), QStringLiteral("copyCustomer")}) {
             QVERIFY(console.press(clicked));
-            for (const QString& pane : {QStringLiteral("caseTab"), evidence}) {
+            for (const QString& pane : {QStringLiteral("caseTab"), history}) {
                 console.keys(Qt::Key_F6, {});
                 QCOMPARE(focus(), pane);
             }
         }
-        QVERIFY(console.click(evidence, console.rows(evidence).value(1)));
+        QVERIFY(console.click(history, console.rows(history).value(1)));
         for (const QString& pane : {queue, next}) {
             console.keys(Qt::Key_F6, {});
             QCOMPARE(focus(), pane);

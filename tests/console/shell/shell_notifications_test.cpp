@@ -416,7 +416,7 @@ class ShellNotificationsTest : public QObject {
         QSignalSpy opened(rhein.context().navigator, &console::feed::Navigator::paymentRequested);
         QVERIFY(rhein.context().commands->run(QStringLiteral("news.open")));
         QCOMPARE(opened.size(), 1);
-        QCOMPARE(opened[0][0].toString(), QStringLiteral("timeline"));  // this view fetches the payment from the cluster
+        QCOMPARE(opened[0][0].toString(), QStringLiteral("desk"));  // this view fetches the payment from the cluster
         QCOMPARE(opened[0][1].value<base::Xid>(), gone(rhein));
     }
 

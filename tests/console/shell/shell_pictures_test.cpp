@@ -42,7 +42,7 @@ class ShellPicturesTest : public QObject {
     static QList<Part> partsOf(const QString& shown) {
         const QString place = shown.section(u' ', 0, 0);
         if (place == QLatin1String("watch")) return {{"causesPane", 0, 12}, {"timelineCanvas", 0, 16}, {"clusterMap", 0, 12}, {"paymentsTable", 12, 20}};
-        if (place == QLatin1String("desk")) return {{"queuesPane", 0, 12}, {"timelineCanvas", 0, 16}, {"evidenceTable", 4, 12}, {"advicePane", 0, 16}};
+        if (place == QLatin1String("desk")) return {{"queuesPane", 0, 12}, {"timelineCanvas", 0, 16}, {"historyTable", 3, 12}, {"advicePane", 0, 16}};
         if (place == QLatin1String("timeline")) return {{"paymentHead", 0, 10}, {"timelineCanvas", 0, 16}, {"timelineEvents", 30, 16}, {"factView", 0, 8}, {"hexView", 0, 8}};
         if (place == QLatin1String("log")) return {{"logTable", 15, 16}, {"factView", 0, 8}, {"recordTextView", 0, 8}};
         if (place == QLatin1String("money")) return {{"accountsTable", 8, 16}, {"sumsTable", 3, 10}, {"holdsTable", 0, 4}, {"accountHistoryTable", 0, 4}};

@@ -77,7 +77,7 @@ class ShellWindowTest : public QObject {
         console.context().selection->selectPayment({});
         auto* notice = console.window().findChild<console::widgets::Notice*>(QStringLiteral("notice"));
         QTest::mouseClick(notice->findChild<QAbstractButton*>(), Qt::LeftButton);
-        QTRY_COMPARE(console.window().places()->current(), QStringLiteral("timeline"));
+        QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QCOMPARE(console.context().selection->xid(), refused);
     }
 

@@ -29,6 +29,10 @@ class StoryTest : public QObject {
     static QString evidence(tests::ConsoleUnderTest& console) { return console.rows(QStringLiteral("evidenceTable")).join(u'\n'); }
     // The evidence as the Desk shows it: each of these nodes says that.
     static bool says(tests::ConsoleUnderTest& console, const QList<QPair<const char*, const char*>>& wanted) {
+        if (auto* tabs = console.find<QTabBar>(QStringLiteral("caseTab")); tabs && tabs->currentIndex() != 1) {
+            tabs->setCurrentIndex(1);
+            QCoreApplication::processEvents();
+        }
         return std::all_of(wanted.begin(), wanted.end(), [&](const auto& one) {
             return console.row(QStringLiteral("evidenceTable"), QLatin1String(one.first) + QStringLiteral(" |")).split(QStringLiteral(" | ")).value(2) == QLatin1String(one.second);
         });

@@ -10,8 +10,8 @@
 #include "client/api/type_calls.h"
 #include "console/support/barriers.h"
 #include "console/support/story_support.h"
-#include "places/desk/case_facts.h"
 #include "places/money/positions_page.h"
+#include "places/timeline/party_line.h"
 #include "places/timeline/timeline_canvas.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -98,7 +98,7 @@ class WorkingDayTest : public QObject {
     void a_type_of_ones_own_that_continues_another_is_a_button() {
         const std::string line = "goodwill after transfer: debit payee amount; credit payer amount";
         QVERIFY(client::load_types(m_console->client(), line, {"ana", "shops asked for it", "types-1"}).ok());
-        m_console->context().navigator->openPayment("timeline", paid("INV-1"));
+        m_console->context().navigator->openPayment("desk", paid("INV-1"));
         QVERIFY(opens("follow.goodwill", "followDialog"));
         QCOMPARE(m_console->find<QAbstractButton>("follow.goodwill")->text(), QString("Goodwill..."));
         QVERIFY(m_console->type("follow.amount", "5.00"));
@@ -107,7 +107,7 @@ class WorkingDayTest : public QObject {
     }
 
     void a_return_says_why() {
-        m_console->context().navigator->openPayment("timeline", paid("INV-1"));
+        m_console->context().navigator->openPayment("desk", paid("INV-1"));
         QVERIFY(opens("follow.return", "followDialog"));
         QCOMPARE(m_console->find<QAbstractButton>("follow.return")->text(), QString("Return payment..."));
         const QSignalSpy returned(m_console->find<QAbstractButton>("dialog.act"), &QAbstractButton::clicked);
@@ -140,7 +140,7 @@ class WorkingDayTest : public QObject {
         QTRY_VERIFY(!chain().isEmpty());
         const auto refused = m_console->client().submit(story_payment("INV-2", 900'000'000), std::nullopt, client::Wait::applied);
         QVERIFY(refused && refused->outcome == events::Outcome::abort);
-        m_console->context().navigator->openPayment("timeline", refused->xid);
+        m_console->context().navigator->openPayment("desk", refused->xid);
         QTRY_COMPARE(chain(), QString());
     }
 
@@ -170,13 +170,14 @@ class WorkingDayTest : public QObject {
         QVERIFY(ordered(Action::agent, "C"));
         const base::Xid xid = paid("INV-1");
         const view::View& view = m_console->feed().newest();
-        const QString line = console::desk::accountsLine(view, *view.find(xid), false);
-        QVERIFY2(line.startsWith("DE37 .. 1108 → LU28 .. 1200  ·"), qPrintable(line));
+        const console::timeline::PartyLine line = console::timeline::partyLineOf(view, *view.find(xid));
+        QCOMPARE(line.payer, QString("120.00 EUR debited at Hafenbank"));
+        QCOMPARE(line.payee, QString("119.40 EUR credited at Banque du Lac"));
     }
 
     void the_locks_of_a_payment_show_the_amount_once() {
         QVERIFY(ordered(Action::agent, "C"));
-        m_console->context().navigator->openPayment("timeline", paid("INV-1"));
+        m_console->context().navigator->openPayment("desk", paid("INV-1"));
         const auto locks = [&] {
             QStringList all;
             for (const auto& span : m_console->find<console::timeline::TimelineCanvas>({})->scene().spans)

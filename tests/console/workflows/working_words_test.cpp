@@ -124,7 +124,7 @@ class WorkingWordsTest : public QObject {
 
     void a_second_refund_begins_at_the_first() {
         const base::Xid captured = followed(paid("CARD-1", "card-authorise"), "card-capture", 8'000);
-        m_console->context().navigator->openPayment("timeline", followed(captured, "refund", 3'000));
+        m_console->context().navigator->openPayment("desk", followed(captured, "refund", 3'000));
         QTRY_VERIFY2(chain().endsWith("50.00 EUR refundable"), qPrintable(chain()));
         QCOMPARE(m_console->find<QAbstractButton>("follow.return")->text(), QString("Reverse this refund..."));
         QCOMPARE(m_console->find<QAbstractButton>("follow.refund")->text(), QString("Refund payment..."));

@@ -60,8 +60,9 @@ class XaEventsTest : public QObject {
                 const base::Xid xid = view.at(i).xid;
                 all.selection->selectPayment(xid);
                 emit all.feed->secondPassed();
-                const QString reference = console::feed::referenceText(view.at(i)).left(6);
-                QTRY_VERIFY(std::ranges::any_of(paintedTexts(desk), [&](const auto& one) { return one.text.contains(reference); }));
+                const QString reference = console::feed::referenceText(view.at(i));
+                QTRY_COMPARE(desk.findChild<QWidget*>("caseReference")->accessibleName(), reference);
+                QVERIFY(desk.findChild<QWidget*>("caseReference")->isVisible());
                 for (auto* place : places) place->grab();
                 QVERIFY(!console::feed::ticketText(all.context(), xid).isEmpty());
             }

@@ -5,10 +5,7 @@
 #include <QFocusFrame>
 #include <QHBoxLayout>
 #include <QMenu>
-#include <QPainter>
 #include <QPushButton>
-#include <QResizeEvent>
-#include <QScrollArea>
 #include <QScrollBar>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -29,13 +26,18 @@
 #include "places/desk/together.h"
 #include "places/desk/whole_dialog.h"
 #include "places/desk/words.h"
+#include "places/timeline/follow_ups.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/aim_guard.h"
 #include "ui/widgets/aimed.h"
+#include "ui/widgets/fitting_scroll.h"
+#include "ui/widgets/whole_text.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
@@ -71,11 +73,12 @@ QList<AdviceAction> inPlace(const QList<AdviceAction>& before, QList<AdviceActio
     return all;
 }
 
+bool closesCase(const AdviceAction& action) { return action.act == Act::ClosePaid || action.act == Act::CloseUnpaid; }
+
 // Closing the case does all that these actions do, so more than two of them are shown only on request.
 void foldBankActions(QList<AdviceAction>& actions, const QString& label) {
-    const auto closes = [](const AdviceAction& action) { return action.act == Act::ClosePaid || action.act == Act::CloseUnpaid; };
     const auto atOneBank = [](const AdviceAction& action) { return action.act == Act::Forget || action.act == Act::Compensate; };
-    if (std::ranges::none_of(actions, closes) || std::ranges::count_if(actions, atOneBank) <= 2) return;
+    if (std::ranges::none_of(actions, closesCase) || std::ranges::count_if(actions, atOneBank) <= 2) return;
     actions.removeIf(atOneBank);
     actions << AdviceAction{Act::ShowBanks, label, {}};
 }
@@ -85,92 +88,32 @@ bool leadsOn(Act act) {
     return act == Act::AskCoordinator || act == Act::Restart || act == Act::Deliver || act == Act::AbortAtCoordinator || act == Act::AskToRefuse;
 }
 
-// A block on panel fill: what to tell the customer.
-class PanelBox : public QWidget {
-  public:
-    using QWidget::QWidget;
+constexpr int section_margin = 14, outcome_section_height = 116;
 
-  protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter painter(this);
-        const auto& tokens = theme::tokensOf(this);
-        painter.fillRect(rect(), tokens.panel);
-        painter.fillRect(0, 0, width(), 1, tokens.border);
-        painter.fillRect(0, height() - 1, width(), 1, tokens.border);
-    }
-};
+QVBoxLayout* sectionLines(QWidget* section, int top, int bottom, int gap) { return theme::padded<QVBoxLayout>(section, {section_margin, top, section_margin, bottom}, gap); }
 
 }  // namespace
 
 AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
     setObjectName(QStringLiteral("advicePane"));
     setAccessibleName(tr("Advice"));
+    m_guard = new widgets::AimGuard(this, [this](const QString& why) { m_context.navigator->say(why, true); });
     auto* outer = theme::tight<QVBoxLayout>(this);
-    m_head = new widgets::PaneHead(tr("Advice"), this);
+    m_head = new widgets::PaneHead(tr("Next step"), this);
     outer->addWidget(m_head);
-    auto* scroll = m_scroll = new QScrollArea(this);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    theme::setBarOverMargin(scroll);  // what came of an order must not move the buttons
-    m_body = new QWidget(scroll);
-    scroll->setWidget(m_body);
-    scroll->viewport()->setAutoFillBackground(false);
-    m_body->setAutoFillBackground(false);
-    outer->addWidget(scroll, 1);
-    auto* body = theme::tight<QVBoxLayout>(m_body);
-    m_nothing = widgets::wrappedLabel("", TextRole::Body, Ink::Muted, m_body);
-    m_nothing->setMargin(14);
+    m_nothing = widgets::wrappedLabel("", TextRole::Body, Ink::Muted, this);
+    m_nothing->setMargin(section_margin);
     m_nothing->setAlignment(Qt::AlignTop);
-    body->addWidget(m_nothing, 1);
-    m_case = new QWidget(m_body);
-    body->addWidget(m_case, 1);
-
-    // Two halves: under each other at the right of the case, side by side below it.
-    m_halves = new QBoxLayout(QBoxLayout::TopToBottom, m_case);
-    m_halves->setContentsMargins(0, 0, 0, 0);
-    m_halves->setSpacing(0);
-    m_halves->addWidget(makeVerdict());
-    auto* second = new QWidget(m_case);
-    auto* column = theme::tight<QVBoxLayout>(second);
-    column->addWidget(makeCustomer());
-    auto* facts = new QWidget(second);
-    auto* factLines = new QVBoxLayout(facts);
-    factLines->setContentsMargins(16, 14, 16, 8);
-    factLines->setSpacing(8);
-    m_why = widgets::wrappedLabel("adviceWhy", TextRole::Small, Ink::Muted, facts);
-    m_why->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-    m_why->setFocusPolicy(Qt::TabFocus);
-    m_why->setAccessibleName(tr("Explanation of the verdict"));
-    connect(m_why, &QLabel::linkActivated, this, [this] {
-        m_explained = !m_explained;
-        refresh();
-    });
-    m_rule = new widgets::Rule(Qt::Horizontal, true, facts);
-    m_next = new FactsList(tr("NEXT"), facts);
-    m_next->setObjectName(QStringLiteral("adviceNext"));
-    factLines->addWidget(m_why);
-    factLines->addSpacing(4);
-    factLines->addWidget(m_rule);
-    factLines->addSpacing(2);
-    factLines->addWidget(m_next);
-    column->addWidget(facts);
+    outer->addWidget(m_nothing, 1);
+    m_case = new QWidget(this);
+    outer->addWidget(m_case, 1);
+    auto* column = theme::tight<QVBoxLayout>(m_case);
+    addNextStep(column);
     column->addStretch(1);
-    m_rollBack = widgets::linkButton(tr("Roll back at all banks..."), second);
-    m_rollBack->setObjectName(QStringLiteral("rollBackLink"));
-    m_commit = widgets::linkButton(tr("Commit at all banks..."), second);
-    m_commit->setObjectName(QStringLiteral("commitLink"));
-    m_force = widgets::linkButton(tr("Force one branch..."), second);
-    m_force->setObjectName(QStringLiteral("forceLink"));
-    m_forceWhy = widgets::wrappedLabel("forceWhyNot", TextRole::Small, Ink::Muted, second);
-    auto* foot = new QVBoxLayout;
-    foot->setContentsMargins(16, 8, 16, 14);
-    foot->setSpacing(2);
-    for (QPushButton* link : {m_rollBack, m_commit, m_force}) foot->addWidget(link, 0, Qt::AlignLeft);
-    foot->addWidget(m_forceWhy);
-    column->addLayout(foot);
-    m_halves->addWidget(second, 1);
+    column->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
+    addCustomer(column);
+    column->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
+    addOutcome(column);
     connect(m_force, &QPushButton::clicked, this, &AdvicePane::chooseForce);
     connect(m_rollBack, &QPushButton::clicked, this, [this] { openWhole(events::Outcome::abort); });
     connect(m_commit, &QPushButton::clicked, this, [this] { openWhole(events::Outcome::commit); });
@@ -187,18 +130,16 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     refresh();
 }
 
-QWidget* AdvicePane::makeVerdict() {
+void AdvicePane::addNextStep(QVBoxLayout* column) {
     auto* top = new QWidget(m_case);
-    auto* lines = new QVBoxLayout(top);
-    lines->setContentsMargins(14, 16, 14, 16);
-    lines->setSpacing(10);
+    auto* lines = sectionLines(top, 12, 4, 6);
     m_request = new RequestBox(m_context, top);
     connect(m_request, &RequestBox::answered, this, &AdvicePane::answerRequest);
     lines->addWidget(m_request);
     auto* titleLine = new QHBoxLayout;
     titleLine->setSpacing(8);
-    m_glyph = new widgets::GlyphLabel(theme::Glyph::Undetermined, 20, top);
-    m_title = widgets::wrappedLabel("adviceTitle", TextRole::Title, Ink::Text, top);
+    m_glyph = new widgets::GlyphLabel(theme::Glyph::Undetermined, 16, top);
+    m_title = widgets::wrappedLabel("adviceTitle", TextRole::Name, Ink::Text, top);
     titleLine->addWidget(m_glyph, 0, Qt::AlignVCenter);
     titleLine->addWidget(m_title, 1);
     lines->addLayout(titleLine);
@@ -208,7 +149,24 @@ QWidget* AdvicePane::makeVerdict() {
     lines->addWidget(m_reason);
     m_settles = widgets::wrappedLabel("", TextRole::Body, Ink::Text, top);
     lines->addWidget(m_settles);
-    m_resultBox = new FramedBox(top);
+    m_why = widgets::wrappedLabel("adviceWhy", TextRole::Small, Ink::Muted, top);
+    m_why->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    m_why->setFocusPolicy(Qt::TabFocus);
+    m_why->setAccessibleName(tr("Explanation of the verdict"));
+    connect(m_why, &QLabel::linkActivated, this, [this] {
+        m_explained = !m_explained;
+        refresh();
+    });
+    lines->addWidget(m_why);
+    m_next = new FactsList(tr("AUTOMATIC"), top);
+    m_next->setObjectName(QStringLiteral("adviceNext"));
+    lines->addWidget(m_next);
+    lines->addStretch(1);
+    m_scroll = new widgets::FittingScroll(top, 56, QWIDGETSIZE_MAX, m_case);
+    column->addWidget(m_scroll);
+
+    auto* below = new QWidget(m_case);
+    m_resultBox = new FramedBox(below);
     auto* note = new QHBoxLayout(m_resultBox);
     note->setContentsMargins(8, 8, 8, 8);
     note->setSpacing(8);
@@ -220,39 +178,37 @@ QWidget* AdvicePane::makeVerdict() {
     note->addWidget(m_resultGlyph, 0, Qt::AlignTop);
     note->addWidget(m_result, 1);
     m_resultBox->hide();
-    m_actions = new QVBoxLayout;
-    m_actions->setSpacing(8);
-    m_actions->setContentsMargins(0, 2, 0, 0);
-    lines->addLayout(m_actions);
-    m_paymentActions = new PaymentActions(m_context, top);
-    lines->addWidget(m_paymentActions);
-    lines->addWidget(m_resultBox);  // below what was pressed: buttons do not move away from under the hand
-    m_off = widgets::wrappedLabel("adviceOff", TextRole::Small, Ink::Muted, top);
-    lines->addWidget(m_off);
-    lines->addStretch(1);
-    return top;
+    m_steps = new QWidget(m_case);
+    m_steps->setObjectName(QStringLiteral("adviceSteps"));
+    auto* steps = sectionLines(m_steps, 4, 6, 6);
+    m_actions = theme::tight<QVBoxLayout>(nullptr, 6);
+    steps->addLayout(m_actions);
+    m_paymentActions = new PaymentActions(m_context, m_steps);
+    steps->addWidget(m_paymentActions);
+    column->addWidget(new widgets::FittingScroll(m_steps, 112, QWIDGETSIZE_MAX, m_case));
+    auto* results = sectionLines(below, 0, 4, 6);
+    results->addWidget(m_resultBox);  // below what was pressed: buttons do not move away from under the hand
+    m_off = widgets::wrappedLabel("adviceOff", TextRole::Small, Ink::Muted, below);
+    results->addWidget(m_off);
+    column->addWidget(new widgets::FittingScroll(below, 56, QWIDGETSIZE_MAX, m_case));
 }
 
-QWidget* AdvicePane::makeCustomer() {
-    auto* box = new PanelBox(m_case);
-    auto* lines = new QVBoxLayout(box);
-    lines->setContentsMargins(14, 12, 14, 14);
-    lines->setSpacing(8);
-    auto* head = new QHBoxLayout;
-    m_customerHead = new TextLabel(tr("CUSTOMER MESSAGE"), TextRole::Caps, Ink::Muted, box);
+void AdvicePane::addCustomer(QVBoxLayout* column) {
+    m_customerHead = new widgets::PaneHead({}, m_case);
     m_customerHead->setObjectName(QStringLiteral("customerHead"));
-    head->addWidget(m_customerHead);
-    head->addStretch();
-    auto* copy = widgets::secondaryButton(tr("Copy"), box, true);
-    copy->setObjectName(QStringLiteral("copyCustomer"));
-    copy->setAccessibleName(tr("Copy the customer message"));
-    m_copyCustomer = copy;
-    head->addWidget(copy);
-    lines->addLayout(head);
-    m_customer = widgets::wrappedLabel("customerWords", TextRole::Body, Ink::Text, box);
+    m_copyCustomer = widgets::secondaryButton(tr("Copy"), m_case, true);
+    m_copyCustomer->setObjectName(QStringLiteral("copyCustomer"));
+    m_copyCustomer->setAccessibleName(tr("Copy the customer message"));
+    m_customerHead->addRight(m_copyCustomer);
+    column->addWidget(m_customerHead);
+    auto* box = new QWidget(m_case);
+    auto* lines = sectionLines(box, 10, 10, 8);
+    m_customer = new widgets::WholeText(TextRole::Body, Ink::Text, box);
+    m_customer->setObjectName(QStringLiteral("customerWords"));
     lines->addWidget(m_customer);
     m_informed = new InformedBox(m_context, box);
     lines->addWidget(m_informed);
+    column->addWidget(new widgets::FittingScroll(box, 104, 240, m_case));
     m_beside = widgets::wrappedLabel("alsoOpen", TextRole::Small, Ink::Muted, box);
     m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_beside->setAccessibleName(tr("This customer's other open payments"));
@@ -261,23 +217,59 @@ QWidget* AdvicePane::makeCustomer() {
         if (const auto xid = base::Xid::parse(target.toStdString()); xid.ok()) m_context.selection->selectPayment(*xid);
         else m_context.navigator->openFiltered(QStringLiteral("desk"), target);
     });
-    connect(copy, &QPushButton::clicked, this, [this] {
-        widgets::copyText(m_customer->property("plain").toString());
-        m_context.navigator->say(tr("Copied."));
-    });
-    return box;
+    connect(m_copyCustomer, &QPushButton::clicked, this, &AdvicePane::copyMessage);
+}
+
+// The last section forces an open payment, closes a forced one, and has the follow-ups of a paid one.
+void AdvicePane::addOutcome(QVBoxLayout* column) {
+    m_outcomeHead = new widgets::PaneHead({}, m_case);
+    column->addWidget(m_outcomeHead);
+    auto* box = new QWidget(m_case);
+    box->setObjectName(QStringLiteral("adviceOutcome"));
+    m_outcome = sectionLines(box, 8, 10, 6);
+    m_forceWhy = widgets::wrappedLabel("forceWhyNot", TextRole::Small, Ink::Muted, box);
+    m_outcome->addWidget(m_forceWhy);
+    m_outcome->addStretch(1);
+    m_rollBack = widgets::secondaryButton(tr("Roll back..."), box);
+    m_rollBack->setObjectName(QStringLiteral("rollBackLink"));
+    m_rollBack->setAccessibleName(tr("Roll back at all banks..."));
+    m_commit = widgets::secondaryButton(tr("Commit..."), box);
+    m_commit->setObjectName(QStringLiteral("commitLink"));
+    m_commit->setAccessibleName(tr("Commit at all banks..."));
+    m_force = widgets::secondaryButton(tr("At one bank only..."), box, true);
+    m_force->setObjectName(QStringLiteral("forceLink"));
+    auto* both = theme::tight<QHBoxLayout>(nullptr, 6);
+    both->addWidget(m_rollBack);
+    both->addWidget(m_commit);
+    m_outcome->addLayout(both);
+    m_outcome->addWidget(m_force);
+    m_closing = theme::tight<QVBoxLayout>(nullptr, 6);
+    m_outcome->addLayout(m_closing);
+    m_outcome->addWidget(m_paymentActions->marks());
+    auto* room = theme::tight<QHBoxLayout>();
+    room->addStrut(outcome_section_height);
+    room->addWidget(box);
+    column->addLayout(room);
+}
+
+void AdvicePane::addFollowUps(timeline::FollowUps* followUps) {
+    m_outcome->insertWidget(m_outcome->count() - 1, followUps->buttons());
+    connect(followUps, &timeline::FollowUps::buttonsChanging, m_guard, &widgets::AimGuard::beforeChange);
+}
+
+// If nothing is copied, it says so, or the previous customer's message could be sent to this one.
+void AdvicePane::copyMessage() {
+    refresh();
+    if (m_case->isHidden()) return m_context.navigator->say(tr("Nothing copied: this payment has not been loaded yet."), true);
+    if (!m_copyCustomer->isEnabled()) return m_context.navigator->say(tr("Nothing copied: the message may no longer be true."), true);
+    widgets::copyText(m_customer->property("plain").toString());
+    m_context.navigator->say(tr("Copied."));
 }
 
 void AdvicePane::focusInEvent(QFocusEvent* event) {
     if (!m_step) return Surface::focusInEvent(event);
     setFocusPolicy(Qt::NoFocus);
     m_step->setFocus(event->reason());
-}
-
-void AdvicePane::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    m_halves->setDirection(event->size().width() >= 480 ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_halves->setStretch(0, event->size().width() >= 480 ? 1 : 0);
 }
 
 QString AdvicePane::whyOff() const {
@@ -289,6 +281,7 @@ QString AdvicePane::whyOff() const {
 }
 
 void AdvicePane::refresh() {
+    m_guard->beforeChange();
     m_xid = m_context.selection->xid();
     const auto& view = m_context.feed->view();
     const bool reading = m_context.feed->partly();  // half of what happened proves nothing
@@ -297,7 +290,7 @@ void AdvicePane::refresh() {
                                                                  "suggested customer message."));
     m_nothing->setVisible(!transaction);
     m_case->setVisible(transaction != nullptr);
-    m_head->setRemark(transaction ? feed::referenceText(*transaction) : QString());  // whoever looks at the queue reads here whom it is about
+    setAccessibleDescription(transaction ? feed::referenceText(*transaction) : QString());
     if (!transaction) {
         m_head->setRight({});
         return;
@@ -308,7 +301,7 @@ void AdvicePane::refresh() {
     const QString off = untouchable.isEmpty() ? m_context.session->whyNot(&view::Person::resolve) : untouchable;
     // What could have been said then is not what holds now: it is not told and not copied.
     const bool past = !m_context.feed->actable() || (m_context.feed->behind() && !m_context.feed->hosts().empty());
-    m_customerHead->setText(past ? tr("MESSAGE AT THE TIME") : tr("CUSTOMER MESSAGE"));
+    m_customerHead->setTitle(past ? tr("Message at the time") : tr("Tell the customer"));
     m_copyCustomer->setEnabled(!past);
     m_copyCustomer->setToolTip(past ? off : QString());
     m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : tr("updated %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
@@ -340,7 +333,7 @@ void AdvicePane::refresh() {
     const QString muted = theme::tokensOf(this).muted.name();
     mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Needed to resolve:</span> %2"), muted, words.settles));
     m_customer->setProperty("plain", words.customer);
-    mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>%1</span>"), tr("\"%1\"").arg(words.customer)));
+    if (const QString quoted = tr("\"%1\"").arg(words.customer); m_customer->accessibleName() != quoted) m_customer->setText(quoted);
     m_informed->show(*transaction);
     m_paymentActions->refresh();
     mark(m_beside, alsoOpen(view, *transaction, m_context.feed->nowHlc(), theme::tokensOf(this).text));
@@ -354,9 +347,10 @@ void AdvicePane::refresh() {
 }
 
 void AdvicePane::showForcing(const view::Transaction& transaction, commit::Verdict verdict, const QString& off) {
+    const bool forces = transaction.open() && !transaction.stored;
     const auto offer = [&](QPushButton* link, const QString& whyNot, const QString& help) {
-        const bool can = off.isEmpty() && transaction.open() && whyNot.isEmpty();
-        link->setVisible(transaction.open());
+        const bool can = off.isEmpty() && forces && whyNot.isEmpty();
+        link->setVisible(forces);
         // Else it would hand the focus on to what comes next, and the pane scroll there.
         if (!can && window()->focusWidget() == link) restingPlace()->setFocus(Qt::OtherFocusReason);
         link->setEnabled(can);
@@ -364,25 +358,28 @@ void AdvicePane::showForcing(const view::Transaction& transaction, commit::Verdi
     };
     offer(m_rollBack, whyNotWhole(transaction, events::Outcome::abort), tr("Roll back every branch, without forcing if there is a safe way"));
     offer(m_commit, whyNotWhole(transaction, events::Outcome::commit), tr("Commit every branch, without forcing if there is a safe way"));
-    const QString whyNot = transaction.open() ? whyNotForce(transaction, verdict) : QString();
+    const QString whyNot = forces ? whyNotForce(transaction, verdict) : QString();
     offer(m_force, whyNot, tr("Commit or roll back one branch without the coordinator's decision"));
-    const QString readable = off.isEmpty() ? whyNot : QString();  // without a mouse
-    if (m_forceWhy->text() != readable) m_forceWhy->setText(readable);
-    m_forceWhy->setVisible(!readable.isEmpty());
+    const bool closes = m_closing->count() > 0;
+    m_outcomeHead->setTitle(forces ? tr("Force the outcome") : closes || transaction.forced_open() ? tr("Close the case") : tr("Follow up"));
+    const QString words = forces ? (whyNot.isEmpty() ? tr("Only if %1 cannot return. A wrong guess must be corrected later.").arg(qs(transaction.xid.coordinator.name())) : feed::ended(whyNot))
+                          : closes                   ? tr("Closing brings every bank to the same result.")
+                          : transaction.forced_open() ? tr("It cannot be closed yet. See the next step.")
+                          : view::is_paid(transaction) ? tr("A refund or a return is a new payment.") : tr("There is nothing to force or refund.");
+    if (m_forceWhy->text() != words) m_forceWhy->setText(words);
+    m_forceWhy->setVisible(!words.isEmpty());
 }
 
 void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWords& words) {
     const auto& view = m_context.feed->view();
     const std::int64_t now = m_context.feed->nowHlc();
     const bool past = !m_context.feed->actable();
-    Markup why = tr("Wait times, retries and traces are not evidence.");
-    why.add(Markup::link(QStringLiteral("why"), m_explained ? tr("Less") : tr("Why"), theme::tokensOf(this).text));
+    Markup why = Markup::link(QStringLiteral("why"), m_explained ? tr("Less") : tr("Why?"), theme::tokensOf(this).text);
     if (m_explained) why += u'\n' + words.rule;
     m_why->setMarkup(why);
-    m_why->setVisible(!transaction.stored);
+    m_why->setVisible(!transaction.stored && (transaction.open() || transaction.forced_open()));
     const auto next = past ? QList<QPair<QString, QString>>{} : nextSteps(view, transaction, now, *m_context.session);  // what came next is on record
-    m_rule->setVisible(!next.isEmpty());
-    m_next->setVisible(!next.isEmpty());
+    m_next->setVisible(m_explained && !next.isEmpty());
     m_next->setFacts(next);
 }
 
@@ -420,21 +417,20 @@ void AdvicePane::showResult(theme::Glyph glyph, const QString& text, const QStri
     m_result->setMarkup(words);
     if (const auto t = m_context.feed->view().find(m_xid)) m_resultAt = standingOf(*t);  // it holds until the payment moves on
     m_resultBox->show();
-    if (!std::exchange(m_fromTop, false)) return;
-    m_body->layout()->activate();
-    m_scroll->verticalScrollBar()->setValue(0);
-    m_scroll->ensureWidgetVisible(m_resultBox, 0, 8);  // in a low window that matters more than what is above it
 }
 
 // At a button of the payment that is shown still.
 bool AdvicePane::isAimed() const {
-    return !m_shownActions.isEmpty() && m_shownActions.first() == qs(m_xid.text()) && widgets::isAimedAt(m_actions->parentWidget());
+    return !m_shownActions.isEmpty() && m_shownActions.first() == qs(m_xid.text()) && (widgets::isAimedAt(m_steps) || m_scroll->underMouse());
 }
 
 void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     // After a step by key nothing is under a pointer: no button has to keep its place.
-    const bool keeps = isAimed() && (!m_order || m_actions->parentWidget()->underMouse());
-    const QList<AdviceAction> actions = keeps ? inPlace(m_placed, words.actions) : words.actions;
+    const bool keeps = isAimed() && (!m_order || m_steps->underMouse());
+    QList<AdviceAction> steps, closings;
+    for (const auto& action : words.actions) (closesCase(action) ? closings : steps) << action;
+    if (keeps) steps = inPlace(m_placed, steps);
+    const QList<AdviceAction> actions = closings + steps;
     QStringList labels{qs(m_xid.text())};  // a button acts for the payment it was made for
     for (const auto& action : actions) labels << QString::number(int(action.act)) + action.label + action.whyNot;
     const bool asked = m_request->nextStep() != nullptr;  // then the focus begins there: who opened the request came for it
@@ -443,16 +439,17 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     if (labels == m_shownActions) return;  // a button under the hand is not replaced
     const bool same = !m_shownActions.isEmpty() && m_shownActions.first() == labels.first();
     m_shownActions = labels;
-    m_placed = actions;
+    m_placed = steps;
     const auto nameOf = [](const QPushButton* button) { return button->objectName() + button->property("node").toString(); };
     QString focused;
     const QWidget* focus = window()->focusWidget();  // Unlike hasFocus(), this also holds while a dialog is active.
     for (auto* button : findChildren<QPushButton*>())
-        if (button == focus && m_actions->indexOf(button) >= 0) focused = nameOf(button);
+        if (button == focus && (m_actions->indexOf(button) >= 0 || m_closing->indexOf(button) >= 0)) focused = nameOf(button);
     const bool awaited = std::exchange(m_awaits, false) && same && m_result == focus;
     const auto* focusFrame = window()->findChild<QFocusFrame*>();
     const bool focusFrameShown = focusFrame && focusFrame->isVisible() && focusFrame->widget() == QApplication::focusWidget();
     clear(m_actions);
+    clear(m_closing);
     bool first = !asked || m_request->hasSaferStep();
     QPushButton *begin = nullptr, *again = nullptr, *next = nullptr;
     for (const auto& action : actions) {
@@ -466,7 +463,7 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
         button->setToolTip(action.whyNot);
         if (action.act == Act::TellMe && m_watching) button->setText(tr("You will be notified"));
         connect(button, &QPushButton::clicked, this, [this, action] { act(action); });
-        m_actions->addWidget(button);
+        (closesCase(action) ? m_closing : m_actions)->addWidget(button);
         button->show();  // the layout would do so later, and what is hidden takes no focus
         if (!action.whyNot.isEmpty()) {  // no key reaches a tool tip
             auto* whyNot = widgets::wrappedLabel("", TextRole::Small, Ink::Muted, this);
@@ -583,6 +580,7 @@ void AdvicePane::sayOf(const base::Xid& xid, const QString& text, bool problem) 
 void AdvicePane::follow(client::Action action, std::optional<base::NodeId> branch) {
     m_order = Order{action, branch, true, {}};
     m_order->since.start();
+    m_scroll->verticalScrollBar()->setValue(0);
     refresh();
 }
 
@@ -715,7 +713,6 @@ void AdvicePane::chooseForce() {
         }
         menu.addSeparator();
     }
-    m_scroll->ensureWidgetVisible(m_force);  // a command can open the menu while the link is scrolled out of view
     menu.exec(m_force->mapToGlobal(QPoint(0, 0)));
 }
 
@@ -724,7 +721,6 @@ void AdvicePane::openForce(const base::Xid& xid, const Force& force) {
     auto* dialog = new ForceDialog(m_context, xid, force, this);
     connect(dialog, &ForceDialog::carriedOut, this, [this, xid, force] {
         if (xid != m_xid) return;
-        m_fromTop = true;  // the link to force one stands at the foot
         follow(force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback, force.branch);
     });
     dialog->open();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The right of the Desk: the verdict on the selected payment, what to tell the customer, and the actions that
-// fit, the safe ones first. Forcing is left to small links at the bottom. Bound to the xid it shows, never to a row.
+// The right column of the payment page, in three sections: the next step, the message for the customer, and forcing or closing. Long texts
+// scroll, so that the buttons stay in view. Each action is bound to the payment for which its button was made.
 #pragma once
 #include <QElapsedTimer>
 #include <QPointer>
@@ -11,11 +11,17 @@
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
 
-class QBoxLayout;
 class QPushButton;
 class QScrollArea;
 class QVBoxLayout;
 
+namespace indoubt::console::timeline {
+class FollowUps;
+}
+namespace indoubt::console::widgets {
+class AimGuard;
+class WholeText;
+}
 namespace indoubt::console::desk {
 
 class FactsList;
@@ -29,6 +35,8 @@ class AdvicePane : public widgets::Surface {
     AdvicePane(const feed::Context& context, QWidget* parent);
     void refresh();                              // from the view, for the selected payment
     void setWatching(bool watching);             // somebody waits to be told
+    void addFollowUps(timeline::FollowUps* followUps);  // shows their buttons
+    void copyMessage();
     QWidget* nextStep() const { return m_step; } // the focus of the pane goes there; null: there is none
 
   signals:
@@ -36,7 +44,6 @@ class AdvicePane : public widgets::Surface {
     void forceChosen(const indoubt::console::desk::Force& force);  // a preview, nothing is sent
 
   protected:
-    void resizeEvent(QResizeEvent*) override;
     void focusInEvent(QFocusEvent*) override;
 
   private:
@@ -46,8 +53,9 @@ class AdvicePane : public widgets::Surface {
         bool answered;
         QElapsedTimer since;
     };
-    QWidget* makeVerdict();
-    QWidget* makeCustomer();
+    void addNextStep(QVBoxLayout* column);
+    void addCustomer(QVBoxLayout* column);
+    void addOutcome(QVBoxLayout* column);
     QString whyOff() const;   // why nothing can be acted on; empty: it can
     void act(const AdviceAction& action);
     // For the payment it was meant for, whichever is shown by now: what came of it is said here, or else at the window's foot.
@@ -81,18 +89,18 @@ class AdvicePane : public widgets::Surface {
     std::optional<Order> m_order;  // sent or carried out; its outcome is still being checked
     QList<AdviceAction> m_placed;  // as the buttons stand
     QStringList m_shownActions;
-    widgets::PaneHead* m_head;
+    widgets::PaneHead *m_head, *m_customerHead, *m_outcomeHead;
+    widgets::AimGuard* m_guard;
+    widgets::WholeText* m_customer;
     QScrollArea* m_scroll;
-    QWidget* m_body;
     widgets::GlyphLabel *m_glyph, *m_resultGlyph;
-    widgets::TextLabel *m_title, *m_reason, *m_settles, *m_customer, *m_customerHead, *m_nothing, *m_result, *m_off, *m_why, *m_beside, *m_forceWhy;
-    QVBoxLayout* m_actions;
+    widgets::TextLabel *m_title, *m_reason, *m_settles, *m_nothing, *m_result, *m_off, *m_why, *m_beside, *m_forceWhy;
+    QVBoxLayout *m_actions, *m_closing, *m_outcome;
     RequestBox* m_request;
     InformedBox* m_informed;
-    QBoxLayout* m_halves;
     FactsList* m_next;
     PaymentActions* m_paymentActions;
-    QWidget *m_case, *m_rule, *m_resultBox;
+    QWidget *m_case, *m_steps, *m_resultBox;
     struct Standing {  // what a result speaks of: it is old once that has changed
         view::PaymentState state = view::PaymentState::active;
         events::Outcome decision = events::Outcome::none;
@@ -107,7 +115,6 @@ class AdvicePane : public widgets::Surface {
     bool m_resultStays = false;  // somebody else was first: that says why the payment has moved on
     QPushButton *m_force, *m_rollBack, *m_commit, *m_copyCustomer;
     bool m_watching = false, m_explained = false, m_showsBanks = false;
-    bool m_fromTop = false;  // what comes of the order is read from the top on
     bool m_awaits = false;  // the next step: the focus waits for it at what came of the one before
     QPointer<QWidget> m_step;
 };

@@ -3,18 +3,15 @@
 
 #include <QStringList>
 #include <algorithm>
-#include <set>
-#include <tuple>
 
 #include "base/text.h"
 #include "feed/text/wording.h"
 #include "places/desk/case_cells.h"
 #include "places/desk/words.h"
-#include "events/notes.h"
 #include "events/references.h"
-#include "feed/text/reasons.h"
 #include "feed/text/localized.h"
 #include "places/timeline/follow_dialog.h"
+#include "places/timeline/party_line.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/forced_outcomes.h"
@@ -146,12 +143,12 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
     return row;
 }
 
-// Neither booked nor to be booked any more: the payment was aborted, or this branch refused it or was forced to roll it back.
-bool passedOver(const view::Transaction& t, const events::Leg& leg) {
-    const auto* branch = t.branch(leg.node);
-    if (branch && view::posted(*branch)) return false;
-    const bool over = branch && (branch->vote == events::Vote::no || branch->phase == BranchPhase::aborted || branch->phase == BranchPhase::forgotten);
-    return over || !view::may_have_paid(t);
+// In the order of the timeline's lanes.
+std::vector<const view::Branch*> branchesByName(const view::Transaction& t) {
+    std::vector<const view::Branch*> branches;
+    for (const auto& branch : t.branches) branches.push_back(&branch);
+    std::ranges::sort(branches, {}, [](const view::Branch* branch) { return branch->node.name(); });
+    return branches;
 }
 
 }  // namespace
@@ -162,15 +159,16 @@ QList<CellRow> evidenceRows(const view::View& view, const view::Transaction& t, 
     for (const auto& reading : readings)
         if (reading.coordinator) rows << managerRow(view, t, reading, session);
     const auto against = advice::forced_against(view, t).branches;
-    for (const auto& branch : t.branches) {
+    for (const view::Branch* one : branchesByName(t)) {
+        const view::Branch& branch = *one;
         rows << branchRow(view, t, branch, std::find(against.begin(), against.end(), branch.node) != against.end(), session);
         // Forgotten damage was not put right: somebody answers for it with their name.
         const bool signed_off = branch.damage && branch.phase == BranchPhase::forgotten && branch.closed_by;
         if (signed_off) rows.last().cells[4].text = tr("signed off by %1: %2").arg(qs(branch.closed_by->actor), feed::localized(branch.closed_by->reason));
     }
-    if (past)
-        for (std::size_t i = 0; i < readings.size(); ++i)
-            if (readings[i].reached) rows[static_cast<int>(i)].cells.last().text = feed::timeText(nowHlc, session.zone(), feed::Precision::Seconds);
+    for (const auto& reading : readings)
+        for (CellRow& row : rows)
+            if (past && reading.reached && row.cells.first().plate == qs(reading.node.name())) row.cells.last().text = feed::timeText(nowHlc, session.zone(), feed::Precision::Seconds);
     return rows;
 }
 
@@ -180,7 +178,7 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
     events::Sums sums;
     bool moves = false;
     for (const auto& leg : t.payment->legs) {
-        const bool passed = passedOver(t, leg);
+        const bool passed = timeline::passedOver(t, leg);
         const auto account = view.account(leg.node, leg.name());
         CellRow row;
         Cell name = text(account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, session));
@@ -221,51 +219,6 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     return rows;
 }
 
-QList<CellRow> eventRows(const std::vector<events::Event>& events, const feed::Session& session) {
-    QList<CellRow> rows;
-    int number = 0;
-    for (const auto& event : events) {
-        rows << CellRow{{text(QString::number(++number), Tone::Muted), plate(event.node), text(feed::timeText(event.hlc, session.zone()), Tone::MonoMuted), text(feed::localized(events::title(event))), text(event.lsn ? tr("record %1").arg(event.lsn) : QString(), Tone::Muted)}};
-    }
-    return rows;
-}
-
-// Each order once. That it was given is told while the cluster runs; of the time before it was last started only its record is known.
-QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed::Session& session, const view::ForceRequest* request) {
-    const auto nameOf = [](const events::Event& event, const events::OperatorNote& order) {
-        return std::tuple(event.node, order.idempotency_key, order.actor, order.action, order.reason, order.ticket);
-    };
-    std::set<decltype(nameOf({}, {}))> given;
-    for (const auto& event : events)
-        if (event.kind == events::EventKind::order && event.note() && event.note()->order) given.insert(nameOf(event, events::as_given(*event.note()->order)));
-    QList<CellRow> rows;
-    bool invalidated = request && request->end == view::ForceRequest::End::none && !request->changed.empty();
-    const auto addExpiry = [&] {
-        rows << CellRow{{text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
-                     text(tr("request expired")), text(feed::localized(request->changed), Tone::Muted)}};
-        invalidated = false;
-    };
-    for (const auto& event : events) {
-        const auto* note = event.note();
-        const auto* record = event.kind == events::EventKind::append ? event.record() : nullptr;
-        const bool informed = note && (event.kind == events::EventKind::order || event.kind == events::EventKind::refuse), written = record && record->kind == events::RecordKind::order;
-        const auto order = events::as_given(informed ? note->order : written ? record->order : nullptr);
-        if (!order || (written && given.contains(nameOf(event, *order)))) continue;
-        const bool expiry = order->facts.kind == events::NoteKind::expiry;
-        const bool unanswered = request && request->end == view::ForceRequest::End::none;
-        if (unanswered && expiry && order->facts.expiry.asked_hlc == request->asked_hlc) continue;  // addExpiry() says it
-        const bool refused = event.kind == events::EventKind::refuse;
-        if (invalidated && event.hlc > request->changed_hlc) addExpiry();
-        CellRow row;
-        row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->facts, order->actor), Tone::Reference), plate(event.node),
-                     text(refused ? tr("rejected") : feed::localized(order->action)), text((refused ? sentenceOf(note->text) + u' ' : QString()) + feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
-                          (order->look_again_ns > 0 ? QStringLiteral(" · ") + tr("Reminder: %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
-        rows << row;
-    }
-    if (invalidated) addExpiry();
-    return rows;
-}
-
 QList<CellRow> waitingRows(const view::View& view, const view::Transaction& t, std::int64_t nowHlc) {
     QList<CellRow> rows;
     for (const auto& xid : view.waiting_behind(t.xid)) {
@@ -292,24 +245,6 @@ WaitingHead waitingHead(const view::View& view, const view::Transaction& t, cons
                 tr("locked since %1").arg(feed::timeText(lock.since_hlc, session.zone()))};
     }
     return {feed::counted(count, tr("1 payment is waiting"), tr("%1 payments are waiting")), {}};
-}
-
-QString accountsLine(const view::View& view, const view::Transaction& t, bool banks) {
-    QStringList parts;
-    if (t.payment) {
-        std::map<base::Currency, QStringList> between;
-        for (const auto& leg : t.payment->legs) {
-            const QString where = qs(events::mask_account(leg.account)) + (banks ? u' ' + feed::nodeTitle(view, leg.node) : QString());
-            if (leg.kind == events::LegKind::fee) parts << tr("fee %1").arg(where);
-            else if (leg.kind == events::LegKind::check) parts << tr("check %1").arg(where);
-            else if (leg.kind == events::LegKind::debit || leg.kind == events::LegKind::credit) between[leg.amount.currency] << where;  // not what banks book for themselves
-        }
-        qsizetype position = 0;
-        for (const auto& [unit, accounts] : between) parts.insert(position++, accounts.join(QStringLiteral(" → ")));
-    }
-    parts << tr("XID %1").arg(qs(t.xid.short_text()));
-    if (t.payment && !t.payment->refs.end_to_end_id.empty()) parts << tr("e2e %1").arg(qs(t.payment->refs.end_to_end_id));
-    return parts.join(QStringLiteral("  ·  "));
 }
 
 QString forcedOutcomes(const view::Transaction& transaction) {

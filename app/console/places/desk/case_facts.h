@@ -23,9 +23,6 @@ using widgets::CellRow;
 QList<CellRow> evidenceRows(const view::View& view, const view::Transaction& transaction, std::int64_t nowHlc, const feed::Session& session, bool past = false);
 QList<CellRow> moneyRows(const view::View& view, const view::Transaction& transaction, const feed::Session& session);
 QList<CellRow> referenceRows(const view::Transaction& transaction, const feed::Session& session);
-QList<CellRow> eventRows(const std::vector<events::Event>& events, const feed::Session& session);
-// `request`: of this payment, which tells when it lapsed and why; no event does. May be null.
-QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed::Session& session, const view::ForceRequest* request = nullptr);
 QList<CellRow> waitingRows(const view::View& view, const view::Transaction& transaction, std::int64_t nowHlc);
 
 // An outcome one branch might be forced to.
@@ -41,9 +38,6 @@ struct WaitingHead {
     QString wants, since;
 };
 WaitingHead waitingHead(const view::View& view, const view::Transaction& transaction, const feed::Session& session);
-// "DE37 .. 1108 Hafenbank → LU28 .. 1200 Banque du Lac · fee NL36 .. 1300 Kestrel Pay · xid 7f3a..91c2 · e2e MEND-88"
-// Without the banks where there is no room for them.
-QString accountsLine(const view::View& view, const view::Transaction& transaction, bool banks = true);
 
 // Which branches may be forced now: prepared and within reach.
 std::vector<base::NodeId> forceable(const view::View& view, const view::Transaction& transaction);

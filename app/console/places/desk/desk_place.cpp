@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/desk_place.h"
 
-#include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
-#include <QResizeEvent>
-#include <QScrollArea>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -14,9 +11,10 @@
 
 #include "feed/queries/story_reader.h"
 #include "places/desk/advice_pane.h"
-#include "places/desk/case_pane.h"
 #include "places/desk/difference_list.h"
 #include "places/desk/many_pane.h"
+#include "places/desk/payment_page.h"
+#include "places/desk/payment_tabs.h"
 #include "places/desk/queues_pane.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
@@ -28,39 +26,20 @@
 namespace indoubt::console::desk {
 
 namespace {
-constexpr int queues_width = 360, advice_width = 260, narrow = 1100;  // with the line between
-constexpr int stacked_case = 460, stacked_advice = 320;
+constexpr int queues_width = 264;  // with the line between
 }
 
 DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
     setObjectName(QStringLiteral("deskPlace"));
-    setProperty("leastHeight", 450);  // causes, the queue and four rows of its list; a smaller window scrolls
+    setProperty("leastHeight", 520);  // the three sections of the advice; a smaller window scrolls
     new feed::StoryReader(context, this);  // first, so that no pane shows the story of the payment before
     m_columns = new QSplitter(Qt::Horizontal, this);
-    m_columns->setObjectName(QStringLiteral("deskColumns"));
+    m_columns->setObjectName(QStringLiteral("deskQueues"));
     m_columns->setChildrenCollapsible(false);
     m_queues = new QueuesPane(context, m_columns);
-    m_queues->setMinimumWidth(260);
-    m_right = new QSplitter(Qt::Horizontal, m_columns);
-    m_right->setObjectName(QStringLiteral("deskRight"));
-    m_right->setChildrenCollapsible(false);
-    // Where the advice stands under the case, the case scrolls in a low window: what to do next is always in sight.
-    auto* scroll = m_scroll = new QScrollArea(m_right);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_case = new CasePane(context, scroll);
-    m_case->setMinimumWidth(520);
-    scroll->setWidget(m_case);
-    scroll->setMinimumWidth(530);  // and its bar
-    m_advice = new AdvicePane(context, m_right);
-    m_advice->setMinimumWidth(240);
-    m_right->addWidget(scroll);
-    m_right->addWidget(m_advice);
-    m_right->setStretchFactor(0, 1);
-    m_right->setStretchFactor(1, 0);
-    m_right->setSizes({748, advice_width - 1});
+    m_queues->setMinimumWidth(240);
+    m_page = new PaymentPage(context, m_columns);
+    m_advice = m_page->advice();
     m_columns->addWidget(m_queues);
     auto* right = new widgets::Surface(m_columns);
     auto* lines = theme::tight<QVBoxLayout>(right);
@@ -74,7 +53,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     above->addStretch();
     lines->addLayout(above);
     m_shown = new QStackedWidget(right);
-    m_shown->addWidget(m_right);
+    m_shown->addWidget(m_page);
     m_many = new ManyPane(context, m_shown);
     m_shown->addWidget(m_many);
     lines->addWidget(m_shown, 1);
@@ -84,7 +63,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     connect(m_queues->model(), &QueueModel::refreshed, this, &DeskPlace::showWayBack);
     m_columns->setStretchFactor(0, 0);
     m_columns->setStretchFactor(1, 1);
-    m_columns->setSizes({queues_width - 1, 1008});
+    m_columns->setSizes({queues_width - 1, 944});
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->addWidget(m_columns);
@@ -107,10 +86,6 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
                                          this->context().navigator->open(id());
                                          m_queues->setWhose(whose);
                                      }, {}});
-    context.commands->add(this, {QStringLiteral("payment.history"), tr("History of this payment"), tr("operator actions and notes"), {}, theme::Glyph::Clock, [this] {
-                                     this->context().navigator->openPayment(id(), selection().xid());
-                                     m_case->openHistory();
-                                 }, [this] { return feed().view().find(selection().xid()) ? QString() : tr("no payment is selected"); }});
     connect(m_queues, &QueuesPane::manyChosen, this, [this](const std::vector<base::Xid>& payments) {
         const int page = payments.empty() ? 0 : 1;
         // Else the stack would give the focus to a button of the other page, and the next space press it.
@@ -134,8 +109,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         const auto& xid = selection().xid();
         const bool mine = delta.reset || std::find(delta.changed.begin(), delta.changed.end(), xid) != delta.changed.end();
         if (isVisible() && mine) {
-            m_case->refresh();
-            m_advice->refresh();
+            m_page->refresh();
             m_queues->table()->viewport()->update();  // its row says the same
         }
         if (delta.reset && isVisible()) m_queues->refresh();
@@ -150,14 +124,13 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         });
     connect(context.session, &feed::Session::preferencesChanged, this, &DeskPlace::refresh);
     connect(m_advice, &AdvicePane::tellMe, this, [this](const base::Xid& xid) { this->context().session->watch(xid); });
-    connect(m_advice, &AdvicePane::forceChosen, m_case, &CasePane::previewForce);
     const auto showWatching = [this] { m_advice->setWatching(this->context().session->watches(selection().xid())); };
     connect(context.selection, &feed::Selection::paymentChanged, this, showWatching);
     connect(context.session, &feed::Session::watchedChanged, this, showWatching);
     connect(m_queues, &QueuesPane::listChosen, this, [this] {
         QWidget* list = m_queues->chosenList();
         if (m_shown->isAncestorOf(window()->focusWidget())) m_queues->table()->setFocus(Qt::OtherFocusReason);
-        m_shown->setCurrentWidget(list ? list : m_right);
+        m_shown->setCurrentWidget(list ? list : m_page);
         if (list) list->setFocus(Qt::OtherFocusReason);
     });
     context.commands->add(this, {QStringLiteral("desk.review"), tr("Desk: %1").arg(tr("held for review")), {}, {}, theme::Glyph::Pause, [this] {
@@ -185,8 +158,7 @@ void DeskPlace::refresh() {
     for (WorkList* list : m_workLists) list->refresh();
     m_queues->refresh();
     if (selection().xid().empty()) selectSomething();
-    m_case->refresh();
-    m_advice->refresh();
+    m_page->refresh();
     if (!showsMany()) return;
     m_many->offerMore(m_queues->moreWait());
     m_many->refresh();
@@ -258,7 +230,7 @@ void DeskPlace::setFilter(const QString& filter) { m_queues->setFilter(filter); 
 QList<QWidget*> DeskPlace::regions() const {
     if (WorkList* list = m_queues->chosenList()) return {m_queues->table(), list};
     if (showsMany()) return QList<QWidget*>{m_queues->table()} + m_many->regions();
-    return {m_queues->table(), m_advice, m_case->tabs(), m_case->page()};
+    return {m_queues->table(), m_advice, m_page->tabs()->bar(), m_page->tabs()->page()};
 }
 
 // Buttons come and go: what is asked for now is where they stand now.
@@ -271,21 +243,6 @@ QWidget* DeskPlace::nextStep() const {
     if (m_queues->chosenList()) return nullptr;
     if (showsMany()) return m_many->nextStep();
     return m_advice->nextStep() ? m_advice : nullptr;
-}
-
-// Below 1100 px the advice moves under the case.
-void DeskPlace::resizeEvent(QResizeEvent* event) {
-    Place::resizeEvent(event);
-    const auto wanted = event->size().width() < narrow ? Qt::Vertical : Qt::Horizontal;
-    if (m_right->orientation() == wanted) return;
-    m_right->setOrientation(wanted);
-    const bool below = wanted == Qt::Vertical;
-    m_case->setMinimumHeight(below ? stacked_case : 0);
-    // Now, not with the next turn of the event loop: what is laid out late is seen to jump.
-    QEvent request(QEvent::LayoutRequest);
-    QCoreApplication::sendEvent(m_scroll, &request);
-    m_right->setSizes(below ? QList<int>{height() - stacked_advice, stacked_advice} : QList<int>{width() - queues_width - advice_width, advice_width - 1});
-    m_right->setStretchFactor(0, 1);
 }
 
 // Whoever waits for a payment waits first for its coordinator.

@@ -7,15 +7,14 @@
 #include "feed/stream/place.h"
 
 class QPushButton;
-class QScrollArea;
 class QSplitter;
 class QStackedWidget;
 
 namespace indoubt::console::desk {
 
 class AdvicePane;
-class CasePane;
 class ManyPane;
+class PaymentPage;
 class QueuesPane;
 class WorkList;
 
@@ -36,7 +35,6 @@ class DeskPlace : public feed::Place {
     void goOnWith(const Together& together);
 
   protected:
-    void resizeEvent(QResizeEvent* event) override;
     bool focusNextPrevChild(bool next) override;
 
   private:
@@ -49,15 +47,14 @@ class DeskPlace : public feed::Place {
     bool showsMany() const;
 
     QueuesPane* m_queues;
-    CasePane* m_case;
+    PaymentPage* m_page;
     AdvicePane* m_advice;
     ManyPane* m_many;
     QList<WorkList*> m_workLists;
     QPushButton* m_back;  // to the selection out of which one payment was opened
     QString m_backSearch;  // the search that the selection was made in
     QStackedWidget* m_shown;  // one payment, or many
-    QSplitter *m_columns, *m_right;
-    QScrollArea* m_scroll;
+    QSplitter* m_columns;
     base::Xid m_proposed;  // the payment that the Desk last selected by itself
     std::set<base::Xid> m_away;  // watched payments whose coordinator did not answer when last looked at
 };

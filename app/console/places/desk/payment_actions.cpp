@@ -32,13 +32,16 @@ PaymentActions::PaymentActions(const feed::Context& context, QWidget* parent) : 
                                                                            {"payment.good", tr("Mark as good...")}}};
     widgets::letFocusRest(this);
     auto* lines = theme::tight<QVBoxLayout>(this, 8);
+    m_marks = new QWidget(parent);
+    widgets::letFocusRest(m_marks);
+    auto* markLines = theme::tight<QVBoxLayout>(m_marks);
     for (std::size_t i = 0; i < action_count; ++i) {
         const auto action = static_cast<Action>(i);
         const auto& [id, label] = names.at(i);
         const bool marks = action == MarkFraud || action == MarkGood;  // These apply to nearly every payment, and are seldom wanted.
         QPushButton* button = m_buttons.at(i) = marks ? widgets::linkButton(label, this) : widgets::secondaryButton(label, this);
         button->setObjectName(QLatin1String(id));
-        lines->addWidget(button, 0, marks ? Qt::AlignLeft : Qt::Alignment());
+        (marks ? markLines : lines)->addWidget(button, 0, marks ? Qt::AlignLeft : Qt::Alignment());
         connect(button, &QPushButton::clicked, this, [this, action] { confirm(action); });
         const auto why = [this, action] {
             if (m_context.selection->xid().empty()) return tr("no payment is selected");
@@ -81,16 +84,17 @@ QString PaymentActions::whyNot(Action action) const {
 }
 
 void PaymentActions::refresh() {
-    bool any = false;
+    bool any = false, anyMark = false;
     for (std::size_t i = 0; i < action_count; ++i) {
         const auto action = static_cast<Action>(i);
         const bool offered = applies(action);
         if (!offered) widgets::restFocus(m_buttons.at(i));
         m_buttons.at(i)->setVisible(offered);
         if (offered) feed::allow(m_buttons.at(i), whyNot(action));
-        any = any || offered;
+        (action == MarkFraud || action == MarkGood ? anyMark : any) |= offered;
     }
     setVisible(any);
+    m_marks->setVisible(anyMark);
 }
 
 QString PaymentActions::effectOf(Action action) const {

@@ -16,6 +16,7 @@ class PaymentActions : public QWidget {
     Q_OBJECT
   public:
     PaymentActions(const feed::Context& context, QWidget* parent);
+    QWidget* marks() const { return m_marks; }  // the links that mark fraud; the caller places them
     void refresh();
 
   private:
@@ -30,6 +31,7 @@ class PaymentActions : public QWidget {
     void send(Action action, const view::Transaction& row, const QString& reason, const QString& ticket);
 
     feed::Context m_context;
+    QWidget* m_marks = nullptr;
     std::array<QPushButton*, action_count> m_buttons = {};
 };
 

@@ -425,7 +425,7 @@ void FilePage::open(int row) {
     const auto order = m_rows->orderAt(row);
     if (!order) return;
     if (const auto* result = m_run.result(*order); result && !result->xid.empty())
-        m_context.navigator->openPayment(QStringLiteral("timeline"), result->xid);
+        m_context.navigator->openPayment(QStringLiteral("desk"), result->xid);
     else
         openEarlier(*order);
 }
@@ -440,7 +440,7 @@ void FilePage::openEarlier(std::size_t order) {
     else if (earlier && earlier->xid.empty())
         m_context.navigator->run(QStringLiteral("money.parked"));
     else if (earlier)
-        m_context.navigator->openPayment(QStringLiteral("timeline"), earlier->xid);
+        m_context.navigator->openPayment(QStringLiteral("desk"), earlier->xid);
 }
 
 void FilePage::askToPay() {

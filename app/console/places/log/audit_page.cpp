@@ -105,7 +105,7 @@ void AuditPage::showButton() {
 void AuditPage::open(int row) {
     if (m_rows->isHead(row)) return m_rows->toggle(row);
     const auto* order = m_rows->orderAt(row);
-    if (order && !order->xid.empty()) m_context.navigator->openPayment(QStringLiteral("timeline"), order->xid);
+    if (order && !order->xid.empty()) m_context.navigator->openPayment(QStringLiteral("desk"), order->xid);
 }
 
 void AuditPage::showList() {

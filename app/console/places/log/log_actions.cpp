@@ -158,8 +158,8 @@ void LogActions::cellMenu(const QModelIndex& index, QPoint at) {
     }
     const events::Event e = m_model->eventAt(index.row());
     if (!e.xid.empty()) {
-        menu.addAction(tr("Show the payment's timeline"), this,
-                       [this, xid = e.xid] { m_context.navigator->openPayment(QStringLiteral("timeline"), xid); });
+        menu.addAction(tr("Open the payment"), this,
+                       [this, xid = e.xid] { m_context.navigator->openPayment(QStringLiteral("desk"), xid); });
         menu.addAction(tr("Only this payment"), this, [this, xid = e.xid] {
             m_context.selection->selectPayment(xid);
             m_table->setMode(LogMode::OnePayment);

@@ -244,7 +244,7 @@ void PositionsPage::makeTables() {
         if (const auto* line = m_windows->line(index.row())) m_context.selection->selectPayment(line->xid);
     });
     connect(m_windowsTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        if (const auto* line = m_windows->line(index.row())) m_context.navigator->openPayment(QStringLiteral("timeline"), line->xid);
+        if (const auto* line = m_windows->line(index.row())) m_context.navigator->openPayment(QStringLiteral("desk"), line->xid);
     });
 }
 

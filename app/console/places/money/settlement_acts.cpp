@@ -322,7 +322,7 @@ void SettlementActs::tell(const client::SettleOrder& wanted, const client::Settl
     for (const auto& payment : result.payments) {
         const QString amount = feed::amountText(payment.amount.minor, payment.amount.currency);
         if (payment.outcome == events::Outcome::none) {
-            m_context.navigator->say(tr("The payment of %1 is not decided yet. See the Timeline for its state.").arg(amount), true);
+            m_context.navigator->say(tr("The payment of %1 is not decided yet. Open it on the Desk to see its state.").arg(amount), true);
         } else if (payment.outcome == events::Outcome::abort) {
             QStringList who;
             for (const auto& bank : payment.lacking) who << title(bank.bank);

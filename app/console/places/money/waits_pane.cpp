@@ -44,13 +44,13 @@ WaitsPane::WaitsPane(const feed::Context& context, QWidget* parent)
         if (const WaitRow* row = m_model->rowAt(index.row()); row && !m_following) choose(*row);
     });
     connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        if (const WaitRow* row = m_model->rowAt(index.row())) m_context.navigator->openPayment(QStringLiteral("timeline"), row->xid);
+        if (const WaitRow* row = m_model->rowAt(index.row())) m_context.navigator->openPayment(QStringLiteral("desk"), row->xid);
     });
     connect(m_picture, &LockPicture::chosen, this, [this](int chain, int link) {
         const WaitRow row = rowIn(chain, link);
         choose(row);
         showList();
-        m_context.navigator->openPayment(QStringLiteral("timeline"), row.xid);
+        m_context.navigator->openPayment(QStringLiteral("desk"), row.xid);
     });
     connect(m_picture, &LockPicture::moreWanted, this, [this](int chain, int link) {
         choose(rowIn(chain, link));

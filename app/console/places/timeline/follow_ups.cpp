@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/timeline/follow_ups.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <algorithm>
@@ -28,7 +27,7 @@ using feed::qs;
 constexpr std::size_t shownMost = 6;
 constexpr std::uint64_t lookedAtMost = 1000;
 
-void clearLine(QHBoxLayout* line) {
+void clearLine(QLayout* line) {
     while (auto* item = line->takeAt(0)) {
         if (item->widget()) item->widget()->hide(), item->widget()->deleteLater();
         delete item;
@@ -72,37 +71,13 @@ FollowUps::FollowUps(const feed::Context& context, QWidget* parent)
     m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // a long chain must not widen the pane
     m_line = new QHBoxLayout(m_words);
     m_line->setContentsMargins(0, 0, 0, 0);
-    m_row = new QHBoxLayout(m_buttons);
-    m_row->setContentsMargins(0, 0, 0, 0);
+    m_row = theme::tight<QVBoxLayout>(m_buttons, theme::grid::unit * 2);
     m_again.setSingleShot(true);
     m_again.setInterval(300);
     connect(&m_again, &QTimer::timeout, this, &FollowUps::ask);
     connect(context.feed, &feed::Feed::advanced, this, &FollowUps::look);
     connect(context.feed, &feed::Feed::connectionChanged, this, &FollowUps::showButtons);
     hide();
-}
-
-FollowUps* FollowUps::ofSelection(const feed::Context& context, QWidget* parent) {
-    auto* line = new FollowUps(context, parent);
-    line->m_alone = true;
-    line->layout()->addWidget(line->m_buttons);
-    parent->installEventFilter(line);
-    connect(context.selection, &feed::Selection::paymentChanged, line, &FollowUps::followSelection);
-    connect(context.feed, &feed::Feed::advanced, line, &FollowUps::followSelection);
-    return line;
-}
-
-bool FollowUps::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == parent() && event->type() == QEvent::Show) followSelection();
-    return QWidget::eventFilter(watched, event);
-}
-
-// While a payment is open, the Desk is for resolving it.
-void FollowUps::followSelection() {
-    if (!parentWidget()->isVisible()) return;
-    const base::Xid xid = m_context.selection->xid();
-    const auto payment = xid.empty() ? nullptr : m_context.feed->view().find(xid);
-    setPayment(payment && !payment->open() ? payment : nullptr);
 }
 
 void FollowUps::resizeEvent(QResizeEvent*) { fitChain(); }
@@ -162,11 +137,10 @@ void FollowUps::showChain() {
     std::vector<const client::ChainedPayment*> stands;  // aborted payments moved no money
     for (const auto& one : m_chain)
         if (one.outcome != events::Outcome::abort) stands.push_back(&one);
-    // If it has buttons, it is shown before the cluster answers. Otherwise the widgets below would jump whenever a payment is selected.
-    const bool wanted = stands.size() > 1 || (m_alone && m_paid && m_context.executor->hasClient());
+    const bool wanted = stands.size() > 1;
     setVisible(wanted);
     setAccessibleName({});
-    if (!wanted || stands.empty()) return;
+    if (!wanted) return;
     const auto add = [this](const QString& text, theme::TextRole role, widgets::Ink ink) {
         auto* label = new widgets::TextLabel(text, role, ink, m_words);
         m_line->addWidget(label);
@@ -194,13 +168,11 @@ void FollowUps::showChain() {
         m_links.push_back(parts);
     }
     const QString left = leftText();
-    if (stands.size() > 1) {
-        m_line->addSpacing(theme::grid::pad);
-        auto* rest = new widgets::ElidedLabel(left, theme::TextRole::Strong, widgets::Ink::Text, m_words);
-        m_line->addWidget(rest);
-        rest->show();
-        all << left;
-    }
+    m_line->addSpacing(theme::grid::pad);
+    auto* rest = new widgets::ElidedLabel(left, theme::TextRole::Strong, widgets::Ink::Text, m_words);
+    m_line->addWidget(rest);
+    rest->show();
+    all << left;
     m_line->addStretch();
     setAccessibleName(feed::listed(all));
     m_more->setToolTip(accessibleName());
@@ -227,7 +199,7 @@ QString FollowUps::leftText() const {
 // Drops the oldest links first. The ellipsis that replaces them shows the whole chain in its tooltip.
 void FollowUps::fitChain() {
     if (!m_more) return;
-    const int room = width() - 2 * theme::grid::pad - (m_alone ? m_row->sizeHint().width() + layout()->spacing() : 0);
+    const int room = width() - 2 * theme::grid::pad;
     m_more->setVisible(m_cut);
     for (const auto& parts : m_links)
         for (QWidget* part : parts) part->show();
@@ -250,6 +222,7 @@ void FollowUps::showButtons() {
         for (const std::string& type : payment->types) offered.emplace_back(m_xid, type);
     const QString whyNot = feed::whyNoOrder(m_context, &view::Person::submit);
     if (offered != m_offered) {
+        emit buttonsChanging();
         clearLine(m_row);
         for (const auto& offer : offered) {
             // Returning a refund debits the customer, so the label must not suggest a credit.
@@ -269,9 +242,6 @@ void FollowUps::showButtons() {
             button->show();
         }
         m_offered = offered;
-        m_buttons->adjustSize();
-        fitChain();
-        emit buttonsChanged();
     }
     for (auto* button : m_buttons->findChildren<QPushButton*>()) feed::allow(button, whyNot);
 }

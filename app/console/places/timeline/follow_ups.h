@@ -10,7 +10,7 @@
 #include "client/api/type_calls.h"
 #include "feed/stream/place.h"
 
-class QHBoxLayout;
+class QBoxLayout;
 
 namespace indoubt::console::timeline {
 
@@ -18,22 +18,18 @@ class FollowUps : public QWidget {
     Q_OBJECT
   public:
     FollowUps(const feed::Context& context, QWidget* parent);
-    // For the Desk. It follows the selection while `parent` is visible, and keeps its buttons in its own line.
-    static FollowUps* ofSelection(const feed::Context& context, QWidget* parent);
-    QWidget* buttons() const { return m_buttons; }  // for the payment's header; the caller that shows them takes ownership
+    QWidget* buttons() const { return m_buttons; }  // in a column; the caller that shows them takes ownership
     void setPayment(const view::TransactionPtr& payment);
     // Starts a follow-up of exactly this type, on whichever payment of the chain has a remaining amount, or reports that there is none.
     void goOn(const base::Xid& xid, const std::string& type);
 
   signals:
-    void buttonsChanged();
+    void buttonsChanging();
 
   protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
     void resizeEvent(QResizeEvent*) override;
 
   private:
-    void followSelection();
     void ask();
     void look();  // checks for follow-ups made by others meanwhile
     void showChain();
@@ -46,13 +42,12 @@ class FollowUps : public QWidget {
     feed::Context m_context;
     base::Xid m_xid;
     bool m_paid = false;
-    bool m_alone = false;    // it still owns its buttons
     bool m_opening = false;  // a dialog's payment type is being fetched
     std::vector<client::ChainedPayment> m_chain;
     std::vector<std::pair<base::Xid, std::string>> m_offered;  // which payment a button continues, and by which type
     std::uint64_t m_begun = 0;                                 // the number of payments in the view already checked
     QTimer m_again;
-    QHBoxLayout *m_line, *m_row;
+    QBoxLayout *m_line, *m_row;
     QWidget *m_words, *m_buttons;
     QWidget* m_more = nullptr;             // replaces the links that do not fit
     std::vector<QList<QWidget*>> m_links;  // oldest first, each with the arrow after it

@@ -1,264 +1,212 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/timeline/payment_head.h"
 
-#include <QPainter>
+#include <QBoxLayout>
+#include <QEvent>
+#include <QPushButton>
 
+#include "feed/actions/customer_links.h"
+#include "feed/actions/reports.h"
 #include "feed/invariants/invariants_badge.h"
-#include "feed/text/localized.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/glyphs.h"
-#include "ui/theme/theme.h"
+#include "feed/text/wording.h"
+#include "places/timeline/party_line.h"
+#include "places/timeline/state_span.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/amount.h"
 #include "ui/widgets/chip.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/typed_text.h"
+#include "ui/widgets/wrapping_row.h"
+#include "view/fold/accounts/account_identity.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::console::timeline {
+
 namespace {
-
-using theme::TextRole;
-
-constexpr int left = 14;
-constexpr int costHeight = 30;
-
-QFont partiesFont() {
-    QFont font = theme::font(TextRole::Name);
-    font.setWeight(QFont::Normal);
-    return font;
+constexpr int head_margin = 14, head_gap = 8, name_width_max = 200;
 }
 
-double wide(TextRole role, const QString& text) { return theme::tabularWidth(theme::font(role), text); }
-
-}  // namespace
-
-CostBox::CostBox(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("costBox"));
-    setFixedHeight(costHeight);
-}
-
-QList<CostBox::Cell> CostBox::cells(bool remarks) const {
-    const Cost& c = m_cost;
-    const auto cell = [&](bool met, const QString& name, const CostLine& line) {
-        return Cell{met, name, QString::number(line.seen + line.extra), remarks && !met ? tr("(normally %1)").arg(line.expected) : QString()};
-    };
-    QList<Cell> list{cell(c.messages.met(), tr("messages"), c.messages), cell(c.forced.met(), tr("forced writes"), c.forced)};
-    // How many delays it takes is a matter of a calm run, and messages that overtake each other may save one.
-    if (c.messages.extra == 0) list << cell(c.delays.seen <= c.delays.expected, tr("delays"), c.delays);
-    return list;
-}
-
-double CostBox::cellWidth(const Cell& cell) const {
-    return 12 + (cell.tick ? 20 : 0) + wide(TextRole::Small, cell.name) + 7 + wide(TextRole::Strong, cell.number) +
-           (cell.remark.isEmpty() ? 0 : 6 + wide(TextRole::Small, cell.remark)) + 12;
-}
-
-void CostBox::setCost(const Cost& cost) {
-    m_cost = cost;
-    QStringList words;
-    for (const Cell& cell : cells(true)) words << QStringLiteral("%1 %2 %3").arg(cell.name, cell.number, cell.remark).trimmed();
-    setAccessibleName(tr("Cost: %1").arg(feed::listed(words)));
-    setToolTip(tr("Messages between nodes, forced writes and message delays. A check mark means that the count is normal for this protocol.") +
-               (cost.beyond.isEmpty() ? QString() : QStringLiteral("\n") + tr("Extra: %1").arg(feed::listed(cost.beyond))));
-    updateGeometry();
-    update();
-}
-
-int CostBox::widthWith(bool remarks) const {
-    double w = 24 + wide(TextRole::Caps, tr("COST"));
-    for (const Cell& cell : cells(remarks)) w += cellWidth(cell);
-    return static_cast<int>(std::ceil(w)) + 2;
-}
-
-void CostBox::setRemarks(bool remarks) {
-    m_remarks = remarks;
-    update();
-}
-
-QSize CostBox::sizeHint() const { return {widthWith(m_remarks), costHeight}; }
-
-void CostBox::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    const theme::Tokens& t = theme::tokensOf(this);
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(QPen(t.border, 1));
-    p.setBrush(t.panel);
-    p.drawRoundedRect(QRectF(0.5, 0.5, width() - 1, height() - 1), 4, 4);
-    double x = 12;
-    p.setFont(theme::font(TextRole::Caps));
-    p.setPen(t.muted);
-    p.drawText(QRectF(x, 0, width(), height()), Qt::AlignLeft | Qt::AlignVCenter, tr("COST"));
-    x += wide(TextRole::Caps, tr("COST")) + 12;
-    for (const Cell& cell : cells(m_remarks)) {
-        p.fillRect(QRectF(std::round(x), 1, 1, height() - 2), t.border);
-        double at = x + 12;
-        if (cell.tick) {
-            theme::paintGlyph(p, theme::Glyph::Check, QRectF(at - 2, height() / 2.0 - 8, 16, 16), t, t.text);
-            at += 20;
-        }
-        const auto put = [&](TextRole role, const QColor& ink, const QString& text) {
-            p.setFont(theme::font(role));
-            p.setPen(ink);
-            theme::drawTabular(p, QRectF(at, 0, width(), height()), Qt::AlignLeft | Qt::AlignVCenter, text);
-            at += wide(role, text);
-        };
-        put(TextRole::Small, t.muted, cell.name);
-        at += 7;
-        put(TextRole::Strong, t.text, cell.number);
-        at += 6;
-        put(TextRole::Small, t.muted, cell.remark);
-        x += cellWidth(cell);
-    }
-}
-
-PaymentHead::PaymentHead(QWidget* parent) : QWidget(parent) {
+PaymentHead::PaymentHead(const feed::Context& context, QWidget* parent)
+    : Surface(parent),
+      m_context(context),
+      m_invariants(new feed::PaymentInvariants(context, this)),
+      m_badge(new feed::InvariantsBadge(context, m_invariants, this)),
+      m_reference(new widgets::ElidedLabel({}, theme::TextRole::Title, widgets::Ink::Text, this)),
+      m_amount(new widgets::AmountLabel({}, theme::TextRole::Title, this)),
+      m_state(new widgets::StateChip(this)),
+      m_buttons(makeButtons()),
+      m_parties(new QWidget(this)),
+      m_beside(theme::tight<QHBoxLayout>(nullptr, head_gap)),
+      m_below(new widgets::WrappingRow) {
     setObjectName(QStringLiteral("paymentHead"));
-    setFixedHeight(63);  // and the rule below it
-    m_state = new widgets::StateChip(this);
-    m_fault = new widgets::FaultChip(QString(), this);
-    m_cost = new CostBox(this);
-    clear();
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // Long names must not widen the page.
+    m_reference->setObjectName(QStringLiteral("caseReference"));
+    m_reference->setElide(Qt::ElideMiddle);
+    m_amount->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    auto* first = theme::tight<QHBoxLayout>(nullptr, head_gap + 4);
+    first->addStrut(28);
+    first->addWidget(m_reference);
+    first->addWidget(m_amount);
+    first->addLayout(m_beside);
+    first->addStretch();
+    first->addWidget(m_buttons);
+    m_beside->addWidget(m_state);
+    m_parties->setLayout(makeParties());
+    m_parties->setFixedHeight(22);
+    QSizePolicy keepsRoom = m_parties->sizePolicy();
+    keepsRoom.setRetainSizeWhenHidden(true);
+    m_parties->setSizePolicy(keepsRoom);
+    m_below->setContentsMargins(0, 0, 0, 0);
+    m_below->setSpacing(4);
+    auto* lines = theme::padded<QVBoxLayout>(this, {head_margin, 9, head_margin, 8}, 4);
+    lines->addLayout(first);
+    lines->addWidget(m_parties);
+    lines->addLayout(m_below);
+    addChip(m_badge);
+    connect(m_badge, &feed::InvariantsBadge::refreshed, this, &PaymentHead::placeChips);
+    m_invariants->setActive(false);
+    setPayment(nullptr);
 }
 
-void PaymentHead::clear(const QString& why) {
-    m_empty = true;
-    m_why = why.isEmpty() ? tr("No payment selected") : why;
-    m_state->hide();
-    m_fault->hide();
-    m_cost->hide();
-    if (m_invariants) m_invariants->hide();
-    if (m_right) m_right->hide();
-    setAccessibleName(m_why);
-    update();
+QWidget* PaymentHead::makeButtons() {
+    auto* buttons = new QWidget(this);
+    auto* report = widgets::secondaryButton(tr("Report"), buttons, true);
+    report->setObjectName(QStringLiteral("report"));
+    report->setAccessibleName(tr("Report on this payment"));
+    report->setToolTip(tr("Open a report on this payment to read, print or save"));
+    connect(report, &QPushButton::clicked, this, [this] { m_context.navigator->report(m_payment->xid); });
+    auto* ticket = widgets::iconButton(theme::Glyph::Copy, tr("Copy ticket text"), buttons);
+    ticket->setObjectName(QStringLiteral("copyTicket"));
+    ticket->setToolTip(tr("Copy ticket text") + QStringLiteral(" (Ctrl+Shift+C)"));
+    connect(ticket, &QPushButton::clicked, this, [this] {
+        const QString text = feed::ticketText(m_context, m_payment->xid);
+        if (text.isEmpty()) return;
+        widgets::copyText(text);
+        m_context.navigator->say(tr("Ticket text copied."));
+    });
+    auto* row = theme::tight<QHBoxLayout>(buttons, head_gap);
+    row->addWidget(report);
+    row->addWidget(ticket);
+    return buttons;
 }
 
-void PaymentHead::setText(const PaymentHeadText& text) {
-    m_empty = false;
-    m_text = text;
-    m_state->setStatus(text.state, text.status, text.age);
-    m_state->show();
-    if (m_right) m_right->show();
-    m_fault->setText(tr("triggered ×%1").arg(text.faults));
-    m_fault->setVisible(text.faults > 0);
-    setAccessibleName(QStringLiteral("%1, %2 %3, %4, %5 %6")
-                          .arg(text.reference, text.amount, text.currency, text.parties, text.status, text.age));
-    arrange();
-    update();
-}
-
-void PaymentHead::setCost(const Cost& cost) {
-    m_cost->setCost(cost);
-    arrange();
-}
-
-void PaymentHead::setInvariants(feed::InvariantsBadge* badge) {
-    m_invariants = badge;
-    badge->setParent(this);
-    connect(badge, &feed::InvariantsBadge::refreshed, this, &PaymentHead::arrange);
-    arrange();
-}
-
-void PaymentHead::addRight(QWidget* button) {
-    m_right = button;
-    button->setParent(this);
-    button->setVisible(!m_empty);
-    arrange();
-}
-
-int PaymentHead::rightEnd() const { return width() - 14 - (m_right ? m_right->sizeHint().width() + 12 : 0); }
-
-double PaymentHead::line1End() const {
-    return left + wide(TextRole::Title, m_text.reference) + 14 + wide(TextRole::Title, m_text.amount) + 5 +
-           wide(TextRole::Small, m_text.currency) + 15 +
-           theme::tabularWidth(partiesFont(), m_text.parties) +
-           13;
-}
-
-void PaymentHead::arrange() {
-    if (m_empty) return;
-    if (m_right) {
-        const QSize size = m_right->sizeHint();
-        m_right->setGeometry(width() - 14 - size.width(), (height() - size.height()) / 2, size.width(), size.height());
-    }
-    const QSize state = m_state->sizeHint(), fault = m_fault->sizeHint();
-    // What is least needed gives way first: the cost, then the fault chip; the state never.
-    const bool wantsFault = m_text.faults > 0;
-    double x = line1End();
-    const double limit = rightEnd();
-    x = std::min(x, limit - state.width());
-    m_state->setGeometry(static_cast<int>(x), 20 - state.height() / 2, state.width(), state.height());
-    double end = x + state.width();
-    if (wantsFault) {
-        m_fault->setGeometry(static_cast<int>(end) + 12, 20 - fault.height() / 2, fault.width(), fault.height());
-        end += 12 + fault.width();
-        m_fault->setVisible(end <= limit);
-    }
-    int room = rightEnd() - static_cast<int>(end) - 16;
-    const auto fits = [&](int cost, bool isShort) {
-        if (!m_invariants || !m_invariants->known()) return cost <= room;
-        m_invariants->setShort(isShort);
-        return cost + (cost > 0 ? 12 : 0) + m_invariants->sizeHint().width() <= room;
+QBoxLayout* PaymentHead::makeParties() {
+    auto* line = theme::tight<QHBoxLayout>(nullptr, head_gap);
+    const auto add = [&](const char* name, theme::TextRole role, widgets::Ink ink, const QString& text = {}) {
+        auto* label = new widgets::ElidedLabel(text, role, ink, m_parties);
+        label->setObjectName(QLatin1String(name));
+        line->addWidget(label);
+        return label;
     };
-    // The remarks go first, then what was not judged, then the cost.
-    const bool known = m_cost->known();
-    const int wide = known ? m_cost->widthWith(true) : 0, narrow = known ? m_cost->widthWith(false) : 0;
-    const bool remarks = fits(wide, false) || fits(wide, true);
-    const bool cost = known && (remarks || fits(narrow, false) || fits(narrow, true));
-    if (!cost) static_cast<void>(fits(0, false) || fits(0, true));
-    m_cost->setRemarks(remarks);
-    int x2 = rightEnd();
-    if (cost) {
-        const QSize size = m_cost->sizeHint();
-        x2 -= size.width();
-        m_cost->setGeometry(x2, (height() - costHeight) / 2, size.width(), costHeight);
-        x2 -= 12;
+    m_payer = add("casePayer", theme::TextRole::Body, widgets::Ink::Text);
+    m_debit = add("caseDebit", theme::TextRole::Small, widgets::Ink::Muted);
+    add("", theme::TextRole::Body, widgets::Ink::Muted, QStringLiteral("→"));
+    m_payee = add("casePayee", theme::TextRole::Body, widgets::Ink::Text);
+    m_credit = add("caseCredit", theme::TextRole::Small, widgets::Ink::Muted);
+    m_rest = add("caseRest", theme::TextRole::Small, widgets::Ink::Muted);
+    m_rest->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    line->setStretchFactor(m_rest, 1);
+    m_xid = add("caseXid", theme::TextRole::Mono, widgets::Ink::Muted);
+    for (QWidget* name : {m_payer, m_payee}) {
+        name->setMaximumWidth(name_width_max);
+        name->setCursor(Qt::PointingHandCursor);
+        name->installEventFilter(this);
     }
-    m_cost->setVisible(cost);
-    if (!m_invariants) return;
-    const QSize size = m_invariants->sizeHint();
-    const bool beside = x2 - size.width() > end + 12;
-    // One that is broken is never left out: where the state needs its place, it stands in the line below.
-    const int room2 = std::min(size.width(), width() - 2 * left), middle = beside ? height() / 2 : 46;
-    m_invariants->setGeometry(x2 - room2, middle - size.height() / 2, room2, size.height());
-    m_invariants->setVisible(m_invariants->known() && (m_invariants->isBroken() || beside));
+    return line;
 }
 
-void PaymentHead::resizeEvent(QResizeEvent*) { arrange(); }
+void PaymentHead::addChip(QWidget* chip) {
+    m_chips << chip;
+    m_beside->addWidget(chip);
+}
 
-void PaymentHead::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    const theme::Tokens& t = theme::tokensOf(this);
-    p.fillRect(rect(), t.surface);
-    if (m_empty) {
-        p.setFont(theme::font(TextRole::Title));
-        p.setPen(t.muted);
-        p.drawText(QRectF(left, 0, width(), height()), Qt::AlignLeft | Qt::AlignVCenter, m_why);
-        return;
+void PaymentHead::addButton(QWidget* button) {
+    constexpr int own_buttons = 2;
+    auto* row = static_cast<QBoxLayout*>(m_buttons->layout());
+    row->insertWidget(row->count() - own_buttons, button);
+}
+
+void PaymentHead::hideButtons() { m_hasButtons = false; }
+void PaymentHead::showInvariants(bool always) { m_showsChecks = always; }
+void PaymentHead::openInvariants() { m_badge->openSheet(); }
+
+void PaymentHead::setPayment(const view::TransactionPtr& payment, const QString& absent) {
+    m_payment = payment;
+    m_invariants->setPayment(payment && !payment->stored ? payment->xid : base::Xid());
+    m_reference->setText(payment ? feed::referenceText(*payment) : absent);
+    m_state->setVisible(payment != nullptr);
+    m_buttons->setVisible(payment && m_hasButtons);
+    for (QWidget* part : {static_cast<QWidget*>(m_amount), m_parties}) part->setVisible(payment && payment->payment);
+    setAccessibleName(m_reference->text());
+    if (payment) {
+        const std::int64_t now = m_context.feed->nowHlc();
+        const bool forced = payment->heuristic != events::Heuristic::none;
+        // Only the story knows the follow-ups of a finished payment, such as a refund.
+        const auto& story = m_context.selection->story();
+        const bool followed = story && story->payment->xid == payment->xid && !story->payment->open() && !payment->open() && !forced;
+        const view::Transaction& row = followed ? *story->payment : *payment;
+        m_state->setStatus(feed::stateOf(row, now), feed::statusWord(row, now), payment->stored ? QString() : stateSpan(*payment, now));
+        m_state->setGlyph(feed::statusGlyph(row, now));
+        m_badge->setBesideDamage(view::damage_known(*payment));
+        setAccessibleName(feed::listed({m_reference->text(), feed::partiesText(*payment), m_state->text()}));
+        if (payment->payment) showParties();
     }
-    const double stop = m_state->x() - 10;
-    double x = left;
-    const auto put = [&](const QFont& font, const QColor& ink, const QString& text, double y, double h, double until) {
-        p.setFont(font);
-        p.setPen(ink);
-        const double room = until - x;
-        if (room < 8) return;
-        const QString shown = theme::tabularWidth(font, text) > room ? QFontMetricsF(font).elidedText(text, Qt::ElideRight, room - 6) : text;
-        theme::drawTabular(p, QRectF(x, y, room + 2, h), Qt::AlignLeft | Qt::AlignVCenter, shown);
-        x += theme::tabularWidth(font, shown);
-    };
-    put(theme::font(TextRole::Title), t.text, m_text.reference, 8, 26, stop);
-    x += 14;
-    put(theme::font(TextRole::Title), t.text, m_text.amount, 8, 26, stop);
-    x += 5;
-    put(theme::font(TextRole::Small), t.muted, m_text.currency, 11, 24, stop);
-    x += 15;
-    put(partiesFont(), t.text, m_text.parties, 8, 26, stop);
+    placeChips();
+}
 
-    x = left;
-    const double until = m_invariants && m_invariants->isVisible() ? m_invariants->x() - 12 : m_cost->isVisible() ? m_cost->x() - 12 : rightEnd();
-    const QString dot = QStringLiteral("  ·  ");
-    const QFont small = theme::font(TextRole::Small);
-    if (m_text.xid.isEmpty()) return put(small, t.muted, m_text.legs, 36, 20, until);
-    if (!m_text.legs.isEmpty()) put(small, t.muted, m_text.legs + dot, 36, 20, until);
-    put(small, t.muted, tr("XID "), 36, 20, until);
-    put(theme::font(TextRole::Mono), t.text, m_text.xid, 36, 20, until);
-    if (!m_text.protocol.isEmpty()) put(small, t.muted, dot + m_text.protocol, 36, 20, until);
+void PaymentHead::showParties() {
+    const events::Payment& content = *m_payment->payment;
+    const PartyLine line = partyLineOf(m_context.feed->view(), *m_payment);
+    const auto show = [this](const events::Party& party, widgets::ElidedLabel* name, widgets::ElidedLabel* state, const QString& booked) {
+        const QString account = feed::accountText(party.account, *m_context.session);
+        name->setText(party.name.empty() ? account : feed::qs(party.name));
+        state->setText(booked.isEmpty() && !party.name.empty() ? account : booked);
+    };
+    m_amount->setAmount(feed::amountOf(content.amount));
+    show(content.debtor, m_payer, m_debit, line.payer);
+    show(content.creditor, m_payee, m_credit, line.payee);
+    m_rest->setText(line.rest.isEmpty() ? QString() : QStringLiteral("· ") + line.rest);
+    m_xid->setText(m_payment->stored ? QString() : feed::qs(m_payment->xid.short_text()));
+}
+
+void PaymentHead::placeChips() {
+    m_badge->setVisible(m_payment && m_badge->known() && (m_showsChecks || m_badge->isBroken()));
+    int room = width() - 2 * head_margin;
+    for (const QWidget* part : std::initializer_list<const QWidget*>{m_reference, m_amount, m_state, m_buttons})
+        if (!part->isHidden()) room -= part->sizeHint().width() + head_gap + 4;
+    int beside = 1;
+    for (QWidget* chip : std::as_const(m_chips)) {
+        if (!chip->isHidden()) room -= chip->sizeHint().width() + head_gap;
+        const bool fits = room >= 0 || chip->isHidden();
+        if (fits && m_beside->indexOf(chip) < 0) {
+            m_below->removeWidget(chip);
+            m_beside->insertWidget(beside, chip);
+        } else if (!fits && m_below->indexOf(chip) < 0) {
+            m_beside->removeWidget(chip);
+            m_below->addWidget(chip);
+        }
+        beside += fits ? 1 : 0;
+    }
+    layout()->invalidate();
+    setFixedHeight(layout()->heightForWidth(width()));
+}
+
+bool PaymentHead::event(QEvent* event) {
+    if (event->type() == QEvent::Resize) placeChips();
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide) m_invariants->setActive(event->type() == QEvent::Show);
+    return QWidget::event(event);
+}
+
+// A name is a link to its account.
+bool PaymentHead::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() != QEvent::MouseButtonPress || !m_payment || !m_payment->payment) return false;
+    if (const events::Leg* leg = feed::legOf(*m_payment->payment, watched == m_payer ? feed::Side::Payer : feed::Side::Payee)) {
+        const view::AccountId account = view::identity_of(*leg);
+        feed::openCustomer(m_context, account.node, account.name);
+    } else {
+        m_context.navigator->say(tr("No account was found for this party."), true);
+    }
+    return true;
 }
 
 }  // namespace indoubt::console::timeline

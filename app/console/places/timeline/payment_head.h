@@ -1,93 +1,58 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The 64 px head over a payment's timeline: reference, amount, parties, state with its age, faults; the legs, xid and protocol
-// below; what it cost at the right. Also used by the first run.
+// The header of a payment wherever it is shown alone: its reference, amount and status, and below them the parties with what is booked.
+// GUI thread.
 #pragma once
-#include <QWidget>
-
-#include "ui/theme/tokens.h"
+#include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
+#include "ui/widgets/pane_head.h"
+
+class QBoxLayout;
 
 namespace indoubt::console::feed {
 class InvariantsBadge;
-}
+class PaymentInvariants;
+}  // namespace indoubt::console::feed
 
 namespace indoubt::console::timeline {
 
-// What the payment cost beside what its protocol says it should without faults.
-struct CostLine {
-    int seen = 0, expected = 0;
-    int extra = 0;  // beyond it: repeats, inquiries, takeovers
-    bool met() const { return seen == expected && extra == 0; }
-};
-struct Cost {
-    bool known = false;  // false: not traced, or no row for this protocol and outcome
-    CostLine messages, forced, delays;
-    QStringList beyond;  // "3 INQUIRY", "forced ORDER": what no formula bills
-};
-
-struct PaymentHeadText {
-    QString reference, amount, currency, parties;
-    theme::PaymentState state = theme::PaymentState::Active;
-    QString age;  // "after 7.2 ms", "41 s"
-    int faults = 0;
-    QString legs;      // "120.00 = 119.40 shop + 0.60 fee"
-    QString xid;       // "7f3a..b6d0"
-    QString protocol;  // "presumed abort, cooperative termination off"
-    QString status{};  // the word for `state`
-};
-
-class CostBox : public QWidget {
+class PaymentHead : public widgets::Surface {
     Q_OBJECT
   public:
-    explicit CostBox(QWidget* parent = nullptr);
-    void setCost(const Cost& cost);
-    bool known() const { return m_cost.known; }
-    void setRemarks(bool remarks);  // "+3 from faults": the last two words are left out where there is no room
-    int widthWith(bool remarks) const;
-    QSize sizeHint() const override;
-    QSize minimumSizeHint() const override { return sizeHint(); }
+    PaymentHead(const feed::Context& context, QWidget* parent);
+    // `absent` is shown if there is no payment. Update the added chips first, because this places them.
+    void setPayment(const view::TransactionPtr& payment, const QString& absent = {});
+    void addChip(QWidget* chip);      // It follows the status, or gets a line of its own where it does not fit.
+    void addButton(QWidget* button);  // It precedes Report.
+    void hideButtons();
+    void showInvariants(bool always);  // Otherwise only a violation is shown.
+    void openInvariants();
+    bool hasHeightForWidth() const override {
+        return false;
+    }  // It sets its own height, or the window would scroll instead of shrinking the page.
 
   protected:
-    void paintEvent(QPaintEvent*) override;
+    bool event(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    struct Cell {
-        bool tick;
-        QString name, number, remark;
-    };
-    QList<Cell> cells(bool remarks) const;
-    double cellWidth(const Cell& cell) const;
-    Cost m_cost;
-    bool m_remarks = true;
-};
+    QWidget* makeButtons();
+    QBoxLayout* makeParties();
+    void showParties();
+    void placeChips();
 
-class PaymentHead : public QWidget {
-    Q_OBJECT
-  public:
-    explicit PaymentHead(QWidget* parent = nullptr);
-    void setText(const PaymentHeadText& text);
-    void setCost(const Cost& cost);
-    void setInvariants(feed::InvariantsBadge* badge);  // stands beside the cost; taken over
-    void addRight(QWidget* button);                       // at the right end, as high as a row of controls; taken over
-    void clear(const QString& why = {});  // "No payment chosen"
-    QSize sizeHint() const override { return {640, 64}; }
-
-  protected:
-    void paintEvent(QPaintEvent*) override;
-    void resizeEvent(QResizeEvent*) override;
-
-  private:
-    void arrange();
-    double line1End() const;
-    int rightEnd() const;  // of what it paints and arranges itself
-    PaymentHeadText m_text;
-    bool m_empty = true;
-    QString m_why;
+    feed::Context m_context;
+    view::TransactionPtr m_payment;
+    feed::PaymentInvariants* m_invariants;
+    feed::InvariantsBadge* m_badge;
+    widgets::ElidedLabel *m_reference, *m_payer = nullptr, *m_payee = nullptr, *m_debit = nullptr, *m_credit = nullptr, *m_rest = nullptr,
+                                       *m_xid = nullptr;
+    widgets::AmountLabel* m_amount;
     widgets::StateChip* m_state;
-    widgets::FaultChip* m_fault;
-    CostBox* m_cost;
-    feed::InvariantsBadge* m_invariants = nullptr;
-    QWidget* m_right = nullptr;
+    QWidget *m_buttons, *m_parties;
+    QBoxLayout* m_beside;
+    QLayout* m_below;
+    QList<QWidget*> m_chips;
+    bool m_showsChecks = false, m_hasButtons = true;
 };
 
 }  // namespace indoubt::console::timeline

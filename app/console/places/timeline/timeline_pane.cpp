@@ -2,123 +2,45 @@
 #include "places/timeline/timeline_pane.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
 
-#include "feed/actions/customer_links.h"
 #include "feed/filter/filter_language.h"
-#include "feed/text/customer_words.h"
-#include "feed/invariants/invariants_badge.h"
-#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/event_inspector.h"
 #include "ui/theme/metrics.h"
+#include "places/timeline/cost_box.h"
 #include "places/timeline/events_model.h"
-#include "places/timeline/follow_dialog.h"
 #include "places/timeline/follow_ups.h"
 #include "places/timeline/payment_head.h"
 #include "places/timeline/scene_builder.h"
-#include "places/timeline/state_span.h"
-#include "payments/types/type.h"
-#include "payments/types/words.h"
 #include "ui/widgets/aimed.h"
+#include "ui/widgets/chip.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
-#include "ui/widgets/typed_text.h"
-#include "view/fold/outcomes/damage.h"
 #include "view/queries/followed_payment.h"
 
 namespace indoubt::console::timeline {
-namespace {
-
-using feed::qs;
-
-// "120.00 = 119.40 credit + 0.60 fee": only where every leg is in the payment's own currency, and where that is all of it: in an
-// explored payment each branch moves money of its own.
-QString legsText(const events::Payment& payment) {
-    QStringList gives;
-    std::int64_t given = 0;
-    for (const events::Leg& leg : payment.legs) {
-        if (leg.amount.currency != payment.amount.currency) return {};
-        if (leg.kind != events::LegKind::credit && leg.kind != events::LegKind::fee) continue;
-        gives << QStringLiteral("%1 %2").arg(qs(base::decimal_text(leg.amount.minor, leg.amount.currency.minor_digits(), true)), feed::localized(base::term(events::word(leg.kind))));
-        given += leg.amount.minor;
-    }
-    if (gives.size() < 2 || given != payment.amount.minor) return {};
-    return QStringLiteral("%1 = %2").arg(qs(base::decimal_text(payment.amount.minor, payment.amount.currency.minor_digits(), true)),
-                                         gives.join(QStringLiteral(" + ")));
-}
-
-}  // namespace
-
-PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineModel& model, std::int64_t nowHlc) {
-    PaymentHeadText text;
-    const events::PaymentPtr& payment = tx.payment ? tx.payment : model.payment;
-    text.reference = feed::referenceText(tx);
-    if (payment) {
-        text.amount = qs(base::decimal_text(payment->amount.minor, payment->amount.currency.minor_digits(), true));
-        text.currency = qs(payment->amount.currency.code());
-        text.legs = legsText(*payment);
-        // What it is for, in the payer's words, where they are few.
-        if (const QString remark = feed::localized(payment->remark); !remark.isEmpty() && remark.size() <= 40) text.legs = text.legs.isEmpty() ? remark : QStringLiteral("%1: %2").arg(remark, text.legs);
-        if (const QString why = reasonCodeText(payment->reason_code); !why.isEmpty()) text.legs = text.legs.isEmpty() ? why : QStringLiteral("%1: %2").arg(why, text.legs);
-    }
-    text.parties = feed::partiesText(tx);
-    text.state = feed::stateOf(tx, nowHlc);
-    text.status = feed::statusWord(tx, nowHlc);
-    text.age = stateSpan(tx, nowHlc);
-    text.faults = static_cast<int>(faultMarks(model).size());
-    text.xid = qs(tx.xid.short_text());
-    text.protocol = protocolWords(tx.protocol, true);
-    // "Committed" alone would pass an authorisation off as paid.
-    if (payment && types::type_of(*payment) != types::transfer) text.protocol.prepend(feed::localized(types::title(payment->type)) + QStringLiteral("  ·  "));
-    return text;
-}
-
-Cost costOf(const view::TimelineModel& model) {
-    Cost cost;
-    const view::TimelineCost& c = model.cost;
-    cost.known = c.traced && c.messages_due > 0;
-    cost.messages = {static_cast<int>(c.messages), static_cast<int>(c.messages_due), static_cast<int>(c.extra_messages)};
-    cost.forced = {static_cast<int>(c.forced_writes), static_cast<int>(c.forced_writes_due), static_cast<int>(c.extra_forced)};
-    cost.delays = {static_cast<int>(c.delays), static_cast<int>(c.delays_due), 0};
-    for (const auto& [name, count] : c.extra) cost.beyond << (count == 1 ? feed::localized(name) : QStringLiteral("%1 %2").arg(count).arg(feed::localized(name)));
-    return cost;
-}
 
 TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Place(context, parent) {
     setObjectName(QStringLiteral("timelinePane"));
     setProperty("leastWidth", 636);  // half of a screen
-    m_head = new PaymentHead(this);
-    m_invariants = new feed::PaymentInvariants(context, this);
-    m_badge = new feed::InvariantsBadge(context, m_invariants, this);
-    m_head->setInvariants(m_badge);
-    auto* report = widgets::secondaryButton(tr("Report"), m_head, true);
-    report->setObjectName(QStringLiteral("report"));
-    report->setAccessibleName(tr("Payment report"));
-    report->setToolTip(tr("Open a report on this payment to print, save or share"));
+    m_head = new PaymentHead(context, this);
+    m_faults = new widgets::FaultChip({}, this);
+    m_cost = new CostBox(this);
+    m_head->showInvariants(true);
+    m_head->addChip(m_faults);
+    m_head->addChip(m_cost);
     m_followUps = new FollowUps(context, this);
-    auto* right = new QWidget(m_head);
-    auto* buttons = theme::tight<QHBoxLayout>(right);
-    buttons->setSpacing(theme::grid::unit * 2);
-    buttons->addWidget(m_followUps->buttons());
-    buttons->addWidget(report);
-    m_head->addRight(right);
-    connect(m_followUps, &FollowUps::buttonsChanged, this, [this, right] { m_head->addRight(right); });  // its width is another one
-    connect(report, &QPushButton::clicked, this, [this] { this->context().navigator->report(m_panel->xid()); });
+    m_followUps->buttons()->hide();
     m_panel = new TimelinePanel(context, PanelStyle::Large, this);
-    feed::offerCustomersOnClick(m_head, context, [this] { return m_panel->payment()->transaction(); });
     m_pin = widgets::iconButton(theme::Glyph::Pin, tr("Pin this payment"), this);
     m_pin->setCheckable(true);
     connect(m_pin, &QPushButton::toggled, this, &TimelinePane::setPinned);
     auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a new window"), this);
     connect(tear, &QPushButton::clicked, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
-    m_customer = widgets::quietButton(tr("Customer message"), this);
-    m_customer->setObjectName(QStringLiteral("timelineCustomer"));
-    connect(m_customer, &QPushButton::clicked, this, &TimelinePane::tellCustomer);
     m_follow = widgets::quietButton({}, this);
     m_follow->setObjectName(QStringLiteral("timelineFollow"));
     m_follow->setCheckable(true);
@@ -128,9 +50,8 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
         setPinned(!on && !m_panel->xid().empty());
     });
     m_panel->head()->addLeft(m_follow);
-    m_panel->head()->addRight(m_customer);
-    m_panel->head()->addRight(m_pin);
-    m_panel->head()->addRight(tear);
+    m_panel->head()->addLeft(m_pin);
+    m_panel->head()->addLeft(tear);
 
     m_rows = new QSplitter(Qt::Vertical, this);
     m_rows->setObjectName(QStringLiteral("timelineRows"));
@@ -161,8 +82,6 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     connect(context.feed, &feed::Feed::advanced, this, [this, follow] {
         if (m_panel->xid().empty()) follow();
     });
-    connect(context.feed, &feed::Feed::timeChanged, this, &TimelinePane::showCustomer);
-    connect(context.feed, &feed::Feed::connectionChanged, this, &TimelinePane::showCustomer);
     registerCommands();
     showChosen();
     refreshHead();
@@ -170,7 +89,7 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
 
 void TimelinePane::registerCommands() {
     feed::CommandRegistry& commands = *context().commands;
-    const auto add = [&](const char* id, const QString& text, const QString& key, std::function<void()> run, std::function<QString()> whyNot = {}) {
+    const auto add = [&](const char* id, const QString& text, const QString& key, std::function<void()> run) {
         feed::Command command;
         command.id = QStringLiteral("timeline.") + QLatin1String(id);
         command.text = text;
@@ -181,8 +100,7 @@ void TimelinePane::registerCommands() {
             context().navigator->open(this->id());
             run();
         };
-        const auto none = [this] { return m_panel->xid().empty() && selection().xid().empty() ? tr("No payment is selected.") : QString(); };
-        command.whyNot = whyNot ? std::move(whyNot) : none;
+        command.whyNot = [this] { return m_panel->xid().empty() && selection().xid().empty() ? tr("No payment is selected.") : QString(); };
         commands.add(this, std::move(command));
     };
     TimelineCanvas* canvas = m_panel->canvas();
@@ -193,16 +111,7 @@ void TimelinePane::registerCommands() {
     add("fit", tr("Zoom to fit"), QStringLiteral("f"), [canvas] { canvas->fit(); });
     add("export", tr("Export the timeline"), {}, [this] { m_panel->exportDialog(); });
     add("copy", tr("Copy the timeline as an image"), {}, [this] { m_panel->copyPicture(); });
-    add("invariants", tr("Show invariant checks for this payment"), {}, [this] { m_badge->openSheet(); });
-    add("customer", tr("Copy the customer message"), {}, [this] { tellCustomer(); }, [this] { return whyNoWords(); });
-    // One for each type: who asks for a refund must never be led to a return.
-    for (const auto& [name, words] : {std::pair("card-capture", tr("Capture this payment")),
-                                      std::pair("card-capture-part", tr("Capture part of this payment")),
-                                      std::pair("card-release", tr("Release this authorisation")),
-                                      std::pair("refund", tr("Refund this payment")), std::pair("return", tr("Return this payment"))})
-        add((std::string("continue.") + name).c_str(), words, {},
-            [this, type = name] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); },
-            [this] { return follows() ? tr("No payment is selected.") : QString(); });
+    add("invariants", tr("Show invariant checks for this payment"), {}, [this] { m_head->openInvariants(); });
     add("pin", tr("Pin or unpin this payment in the timeline"), {}, [this] { setPinned(!m_pinned); });
 }
 
@@ -211,7 +120,7 @@ QWidget* TimelinePane::buildBelow() {
     m_columns->setObjectName(QStringLiteral("timelineColumns"));
     m_columns->setChildrenCollapsible(false);
 
-    m_table = makeEventsTable("timelineEvents", m_panel->events(), false, this);
+    m_table = makeEventsTable(m_panel->events(), this);
     m_table->setSingleKeys(context().session->singleKeys());
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         if (!index.isValid() || index.row() == m_panel->canvas()->selectedEvent()) return;
@@ -319,13 +228,11 @@ bool TimelinePane::eventFilter(QObject* watched, QEvent* event) {
 void TimelinePane::activate() {
     showChosen();
     m_panel->setActive(true);
-    m_invariants->setActive(true);
     m_panel->canvas()->setFocus();
 }
 
 void TimelinePane::deactivate() {
     m_panel->setActive(false);
-    m_invariants->setActive(false);
 }
 
 QList<QWidget*> TimelinePane::regions() const { return {m_panel->canvas(), m_table, m_inspector->facts(), m_inspector->bytes()}; }
@@ -333,7 +240,6 @@ QList<QWidget*> TimelinePane::regions() const { return {m_panel->canvas(), m_tab
 void TimelinePane::showPayment(const base::Xid& xid) {
     const bool other = xid != m_panel->xid();
     m_panel->showPayment(xid);
-    m_invariants->setPayment(xid);
     if (other && m_panel->canvas()->selectedEvent() < 0) showEvent(-1);
 }
 
@@ -356,45 +262,16 @@ void TimelinePane::showChosen() {
     if (same) refreshHead();
 }
 
-// The Desk's words: whoever finds a payment that is over by Ctrl+K comes here, with the same person on the phone.
-QString TimelinePane::customerWords() const {
-    const view::TransactionPtr tx = m_panel->payment()->transaction();
-    return !tx || feed().partly() || !feed().actable() || (feed().behind() && !feed().hosts().empty()) ? QString() : feed::customerWords(feed().view(), *tx, feed::othersOf(selection(), tx->xid));  // what could be said then does not hold now
-}
-
-QString TimelinePane::whyNoWords() const {
-    if (m_panel->xid().empty() && selection().xid().empty()) return tr("No payment is selected.");
-    return feed().isPast() ? tr("History is read-only") : feed().notKnown();
-}
-
-void TimelinePane::tellCustomer() {
-    const QString words = customerWords();
-    // Or the clipboard's old words would be taken for these.
-    if (words.isEmpty()) return context().navigator->say(tr("Nothing copied: this payment has not been loaded yet."), true);
-    widgets::copyText(words);
-    context().navigator->say(tr("Copied: \"%1\"").arg(words));
-}
-
-void TimelinePane::showCustomer() {
-    const QString words = customerWords();
-    m_customer->setEnabled(!words.isEmpty());
-    m_customer->setToolTip(!words.isEmpty() ? words : whyNoWords());
-}
-
 void TimelinePane::refreshHead() {
     const view::TransactionPtr tx = m_panel->payment()->transaction();
     m_columns->setHidden(m_panel->xid().empty());
-    m_badge->setBesideDamage(tx && view::damage_known(*tx));
-    m_followUps->setPayment(follows() ? nullptr : tx);  // Money moves only for a payment that the user has chosen.
-    showCustomer();
+    m_followUps->setPayment(follows() ? nullptr : tx);
     const view::TimelineModel& model = *m_panel->payment()->model();
-    if (!tx) {
-        m_head->clear(m_panel->payment()->notYet() ? tr("Not started at this point in time") : QString());
-        m_tableHead->setRight({});
-        return;
-    }
-    m_head->setText(headTextOf(*tx, model, feed().nowHlc()));
-    m_head->setCost(costOf(model));
+    const std::size_t faults = faultMarks(model).size();
+    m_faults->setText(tr("triggered ×%1").arg(faults));
+    m_faults->setVisible(faults > 0);
+    m_cost->setCost(costOf(model));
+    m_head->setPayment(tx, m_panel->payment()->notYet() ? tr("Not started at this point in time") : tr("No payment selected"));
     showEvent(m_panel->canvas()->selectedEvent());
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Timeline place: one payment, large. Head, diagram, events in causal order, detail and bytes; all in step with the shared
-// selection, unless pinned. Without a selection, it follows the cluster (view/queries/followed_payment.h).
+// The payment page with its timeline expanded: the same header and diagram, with all events, their details and their bytes. It has its own
+// place id so that it can be stored, and moved to a separate window. It shows the selected payment unless it is pinned. Without a
+// selection, it follows the cluster (view/queries/followed_payment.h).
 #pragma once
 #include "feed/stream/place.h"
 #include "places/timeline/timeline_panel.h"
@@ -13,13 +14,10 @@ class QPushButton;
 namespace indoubt::console::log {
 class EventInspector;
 }
-namespace indoubt::console::feed {
-class PaymentInvariants;
-class InvariantsBadge;
-}  // namespace indoubt::console::feed
 
 namespace indoubt::console::timeline {
 
+class CostBox;
 class PaymentHead;
 class FollowUps;
 
@@ -46,10 +44,6 @@ class TimelinePane : public feed::Place {
     bool follows() const { return !m_pinned && selection().xid().empty(); }
     void showChosen();
     void refreshHead();
-    QString customerWords() const;  // empty: nobody can say
-    QString whyNoWords() const;
-    void showCustomer();
-    void tellCustomer();
     void showEvent(int index);
     void jump(const events::EventRef& event);
     QWidget* buildBelow();
@@ -58,8 +52,8 @@ class TimelinePane : public feed::Place {
     TimelinePanel* m_panel;
     PaymentHead* m_head;
     FollowUps* m_followUps;
-    feed::PaymentInvariants* m_invariants;
-    feed::InvariantsBadge* m_badge;
+    widgets::FaultChip* m_faults;
+    CostBox* m_cost;
     widgets::DataTable* m_table = nullptr;
     widgets::PaneHead *m_tableHead = nullptr, *m_detailHead = nullptr;
     std::unique_ptr<widgets::FilterLanguage> m_language;
@@ -67,14 +61,8 @@ class TimelinePane : public feed::Place {
     view::Filter m_filter;
     log::EventInspector* m_inspector = nullptr;
     QSplitter *m_rows, *m_columns = nullptr, *m_details = nullptr;
-    QPushButton *m_pin, *m_customer, *m_follow;
+    QPushButton *m_pin, *m_follow;
     bool m_pinned = false;
 };
-
-// Words of the head, for whoever shows one: state with its age, legs, protocol, faults.
-struct Cost;
-struct PaymentHeadText;
-Cost costOf(const view::TimelineModel& model);
-PaymentHeadText headTextOf(const view::Transaction& transaction, const view::TimelineModel& model, std::int64_t nowHlc);
 
 }  // namespace indoubt::console::timeline

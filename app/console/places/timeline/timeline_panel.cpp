@@ -10,7 +10,6 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QSplitter>
-#include <QStackedWidget>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <cmath>
@@ -25,6 +24,7 @@
 #include "ui/theme/theme.h"
 #include "places/timeline/events_model.h"
 #include "places/timeline/legend.h"
+#include "places/timeline/scene_builder.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/export_dialog.h"
@@ -74,8 +74,8 @@ class LaneRoom : public QObject {
     std::pair<std::size_t, int> m_fitted;
 };
 
-// What stays below the diagram: three events in the Timeline, and the evidence of four nodes on the Desk.
-constexpr int least_for_events = 132, least_for_evidence = 190;
+// What stays below the diagram: three events when it is expanded, and otherwise four rows of the history.
+constexpr int least_for_events = 132, least_for_history = 154;
 
 }  // namespace
 
@@ -99,16 +99,14 @@ void setEventsColumns(widgets::DataTable* table, const widgets::Widths& others) 
     table->setColumns(wide);
 }
 
-widgets::DataTable* makeEventsTable(const char* name, EventsModel* model, bool narrow, QWidget* parent) {
-    auto* table = new widgets::DataTable(name, QCoreApplication::translate("timeline", "Events of this payment in causal order"), model, parent);
-    setEventsColumns(table, narrow ? widgets::Widths{{"number", 40}, {"node", 32}, {"since", 84}, {"event", -1}, {"on_disk", 116}, {"bytes", 0}, {"caused_by", 76}} : widgets::Widths());
+widgets::DataTable* makeEventsTable(EventsModel* model, QWidget* parent) {
+    auto* table = new widgets::DataTable("timelineEvents", QCoreApplication::translate("timeline", "Events of this payment in causal order"), model, parent);
+    setEventsColumns(table, {});
     const auto again = [table] { setEventsColumns(table, table->property("eventsColumns").value<widgets::Widths>()); };
     QObject::connect(model, &QAbstractItemModel::rowsInserted, table, again);
     QObject::connect(model, &QAbstractItemModel::modelReset, table, again);
     QObject::connect(model, &QAbstractItemModel::headerDataChanged, table, again);
     table->setGivingWay({EventsModel::CausedBy, EventsModel::Number});
-    model->setShort(narrow);
-    if (narrow) table->setColumnHidden(EventsModel::Bytes, true);
     table->horizontalHeader()->setToolTip(log::causalOrderText());
     table->setItemDelegateForColumn(EventsModel::Node, new widgets::PlateDelegate(table));
     return table;
@@ -118,7 +116,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     : QWidget(parent), m_context(context), m_style(style), m_payment(new PaymentTimeline(context, this)) {
     setObjectName(QStringLiteral("timelinePanel"));
     m_canvas = new TimelineCanvas(this);
-    new LaneRoom(this, m_canvas, style == PanelStyle::Embedded ? least_for_evidence : least_for_events);
+    new LaneRoom(this, m_canvas, style == PanelStyle::Embedded ? least_for_history : least_for_events);
     m_canvas->setCompact(style != PanelStyle::Large);
     m_canvas->setSingleKeys(context.session->singleKeys());
     m_events = new EventsModel(context.session, this);
@@ -130,18 +128,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     m_axis->setToolTip(
         tr("Folded: to scale, with long waits and retries collapsed. Order: one column per causal step. Clock: each node's local clock.") +
         u'\n' + tr("Shortcut: x"));
-    const auto gap = [this](int width) {
-        auto* made = new QWidget(this);
-        made->setFixedWidth(width);
-        m_head->addLeft(made);
-    };
-    if (style == PanelStyle::Preview) {
-        m_head->addRight(m_axis);
-    } else {
-        gap(5);
-        m_head->addLeft(m_axis);
-    }
-    if (style == PanelStyle::Embedded) gap(4);
+    m_head->addRight(m_axis);
     m_counts = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);  // gives way before the title and the buttons
     m_counts->setObjectName(QStringLiteral("timelineCounts"));
     m_head->addLeft(m_counts);
@@ -152,87 +139,24 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         m_counts->setText(countsText());
     });
 
-    const auto button = [this](const QString& label, const QString& accessible) {
-        auto* made = widgets::quietButton(label, this);
-        made->setAccessibleName(accessible);
-        m_head->addRight(made);
-        return made;
-    };
-    if (style == PanelStyle::Large) {
-        const auto hint = [this](const QStringList& keys, const QString& word) {
-            for (const QString& one : keys) {
-                auto* cap = new widgets::KeyHint(one, this);
-                m_head->addRight(cap);
-                m_hints << cap;
-            }
-            auto* label = new widgets::TextLabel(word, theme::TextRole::Small, widgets::Ink::Muted, this);
-            m_head->addRight(label);
-            m_hints << label;
-        };
-        hint({QStringLiteral("x")}, tr("axis", "what the key changes"));
-        hint({QStringLiteral("w"), QStringLiteral("s")}, tr("zoom"));
-        hint({QStringLiteral("a"), QStringLiteral("d")}, tr("pan"));
-        hint({QStringLiteral("f")}, tr("fit"));
-        hint({QStringLiteral(","), QStringLiteral(".")}, tr("event"));
-        auto* replay = button(tr("Replay"), tr("Replay this payment slowly"));
-        replay->setObjectName(QStringLiteral("timelineReplay"));
-        replay->setToolTip(tr("Replay the events one at a time. F8 pauses or resumes; End returns to live."));
-        const auto held = [this] { return !m_payment->xid().empty() && m_context.feed->held() == m_payment->xid(); };
-        connect(replay, &QPushButton::clicked, this, [this, held] {
-            if (m_context.feed->plays()) m_context.feed->setLive();
-            else if (held()) m_context.feed->togglePause();
-            else m_context.feed->play(m_payment->xid());
-        });
-        const auto show = [this, replay, held] {
-            replay->setText(m_context.feed->plays() ? tr("Stop") : held() ? tr("Resume") : tr("Replay"));
-            replay->setEnabled(!m_payment->xid().empty());
-        };
-        connect(context.feed, &feed::Feed::timeChanged, replay, show);
-        connect(m_payment, &PaymentTimeline::changed, replay, show);
-        show();
-    } else if (style == PanelStyle::Embedded) {
-        connect(button(tr("Zoom"), tr("Zoom in on the selected event")), &QPushButton::clicked, m_canvas, [this] { m_canvas->zoomBy(1.5); });
-        connect(button(tr("Fit"), tr("Zoom to fit")), &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
-    }
-    auto* save = button(tr("Export"), tr("Export the timeline"));
-    if (style == PanelStyle::Preview) save->hide();
-    connect(save, &QPushButton::clicked, this, [this, save] {
-        QMenu menu(this);
-        menu.addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
-        menu.addSeparator();
-        menu.addAction(tr("Copy image"), this, &TimelinePanel::copyPicture);
-        menu.addAction(tr("Copy events as CSV"), this, [this] {
-            widgets::copyText(m_events->asCsv());
-        });
-        menu.exec(save->mapToGlobal(QPoint(0, save->height())));
-    });
-    m_legend = button(tr("Legend"), tr("Timeline legend"));
-    m_legend->setObjectName(QStringLiteral("timelineLegend"));
-    m_legend->setFocusPolicy(Qt::TabFocus);  // a click leaves the focus where it is, so Enter still advances the tour
-    connect(m_legend, &QPushButton::clicked, this, [this] { showLegend(m_legend); });
-    if (style == PanelStyle::Embedded) {
-        m_head->layout()->setContentsMargins(0, 0, 12, 1);  // quiet buttons show no edge: their words end at the pad
-        m_head->layout()->setSpacing(6);
-    }
+    auto* legend = widgets::quietButton(tr("Legend"), this);
+    legend->setObjectName(QStringLiteral("timelineLegend"));
+    legend->setAccessibleName(tr("Timeline legend"));
+    legend->setFocusPolicy(Qt::TabFocus);  // a click leaves the focus where it is, so Enter still advances the tour
+    connect(legend, &QPushButton::clicked, this, [legend] { showLegend(legend); });
+    auto* more = widgets::iconButton(theme::Glyph::More, tr("Replay, zoom and export"), this);
+    more->setObjectName(QStringLiteral("timelineMore"));
+    connect(more, &QPushButton::clicked, this, [this, more] { openMenu(more); });
+    const bool expanded = style == PanelStyle::Large;
+    auto* expand = widgets::quietButton(expanded ? tr("Collapse") : tr("Expand"), this);
+    expand->setObjectName(expanded ? QStringLiteral("timelineCollapse") : QStringLiteral("timelineExpand"));
+    expand->setToolTip(expanded ? tr("Show the history and the next step (Ctrl+2)") : tr("Show all events in the full window (Ctrl+3)"));
+    connect(expand, &QPushButton::clicked, this, [this, expanded] { m_context.navigator->openPayment(expanded ? QStringLiteral("desk") : QStringLiteral("timeline"), xid()); });
+    for (QWidget* control : {legend, more, expand}) m_head->addRight(control);
 
     auto* layout = theme::tight<QVBoxLayout>(this);
     layout->addWidget(m_head);
-    if (style == PanelStyle::Embedded) {
-        m_twin = makeEventsTable("timelineTwin", m_events, true, this);
-        m_stack = new QStackedWidget(this);
-        m_stack->addWidget(m_canvas);
-        m_stack->addWidget(m_twin);
-        layout->addWidget(m_stack, 1);
-        auto* asTable = button(tr("Table"), tr("Show as a table"));
-        asTable->setCheckable(true);
-        connect(asTable, &QPushButton::toggled, this, [this](bool table) {
-            m_stack->setCurrentIndex(table ? 1 : 0);
-            m_stack->currentWidget()->setFocus();
-        });
-        connect(m_twin, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) { choose(index.row()); });
-    } else {
-        layout->addWidget(m_canvas, 1);
-    }
+    layout->addWidget(m_canvas, 1);
     connect(m_canvas, &TimelineCanvas::eventChosen, this, &TimelinePanel::choose);
     connect(m_canvas, &TimelineCanvas::copyRequested, this, &TimelinePanel::copyPicture);
     connect(m_payment, &PaymentTimeline::changed, this, &TimelinePanel::refresh);
@@ -240,6 +164,26 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     connect(context.selection, &feed::Selection::eventChanged, this, &TimelinePanel::followSelection);
     connect(context.session, &feed::Session::preferencesChanged, this,
             [this] { m_canvas->setSingleKeys(m_context.session->singleKeys()); });
+}
+
+void TimelinePanel::openMenu(QWidget* below) {
+    auto* menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("timelineMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    feed::Feed* feed = m_context.feed;
+    if (feed->plays()) menu->addAction(tr("Stop the replay") + QStringLiteral("\tEnd"), feed, &feed::Feed::setLive);
+    else if (!xid().empty() && feed->held() == xid()) menu->addAction(tr("Resume the replay") + QStringLiteral("\tF8"), feed, &feed::Feed::togglePause);
+    else menu->addAction(tr("Replay this payment slowly"), feed, [feed, xid = xid()] { feed->play(xid); });
+    menu->addSeparator();
+    menu->addAction(tr("Zoom in") + QStringLiteral("\tw"), m_canvas, [this] { m_canvas->zoomBy(1.5); });
+    menu->addAction(tr("Zoom out") + QStringLiteral("\ts"), m_canvas, [this] { m_canvas->zoomBy(1 / 1.5); });
+    menu->addAction(tr("Zoom to fit") + QStringLiteral("\tf"), m_canvas, &TimelineCanvas::fit);
+    menu->addSeparator();
+    menu->addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
+    menu->addAction(tr("Copy image"), this, &TimelinePanel::copyPicture);
+    menu->addAction(tr("Copy events as CSV"), this, [this] { widgets::copyText(m_events->asCsv()); });
+    for (QAction* action : menu->actions()) action->setEnabled(!xid().empty());
+    menu->popup(below->mapToGlobal(QPoint(0, below->height())));
 }
 
 void TimelinePanel::showPayment(const base::Xid& xid) {
@@ -270,7 +214,7 @@ QString TimelinePanel::countsText() const {
     if (model.events.empty()) return {};
     QString text = model.events.size() == 1 ? tr("1 event") : tr("%1 events").arg(feed::countText(model.events.size()));
     const QString inferred = model.inferred.empty() ? QString() : tr("%1; faint arrows are inferred from log records").arg(text);
-    if (m_style != PanelStyle::Large) return inferred.isEmpty() ? tr("%1, %2").arg(text, feed::ageText(model.age_ns)) : inferred;
+    if (m_style != PanelStyle::Large) return inferred.isEmpty() ? protocolWords(model.protocol, false) : inferred;
     // What happened to this payment before the cluster's last start is read from the nodes' logs, and these hold only records.
     const auto& lives = m_context.feed->rows().node_rows();
     const bool before = !lives.empty() && m_context.feed->rows().row(lives.front()).hlc > model.begin_hlc;
@@ -279,6 +223,7 @@ QString TimelinePanel::countsText() const {
     if (before && model.untraced) return tr("%1, from node logs (no messages, crashes or faults)").arg(text);
     if (before) return tr("%1; only log records before the last cluster start").arg(text);
     text += model.untraced == 0 ? tr(", all traced") : feed::counted(static_cast<std::uint64_t>(model.untraced), tr(", 1 message not traced"), tr(", %1 messages not traced"));
+    text += QStringLiteral("  ·  ") + protocolWords(model.protocol, true);
     if (m_canvas->axisKind() == AxisKind::Clock && !model.skew_note.empty()) text += QStringLiteral("      ") + feed::localized(model.skew_note);
     return text;
 }
@@ -288,7 +233,6 @@ void TimelinePanel::choose(int event) {
     if (event < 0 || static_cast<std::size_t>(event) >= all.size()) return;
     m_canvas->setSelectedEvent(event);
     if (m_follows) m_context.selection->selectEvent(all[static_cast<std::size_t>(event)].ref(), m_payment->xid());
-    if (m_twin && m_twin->currentIndex().row() != event) m_twin->selectRow(event);
     emit eventShown(event);
 }
 
@@ -298,7 +242,6 @@ void TimelinePanel::followSelection() {
     const int at = ref.empty() ? -1 : m_payment->indexOf(ref);
     if (at == m_canvas->selectedEvent()) return;
     m_canvas->setSelectedEvent(at);
-    if (m_twin && at >= 0 && m_twin->currentIndex().row() != at) m_twin->selectRow(at);
     emit eventShown(at);
 }
 
@@ -378,12 +321,9 @@ void TimelinePanel::hideEvent(QHideEvent* event) {
 
 void TimelinePanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    const bool room = width() >= 1320;  // Otherwise the key hints would clip the event count.
-    for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
-    m_legend->setVisible(m_style == PanelStyle::Preview || width() >= (m_style == PanelStyle::Large ? 660 : 560));
-    // In a narrow panel, the title and the legend take precedence over the event count.
-    m_counts->setVisible(m_style != PanelStyle::Preview && width() >= (m_style == PanelStyle::Large ? 740 : 700));
-    m_axis->setVisible(m_style != PanelStyle::Preview || width() >= 640);
+    // Watch has its own controls at the left, and the axis also has a key.
+    m_counts->setVisible(m_style != PanelStyle::Preview && width() >= 560);
+    m_axis->setVisible(width() >= (m_style == PanelStyle::Preview ? 760 : 440));
 }
 
 }  // namespace indoubt::console::timeline

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A payment's diagram with its toolbar: axis, counts, zoom, export, legend. In the Timeline it is large and its table stands
-// below; embedded (Desk, first run) it is compact and Table swaps the diagram for the list of events.
+// A payment's diagram with its toolbar, which has the same controls wherever the diagram is shown.
 //
 //     auto* panel = new timeline::TimelinePanel(context, timeline::PanelStyle::Embedded, this);
 //     panel->showPayment(xid);        // follows the feed, the shared selection of events and the time bar by itself
@@ -12,14 +11,11 @@
 #include "ui/widgets/column.h"
 #include "ui/widgets/fwd.h"
 
-class QStackedWidget;
-class QPushButton;
-
 namespace indoubt::console::timeline {
 
 class EventsModel;
 
-enum class PanelStyle { Large, Embedded, Preview };  // the last is compact, and its head has only the axis and the legend
+enum class PanelStyle { Large, Embedded, Preview };  // expanded, on the payment page, and in Watch
 
 class TimelinePanel : public QWidget {
     Q_OBJECT
@@ -47,6 +43,7 @@ class TimelinePanel : public QWidget {
     void resizeEvent(QResizeEvent*) override;
 
   private:
+    void openMenu(QWidget* below);
     void refresh();
     void choose(int event);
     void followSelection();
@@ -61,15 +58,10 @@ class TimelinePanel : public QWidget {
     widgets::PaneHead* m_head;
     widgets::SegmentedControl* m_axis;
     widgets::ElidedLabel* m_counts;
-    QPushButton* m_legend;
-    QList<QWidget*> m_hints;
-    widgets::DataTable* m_twin = nullptr;
-    QStackedWidget* m_stack = nullptr;
     bool m_follows = true;
 };
 
-// Columns of the events table, shared by the twin and the Timeline's own.
-widgets::DataTable* makeEventsTable(const char* name, EventsModel* model, bool narrow, QWidget* parent);
+widgets::DataTable* makeEventsTable(EventsModel* model, QWidget* parent);
 // As DataTable::setWidths, and wider where the numbers, times and causes of a long payment need it.
 void setEventsColumns(widgets::DataTable* table, const widgets::Widths& others);
 

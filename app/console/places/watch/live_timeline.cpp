@@ -65,7 +65,7 @@ void LiveTimeline::makeHead() {
         head->setTitle({});
         head->setContentsMargins(m_switch->width(), 0, 0, 0);
     }
-    const auto open = [this] { m_context.navigator->openPayment(QStringLiteral("timeline"), m_panel->xid()); };
+    const auto open = [this] { m_context.navigator->openPayment(QStringLiteral("desk"), m_panel->xid()); };
     m_reference->setObjectName(QStringLiteral("watchFollowed"));
     connect(m_reference, &QPushButton::clicked, this, open);
     m_follow->setObjectName(QStringLiteral("watchFollow"));
@@ -104,7 +104,7 @@ void LiveTimeline::showHead() {
     const QString reference = payment ? feed::referenceText(*payment) : QString();
     constexpr int reference_most = 150;
     m_reference->setText(widgets::buttonText(m_reference->fontMetrics().elidedText(reference, Qt::ElideMiddle, reference_most)));
-    m_reference->setAccessibleName(tr("Open %1 in the Timeline").arg(reference));
+    m_reference->setAccessibleName(tr("Open %1").arg(reference));
     m_reference->setToolTip(m_reference->accessibleName());
     m_reference->setVisible(payment != nullptr);
     m_follow->setChecked(m_context.selection->xid().empty());

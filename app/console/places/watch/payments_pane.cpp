@@ -158,7 +158,7 @@ void PaymentsPane::connectTable() {
     });
     connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
         if (m_model->isGroup(index.row())) m_model->toggleGroup(index.row());
-        else if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(view::is_request(xid) ? QStringLiteral("desk") : QStringLiteral("timeline"), xid);
+        else if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(QStringLiteral("desk"), xid);
     });
     connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {
         if (m_model->isGroup(index.row())) m_model->toggleGroup(index.row());
@@ -364,7 +364,7 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     const auto xid = index.isValid() ? m_model->xidAt(index.row()) : base::Xid{};
     if (!xid.empty()) {
         menu.addAction(widgets::buttonText(tr("Switch between the timeline and the charts")) + QStringLiteral("\tSpace"), this, &PaymentsPane::timelineToggled);
-        for (const auto& [place, label] : {std::pair{"timeline", tr("Open in the Timeline")}, {"desk", tr("Open on the Desk")}, {"log", tr("Open in the Log")}})
+        for (const auto& [place, label] : {std::pair{"desk", tr("Open the payment")}, {"log", tr("Open in the Log")}})
             menu.addAction(label, this, [this, xid, place = QString::fromLatin1(place)] { m_context.navigator->openPayment(place, xid); });
         feed::addCustomerActions(menu, m_context, m_model->transactionAt(index.row()));
         menu.addSeparator();

@@ -36,13 +36,9 @@ NewPaymentDialog* PaymentEntry::open(const events::ProtocolChoice& usual) {
 
 void PaymentEntry::reportOutcome(const base::Xid& xid) {
     auto* waiting = new QObject(this);
-    const auto openIn = [this, xid](const char* place) {
-        return [this, xid, place] { m_context.navigator->openPayment(QLatin1String(place), xid); };
-    };
-    const auto report = [this, show = openIn("timeline")](const QString& text, theme::Glyph glyph) {
-        m_notice->offer(text, glyph, tr("Show"), show);
-    };
-    const auto check = [this, xid, waiting, openIn, report] {
+    const auto show = [this, xid] { m_context.navigator->openPayment(QStringLiteral("desk"), xid); };
+    const auto report = [this, show](const QString& text, theme::Glyph glyph) { m_notice->offer(text, glyph, tr("Show"), show); };
+    const auto check = [this, xid, waiting, show, report] {
         const auto t = m_context.feed->newest().find(xid);
         // A commit decision is not reported as final, because the coordinator may crash before it delivers it. Nor is a participant's
         // inquiry, because another node may be about to answer it.
@@ -54,7 +50,7 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
         if (!view::may_have_paid(*t))
             report(why.isEmpty() ? tr("%1 failed.").arg(reference) : tr("%1 failed: %2.").arg(reference, why), theme::Glyph::Aborted);
         else if (!view::ended_paid(*t))
-            m_notice->offer(tr("%1 is stuck.").arg(reference), theme::Glyph::Blocked, tr("Resolve"), openIn("desk"));
+            m_notice->offer(tr("%1 is stuck.").arg(reference), theme::Glyph::Blocked, tr("Resolve"), show);
         else if (m_places->current() != QLatin1String("timeline"))  // the timeline shows it already
             report(tr("%1 was paid.").arg(reference), theme::Glyph::Check);
     };

@@ -212,7 +212,7 @@ void Notifications::open(const Line& line) {
     show();
     if (line.payments.size() > 1) return emit togetherRequested(line.payments);
     const base::Xid& xid = line.payments.front();
-    m_context.navigator->openPayment(m_context.feed->newest().find(xid) ? QStringLiteral("desk") : QStringLiteral("timeline"), xid);
+    m_context.navigator->openPayment(QStringLiteral("desk"), xid);
 }
 
 std::vector<Notifications::Line> Notifications::all() const {

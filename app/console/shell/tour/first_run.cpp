@@ -77,19 +77,20 @@ void FirstRun::showCard(bool on) {
 
 void FirstRun::showAround(const QString& place) {
     showCard(m_active && place == m_page->id());
-    m_reminder->setVisible(unfinished() && place == QLatin1String("timeline"));
+    m_reminder->setVisible(unfinished() && place != m_page->id());
 }
 
-// Over the timeline of another payment the reminder says that the story waits, so it has not been left.
+// Looking at another payment does not count as leaving the tour.
 void FirstRun::remember() const {
     if (!m_active) return;
+    const bool showsOther = givesWay() && (m_places->current() == QLatin1String("desk") || m_places->current() == QLatin1String("timeline"));
     QSettings settings;
     settings.setValue(storyClusterKey, m_cluster);
     settings.setValue(storyStepKey, step());
     settings.setValue(storyPaidKey, feed::qs(m_good.text()));
     settings.setValue(storyBadKey, feed::qs(m_bad.text()));
     settings.setValue(storyKeyKey, m_crashing || !m_bad.empty() ? feed::qs(m_key) : QString());
-    settings.setValue(storyLeftKey, m_places->current() != m_page->id() && m_reminder->isHidden());
+    settings.setValue(storyLeftKey, m_places->current() != m_page->id() && !showsOther);
 }
 
 bool FirstRun::beginOrGoOn(const QString& cluster, bool anew) {

@@ -9,7 +9,6 @@
 #include "shell/tour/story.h"
 #include "ui/theme/metrics.h"
 #include "places/timeline/payment_head.h"
-#include "places/timeline/timeline_pane.h"
 #include "places/timeline/timeline_panel.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
@@ -25,7 +24,8 @@ using widgets::Tone;
 
 StoryPage::StoryPage(const feed::Context& context, QWidget* parent) : Place(context, parent) {
     setObjectName(QStringLiteral("storyPage"));
-    m_head = new timeline::PaymentHead(this);
+    m_head = new timeline::PaymentHead(context, this);
+    m_head->hideButtons();
     m_panel = new timeline::TimelinePanel(context, timeline::PanelStyle::Large, this);
     m_panel->head()->hide();
 
@@ -88,15 +88,7 @@ void StoryPage::markVotes(bool on) {
 }
 
 void StoryPage::refresh() {
-    const auto t = feed().view().find(m_xid);
-    if (t) {
-        auto head = timeline::headTextOf(*t, *m_panel->payment()->model(), feed().nowHlc());
-        head.xid.clear();
-        head.protocol.clear();
-        m_head->setText(head);
-    } else {
-        m_head->clear(m_panel->payment()->notYet() ? tr("Not started at this point in time") : m_xid.empty() ? tr("Your first payment") : QString());
-    }
+    m_head->setPayment(feed().view().find(m_xid), m_panel->payment()->notYet() ? tr("Not started at this point in time") : tr("Your first payment"));
     showMoney();
     showStory();
 }

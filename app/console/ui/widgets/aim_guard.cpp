@@ -13,7 +13,9 @@ namespace {
 constexpr int hand_shakes_px = 8;
 constexpr qint64 eye_takes_ms = 500;  // the time needed to notice that a button has changed
 
-QString aimName(const QWidget* button) { return button->parentWidget()->objectName() + u'/' + button->objectName(); }
+QString aimName(const QWidget* button) {
+    return button->parentWidget()->objectName() + u'/' + button->objectName() + button->property("node").toString();
+}
 
 QRect onScreen(const QWidget* widget) { return {widget->mapToGlobal(QPoint(0, 0)), widget->size()}; }
 

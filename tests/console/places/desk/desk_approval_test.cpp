@@ -2,6 +2,7 @@
 // ctest: timeout=120
 // Four-eyes approval at the Desk: one operator requests a forced outcome, and another finds it in a separate queue and approves it.
 #include <QAbstractButton>
+#include <QComboBox>
 #include <QLabel>
 #include <QLayout>
 #include <QLineEdit>
@@ -387,10 +388,11 @@ class DeskApprovalTest : public QObject {
         QCOMPARE(seat.find<console::widgets::DataTable>("queueTable")->model()->rowCount(), 1);
         QCOMPARE(seat.parts.selection.xid(), xid);
 
+        seat.find<console::widgets::SegmentedControl>("caseTab")->setCurrentIndex(2);
         const auto* choice = seat.find<console::widgets::SegmentedControl>("whatIfChoice");
         QVERIFY(choice);
-        QVERIFY2(choice->label(choice->currentIndex()).startsWith(QStringLiteral("COMMIT at B")),
-                 qPrintable(choice->label(choice->currentIndex())));
+        QCOMPARE(choice->label(choice->currentIndex()), QStringLiteral("Commit"));
+        QVERIFY(seat.find<QComboBox>("whatIfBank")->currentText().startsWith(QStringLiteral("at B")));
         const QString wrong = seat.find<console::widgets::DataTable>("whatIfTable")->model()->index(3, 3).data().toString();
         QCOMPARE(wrong, QStringLiteral("119.40 EUR too much"));
         const QString words = seat.find<QLabel>("requestWords")->text();
@@ -402,8 +404,9 @@ class DeskApprovalTest : public QObject {
         QTRY_VERIFY(title->isVisible() && title->text().contains(QStringLiteral("expired and was not carried out")));
         const auto* history = seat.find<console::widgets::DataTable>("historyTable")->model();
         QStringList orders;
-        for (int row = 0; row < history->rowCount(); ++row) orders << history->index(row, 3).data().toString();
-        QVERIFY2(orders.contains(QStringLiteral("request expired")), qPrintable(orders.join(u'\n')));
+        for (int row = 0; row < history->rowCount(); ++row)
+            orders << history->index(row, 2).data().toString().section(QStringLiteral(" · "), 0, 0);
+        QVERIFY2(orders.contains(QStringLiteral("Request expired")), qPrintable(orders.join(u'\n')));
     }
     void a_viewer_sees_disabled_buttons_with_the_reason() {
         tests::LiveCluster cluster;

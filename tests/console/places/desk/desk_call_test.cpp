@@ -107,7 +107,7 @@ class DeskCallTest : public QObject {
     void a_duplicate_is_named_and_the_header_agrees_with_the_list() {
         search("Dubois 12.00", 1);
         QTRY_VERIFY(m_console->text("adviceReason").contains("needs no action"));
-        QTRY_COMPARE(m_console->find<QWidget>("casePane")->findChild<console::widgets::StateChip*>()->text(), QString("paid"));
+        QTRY_COMPARE(m_console->find<QWidget>("paymentHead")->findChild<console::widgets::StateChip*>()->text(), QString("paid"));
         events::Payment again = tests::story_payment("ONE", 1200);
         again.idempotency_key = "again";
         again.refs.end_to_end_id.clear();
@@ -123,7 +123,7 @@ class DeskCallTest : public QObject {
         QVERIFY(m_console->press("note"));
         QTRY_VERIFY(m_console->type("noteWords", "he calls again tomorrow"));
         QVERIFY(m_console->press("noteConfirm"));
-        QTRY_VERIFY(table("storyTable").contains("he calls again tomorrow"));
+        QTRY_VERIFY(table("historyTable").contains("he calls again tomorrow"));
     }
 
     void a_past_view_does_not_claim_that_no_action_is_needed() {
@@ -164,11 +164,7 @@ class DeskCallTest : public QObject {
         pay("STUCK", "Luc Dubois", 700, 0, client::Wait::none);
         search("ref:STUCK", 1);
         QTRY_COMPARE(m_console->text("caseReference"), QString("STUCK"));
-        QTest::mousePress(m_console->find<QWidget>("caseAccounts"), Qt::LeftButton);
-        auto* menu = m_console->find<QMenu>("customersMenu");
-        QVERIFY(menu);
-        menu->actions().constFirst()->trigger();
-        menu->close();
+        QTest::mousePress(m_console->find<QWidget>("casePayer"), Qt::LeftButton);
         QTRY_COMPARE(m_console->text("customerBalance"), QString("Balance 2,342.50 EUR, on hold 7.00 EUR, available 2,335.50 EUR"));
         QTRY_VERIFY(table("customerHolds").startsWith("STUCK | 7.00 EUR"));
         QTRY_COMPARE(m_console->rows("customerPayments").size(), 3);

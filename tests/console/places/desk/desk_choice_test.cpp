@@ -42,7 +42,7 @@ class DeskChoiceTest : public QObject {
         }
         void openQueue(desk::Queue queue) { QTest::mouseClick(place.findChild<widgets::CountRow*>(QStringLiteral("queue.%1").arg(int(queue))), Qt::LeftButton); }
         void clickRow(int row) { QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(model->index(row, 2)).center()); }
-        QString advises() const { return place.findChild<QWidget*>(QStringLiteral("advicePane"))->findChild<widgets::PaneHead*>()->remark(); }
+        QString advises() const { return place.findChild<QWidget*>(QStringLiteral("advicePane"))->accessibleDescription(); }
         QString label(const char* name) const { return place.findChild<QLabel*>(QLatin1String(name))->text(); }
         desk::DeskPlace place;
         widgets::DataTable* table;
@@ -54,7 +54,7 @@ class DeskChoiceTest : public QObject {
         const auto t = all.feed->view().find(all.selection->xid());
         const auto current = desk.model->xidAt(desk.table->currentIndex().row());
         if (!current.empty() && current != all.selection->xid()) return QStringLiteral("the queue's row is of another payment");
-        const auto* head = desk.place.findChild<QLabel*>(QStringLiteral("caseReference"));
+        const auto* head = desk.place.findChild<widgets::ElidedLabel*>(QStringLiteral("caseReference"));
         if (head->isVisible() != (t != nullptr)) return QStringLiteral("a head without a payment, or a payment without a head");
         if (!t) return {};
         const QString reference = feed::referenceText(*t);
@@ -62,7 +62,8 @@ class DeskChoiceTest : public QObject {
         if (desk.advises() != reference) return QStringLiteral("the advice is on %1, selected is %2").arg(desk.advises(), reference);
         const auto* evidence = desk.place.findChild<widgets::DataTable*>(QStringLiteral("evidenceTable"))->model();
         for (std::size_t i = 0; i < t->branches.size(); ++i) {
-            const QString record = evidence->index(static_cast<int>(i) + 1, 3).data().toString();
+            const int row = t->branches[i].node.name().front() - 'A' + 1;
+            const QString record = evidence->index(row, 3).data().toString();
             if (t->branches[i].phase == view::BranchPhase::prepared && !record.endsWith(feed::countText(t->branches[i].prepared_lsn))) return QStringLiteral("the evidence of %1 is of another payment: %2").arg(reference, record);
         }
         return {};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the Desk lists of a stuck payment is never cut off: when it is due, its reference, what it holds, what proves it.
 #include <QScrollBar>
+#include <QTabBar>
 #include <QtTest>
 
 #include "console/places/desk/desk_cases.h"
@@ -159,6 +160,7 @@ class DeskDueTest : public QObject {
             auto* queue = place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"));
             QTRY_COMPARE(queue->model()->rowCount(), 1);
             QVERIFY(queue->model()->index(0, desk::QueueModel::Due).data().toString() != QStringLiteral("–"));
+            place.findChild<QTabBar*>(QStringLiteral("caseTab"))->setCurrentIndex(1);
             QStringList cut;
             const auto whole = [&] {
                 cut.clear();

@@ -14,6 +14,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/chip.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
 
 using namespace indoubt;
@@ -80,8 +81,20 @@ class DeskHandOverTest : public QObject {
         if (!QTest::qWaitFor([&] { return m_fed.feed().view().find(xid) != nullptr; }, tests::wait_limit_ms)) return false;
         m_fed.selection().selectPayment(xid);
         return QTest::qWaitFor(
-            [&] { return place.findChild<QLabel*>(QStringLiteral("caseReference"))->text() == QLatin1String(reference); },
+            [&] { return place.findChild<widgets::ElidedLabel*>(QStringLiteral("caseReference"))->text() == QLatin1String(reference); },
             tests::wait_limit_ms);
+    }
+
+    // The rows of the history that need no scrolling.
+    static QString inSight(const QWidget& place) {
+        const auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("historyTable"));
+        QString rows;
+        for (int row = 0; row < table->model()->rowCount(); ++row) {
+            const QModelIndex what = table->model()->index(row, table->columnOf("what"));
+            if (table->viewport()->rect().contains(table->visualRect(what)))
+                rows += what.data().toString() + " | " + what.siblingAtColumn(table->columnOf("who")).data().toString() + '\n';
+        }
+        return rows;
     }
 
   private slots:
@@ -166,8 +179,6 @@ class DeskHandOverTest : public QObject {
         const auto xid = m_fed.cluster().client().resolve_reference("WHENEVER");
         QVERIFY(xid.ok());
         m_fed.selection().selectPayment(*xid);
-        const auto* remark = place.findChild<QLabel*>(QStringLiteral("caseRemark"));
-        QVERIFY(remark);
         const auto order = [&](client::Action action, const std::string& reason) {
             client::OrderRequest request;
             request.xid = *xid;
@@ -177,28 +188,29 @@ class DeskHandOverTest : public QObject {
             request.idempotency_key = "remark " + std::to_string(++m_claims);
             return m_fed.cluster().client().order(request).ok();
         };
-        const QWidget* head = remark->parentWidget();
-        QTRY_VERIFY_WITH_TIMEOUT(place.findChild<QLabel*>(QStringLiteral("caseReference"))->text() == QStringLiteral("WHENEVER"), 20'000);
-        QVERIFY(!remark->isVisible());
+        const auto* head = place.findChild<QWidget*>(QStringLiteral("paymentHead"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            place.findChild<widgets::ElidedLabel*>(QStringLiteral("caseReference"))->text() == QStringLiteral("WHENEVER"), 20'000);
+        QVERIFY(!inSight(place).contains(QStringLiteral("Mia")));
         const int plain = head->height();
         QVERIFY(order(client::Action::note, "bank called"));
-        QTRY_COMPARE(remark->accessibleName(), QStringLiteral("Mia: bank called"));
-        QVERIFY(remark->isVisible());
+        QTRY_VERIFY(inSight(place).contains(QStringLiteral("bank called | Mia")));
         QCOMPARE(head->height(), plain);
         QVERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
 
         const std::string whole =
             "The customer has called twice and wants to hear from us before five; the bank of the shop looks for the "
             "credit, ask for Ms Aydin there, and see https://example.org/a/case/with/a/very/long/address/that/has/no/blank";
-        const QString both = QStringLiteral("Mia: %1\nMia: bank called").arg(QString::fromStdString(whole));  // and the last note
+        const auto both = [&] {
+            return inSight(place).contains(QString::fromStdString(whole)) && inSight(place).contains(QStringLiteral("bank called"));
+        };
         QVERIFY(order(client::Action::claim, "") && order(events::OrderKind::release_claim, whole));
-        QTRY_COMPARE(remark->accessibleName(), both);
-        QTRY_VERIFY(head->height() > plain);
+        QTRY_VERIFY2(both(), qPrintable(inSight(place)));
         QVERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
         tests::keepPicture(place.grab().toImage(), QStringLiteral("remark-long"));
         QVERIFY(order(client::Action::claim, ""));
         QTRY_COMPARE(place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"))->text(), QStringLiteral("claimed by Mia"));
-        QTRY_COMPARE(remark->accessibleName(), both);
+        QTRY_VERIFY2(both(), qPrintable(inSight(place)));
         QVERIFY(order(events::OrderKind::release_claim, ""));
         QTRY_COMPARE(place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"))->text(), QStringLiteral("released by Mia"));
     }
@@ -265,7 +277,7 @@ class DeskHandOverTest : public QObject {
         place.show();
         place.activate();
         QCOMPARE(m_fed.selection().xid(), refused->xid);
-        QCOMPARE(place.findChild<QLabel*>(QStringLiteral("caseReference"))->text(), QStringLiteral("REFUSED"));
+        QCOMPARE(place.findChild<widgets::ElidedLabel*>(QStringLiteral("caseReference"))->text(), QStringLiteral("REFUSED"));
     }
 
     // This holds whichever queue is open, and a selected payment among them stays selected.
@@ -309,37 +321,29 @@ class DeskHandOverTest : public QObject {
         place.show();
         place.activate();
         QVERIFY(selectNoted(place, m_xid, "NOTED"));
-        auto* tabs = place.findChild<widgets::SegmentedControl*>(QStringLiteral("caseTab"));
-        tabs->setCurrentIndex(tabs->count() - 1);
         auto* history = place.findChild<widgets::DataTable*>(QStringLiteral("historyTable"));
-        QTRY_COMPARE(history->model()->rowCount(), 3);
-        history->setFocus(Qt::TabFocusReason);
-        QTest::keyClick(history, Qt::Key_Home);
-        const auto* whole = place.findChild<QLabel*>(QStringLiteral("historyWhole"));
-        for (int row = 0; row < 3 && !whole->accessibleName().contains(QStringLiteral("present")); ++row)
-            QTest::keyClick(history, Qt::Key_Down);
-        QTest::keyClick(history, Qt::Key_Return);
+        const QAbstractItemModel* rows = history->model();
+        const auto byBen = [&] { return rows->match(rows->index(0, history->columnOf("who")), Qt::DisplayRole, "Ben Okafor", -1); };
+        QTRY_COMPARE(byBen().size(), 3);
+        const QModelIndex note = byBen().at(1).siblingAtColumn(history->columnOf("what"));
+        QVERIFY2(note.data().toString().endsWith(QStringLiteral("present.")), qPrintable(note.data().toString()));
+        history->scrollTo(note);
+        QTRY_VERIFY(history->rowHeight(note.row()) > history->verticalHeader()->defaultSectionSize());  // it wraps
+        history->scrollTo(note);
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-note"));
-        QVERIFY2(whole->accessibleName().endsWith(QStringLiteral("present.")), qPrintable(whole->accessibleName()));
-        QTRY_VERIFY(history->rowHeight(history->currentIndex().row()) > history->verticalHeader()->defaultSectionSize());  // it wraps
-        QTRY_VERIFY(whole->isVisible() && whole->height() >= whole->heightForWidth(whole->width()));
-        QTRY_COMPARE(whole->visibleRegion().boundingRect().size(), whole->size());
+        QVERIFY(history->viewport()->rect().contains(history->visualRect(note)));
     }
 
     // Otherwise the handover remark would hide the note.
-    void the_head_shows_the_last_note_too() {
+    void the_last_note_is_in_sight_with_the_handover() {
         m_fed.feed().wantTrace(m_xid);
         desk::DeskPlace place(m_fed.context());
         place.resize(small);
         place.show();
         place.activate();
         QVERIFY(selectNoted(place, m_xid, "NOTED"));
-        const auto* remark = place.findChild<QLabel*>(QStringLiteral("caseRemark"));
-        QTRY_COMPARE(remark->accessibleName(),
-                     QStringLiteral("Ben Okafor: my shift ends\nBen Okafor: ") + QString::fromStdString(m_longNote));
-        QCoreApplication::processEvents();
-        QTRY_VERIFY(remark->isVisible() && remark->height() >= remark->heightForWidth(remark->width()));
-        QVERIFY(remark->parentWidget()->height() < 300);
+        QTRY_VERIFY(inSight(place).contains(QStringLiteral("my shift ends | Ben Okafor")));
+        QTRY_VERIFY2(inSight(place).contains(QString::fromStdString(m_longNote)), qPrintable(inSight(place)));
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-remark"));
     }
 
@@ -361,7 +365,7 @@ class DeskHandOverTest : public QObject {
         QList<QWidget*> chips;
         for (auto* chip : head->findChildren<QWidget*>())
             if (chip->isVisible() && (qobject_cast<widgets::Chip*>(chip) || qobject_cast<widgets::StateChip*>(chip))) chips << chip;
-        QVERIFY(chips.size() >= 4);
+        QVERIFY(chips.size() >= 3);
         const auto* claim = place.findChild<QWidget*>(QStringLiteral("claim"));
         QVERIFY2(claim->width() >= claim->sizeHint().width(), "the reference takes the room of the buttons");
         for (const auto* chip : std::as_const(chips)) {

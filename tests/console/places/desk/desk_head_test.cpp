@@ -81,8 +81,10 @@ class DeskHeadTest : public QObject {
         lanes.setPayment(s.xid(1));
         const timeline::Scene& scene = *lanes.scene();
         const std::int64_t now = lanes.model()->end_hlc;
-        const auto head = timeline::headTextOf(*all.feed->view().find(s.xid(1)), *lanes.model(), now);
-        QCOMPARE(head.status + u' ' + head.age, QStringLiteral("stuck 35 s"));
+        timeline::PaymentHead head(all.context(), nullptr);
+        head.setPayment(all.feed->view().find(s.xid(1)));
+        QCOMPARE(head.findChild<widgets::StateChip*>()->text(), QStringLiteral("stuck"));
+        QCOMPARE(timeline::stateSpan(*all.feed->view().find(s.xid(1)), now), QStringLiteral("35 s"));
         int blocked = 0;
         for (const auto& span : scene.spans) {
             if (span.kind != timeline::SceneSpan::Kind::Blocked) continue;

@@ -19,7 +19,7 @@
 #include "console/support/pictures.h"
 #include "console/places/timeline/timeline_scenes.h"
 #include "places/desk/advice_pane.h"
-#include "places/desk/case_pane.h"
+#include "places/desk/payment_page.h"
 #include "places/desk/force_dialog.h"
 #include "shell/startup/language.h"
 #include "support/test_main.h"
@@ -193,8 +193,8 @@ class DeskOrdersTest : public QObject {
     void an_answer_on_its_way_stays_with_the_payment_that_it_is_about() {
         auto made = decidedNotTold();
         AtDesk here(*made);
-        desk::CasePane pane(here.context(), nullptr);
-        pane.resize(748, 828);
+        desk::PaymentPage pane(here.context(), nullptr);
+        pane.resize(1000, 828);
         pane.show();
         emit here.feed->secondPassed();
         const base::Xid meant = made->xid();
@@ -239,8 +239,8 @@ class DeskOrdersTest : public QObject {
         QFETCH(bool, same);
         auto made = decidedNotTold();
         AtDesk here(*made);
-        desk::CasePane pane(here.context(), nullptr);
-        pane.resize(748, 828);
+        desk::PaymentPage pane(here.context(), nullptr);
+        pane.resize(1000, 828);
         pane.show();
         emit here.feed->secondPassed();
         emit pane.findChild<QPushButton*>(QStringLiteral("note"))->clicked();
@@ -290,7 +290,7 @@ class DeskOrdersTest : public QObject {
         made.restart("T");
         made.passMs(3000);
         AtDesk here(made);
-        auto* around = here.pane->findChild<QLabel*>(QStringLiteral("adviceTitle"))->parentWidget();
+        auto* around = here.pane->findChild<QWidget*>(QStringLiteral("adviceSteps"));
         const auto compensate = [&](const QString& at) -> QPushButton* {
             here.pane->refresh();
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QAbstractItemModelTester>
+#include <QCheckBox>
 #include <QClipboard>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -12,7 +14,8 @@
 #include "console/places/desk/desk_cases.h"
 #include "console/places/timeline/timeline_scenes.h"
 #include "places/desk/advice_pane.h"
-#include "places/desk/case_pane.h"
+#include "places/desk/payment_page.h"
+#include "places/desk/payment_tabs.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/queue_model.h"
@@ -162,18 +165,18 @@ class DeskPlaceTest : public QObject {
         place.show();
         place.activate();
         const auto number = [](const QString& text) { return text.section(QRegularExpression(QStringLiteral("\\D+")), 0, 0, QString::SectionSkipEmpty); };
-        auto* tab = part<widgets::SegmentedControl>(place, "caseTab");
-        const QString head = number(words(place, "timelineCounts"));
+        const auto* box = part<QCheckBox>(place, "historyEvents");
+        const auto drawn = [&] { return QString::number(place.findChild<timeline::TimelineCanvas*>()->scene().events.size()); };
+        const QString head = drawn();
         QVERIFY(head.toInt() > 20);
-        QCOMPARE(number(tab->label(2)), head);
-        tab->setCurrentIndex(2);
+        QCOMPARE(number(box->text()), head);
         made->passMs(3000);  // it asks and asks
         fed.catchUp();
-        QTRY_VERIFY(number(words(place, "timelineCounts")) != head);
-        QTRY_COMPARE(number(tab->label(2)), number(words(place, "timelineCounts")));
+        QTRY_VERIFY(drawn() != head);
+        QTRY_COMPARE(number(box->text()), drawn());
     }
 
-    // Where the eye expects things: head 92 and toolbar 32 with their lines, lane heads 184 at pitch 54.
+    // Where the eye expects things: head 72 and toolbar 32 with their lines, lane heads 184 at pitch 54.
     void the_desk_stands_on_the_grid() {
         auto made = undetermined();
         Fed fed(*made);
@@ -184,9 +187,9 @@ class DeskPlaceTest : public QObject {
         QTest::qWait(0);
         auto* canvas = place.findChild<timeline::TimelineCanvas*>();
         const QRect at(canvas->mapTo(&place, QPoint(0, 0)), canvas->size());
-        QCOMPARE(at.topLeft(), QPoint(360, 124));
-        QCOMPARE(at.bottom() + 1, 374);
-        QCOMPARE(part<QWidget>(place, "advicePane")->mapTo(&place, QPoint(0, 0)).x(), 1109);
+        QCOMPARE(at.topLeft(), QPoint(264, 104));
+        QCOMPARE(at.bottom() + 1, 356);
+        QCOMPARE(part<QWidget>(place, "advicePane")->mapTo(&place, QPoint(0, 0)).x(), 1089);
         const auto geometry = timeline::Geometry::fitting(canvas->size(), 4, true);
         QCOMPARE(geometry.head, 184.0);
         QCOMPARE(geometry.pitch, 54.0);
@@ -251,7 +254,7 @@ class DeskPlaceTest : public QObject {
         QCOMPARE(what->headerData(1, Qt::Horizontal).toString(), QStringLiteral("now"));
         fed.feed->pause();
         QTRY_VERIFY(fed.feed->isPast());
-        QTRY_COMPARE(words(place, "customerHead"), QStringLiteral("MESSAGE AT THE TIME"));
+        QTRY_COMPARE(part<widgets::PaneHead>(place, "customerHead")->title(), QStringLiteral("Message at the time"));
         QVERIFY(!part<QPushButton>(place, "copyCustomer")->isEnabled());
         QVERIFY(!part<QPushButton>(place, "readAgain")->isEnabled());
         QVERIFY2(evidence->index(1, 5).data().toString() != QStringLiteral("now"), "nothing of then is read now");
@@ -265,7 +268,7 @@ class DeskPlaceTest : public QObject {
                 QVERIFY2(!step || !button->isEnabled(), qPrintable(button->objectName()));
             }
         fed.feed->setLive();
-        QTRY_COMPARE(words(place, "customerHead"), QStringLiteral("CUSTOMER MESSAGE"));
+        QTRY_COMPARE(part<widgets::PaneHead>(place, "customerHead")->title(), QStringLiteral("Tell the customer"));
         QVERIFY(part<QPushButton>(place, "copyCustomer")->isEnabled());
     }
 
@@ -304,28 +307,28 @@ class DeskPlaceTest : public QObject {
         shoot(place, QStringLiteral("desk-hand-made"));
     }
 
-    void the_preview_follows_the_branch_chosen_in_the_evidence() {
+    void the_preview_follows_the_chosen_branch() {
         auto made = undetermined();
         Fed fed(*made);
-        desk::CasePane pane(fed.context(), nullptr);
-        pane.resize(748, 828);
+        desk::PaymentPage pane(fed.context(), nullptr);
+        pane.resize(1000, 828);
         pane.show();
-        pane.previewForce({base::NodeId::of("B"), Outcome::commit});
+        pane.tabs()->previewForce({base::NodeId::of("B"), Outcome::commit});
         const auto* choice = part<widgets::SegmentedControl>(pane, "whatIfChoice");
-        QCOMPARE(choice->label(choice->currentIndex()), QStringLiteral("COMMIT at B"));
-        QCOMPARE(pane.evidence()->currentIndex().row(), 2);
+        QCOMPARE(choice->label(choice->currentIndex()), QStringLiteral("Commit"));
+        QCOMPARE(part<QComboBox>(pane, "whatIfBank")->currentText(), QStringLiteral("at B"));
         QCOMPARE(part<widgets::DataTable>(pane, "whatIfTable")->model()->index(3, 3).data().toString(), QStringLiteral("119.40 EUR too much"));
     }
 
     void what_was_asked_of_a_branch_is_no_choice_once_it_is_forced() {
         auto made = undetermined();
         Fed fed(*made);
-        desk::CasePane pane(fed.context(), nullptr);
-        pane.previewForce({base::NodeId::of("B"), Outcome::commit});
+        desk::PaymentPage pane(fed.context(), nullptr);
+        pane.tabs()->previewForce({base::NodeId::of("B"), Outcome::commit});
         made->order("B", DeskCase::Order::ForceCommit);
         fed.catchUp();
         const auto chosen = [&] { return part<widgets::SegmentedControl>(pane, "whatIfChoice"); };
-        QTRY_COMPARE((pane.refresh(), chosen()->label(chosen()->currentIndex())), QStringLiteral("Wait for T"));
+        QTRY_COMPARE((pane.refresh(), chosen()->label(chosen()->currentIndex())), QStringLiteral("Wait"));
     }
 
     void without_a_cluster_and_in_the_past_nothing_can_be_acted_on() {
@@ -456,11 +459,13 @@ class DeskPlaceTest : public QObject {
         QTRY_COMPARE(part<widgets::DataTable>(place, "queueTable")->model()->rowCount(), 1);
     }
 
-    void below_1100_px_the_advice_stands_under_the_case() {
+    void the_advice_stays_beside_the_case_in_a_narrow_window() {
         auto made = undetermined();
         Fed fed(*made);
         desk::DeskPlace place(fed.context());
         place.show();
+        place.activate();
+        QCoreApplication::processEvents();
         auto* pane = part<QWidget>(place, "casePane");
         auto* advice = part<QWidget>(place, "advicePane");
         const auto at = [&](QWidget* widget) { return widget->mapTo(&place, QPoint(0, 0)); };
@@ -468,8 +473,8 @@ class DeskPlaceTest : public QObject {
         QVERIFY(at(advice).x() > at(pane).x());  // at once: nothing jumps
         QCOMPARE(at(advice).y(), at(pane).y());
         place.resize(952, 828);
-        QVERIFY(at(advice).y() > at(pane).y());
-        QCOMPARE(at(advice).x(), at(pane).x());
+        QVERIFY(at(advice).x() > at(pane).x());
+        QCOMPARE(at(advice).y(), at(pane).y());
         QVERIFY(advice->width() + at(advice).x() <= place.width());
     }
 };

@@ -209,8 +209,8 @@ class DeskRemindersTest : public QObject {
         QTest::mouseClick(queue, Qt::LeftButton);
         const auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"));
         QTRY_COMPARE(table->model()->rowCount(), 2);
-        QTRY_VERIFY(
-            place.findChild<QLabel*>(QStringLiteral("caseRemark"))->accessibleName().contains(QStringLiteral("she waits for a call")));
+        const auto* history = place.findChild<widgets::DataTable*>(QStringLiteral("historyTable"))->model();
+        QTRY_VERIFY(!history->match(history->index(0, 2), Qt::DisplayRole, "she waits for a call", 1, Qt::MatchContains).isEmpty());
 
         // They can be claimed one at a time or together.
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);

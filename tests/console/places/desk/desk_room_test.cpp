@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
+#include <QTabBar>
 #include <QtTest>
 
 #include "console/places/desk/desk_cases.h"
@@ -291,8 +292,10 @@ class DeskRoomTest : public QObject {
             desk::DeskPlace place(all.context());
             place.resize(size);
             place.show();
+            place.findChild<QTabBar*>(QStringLiteral("caseTab"))->setCurrentIndex(2);
             QCoreApplication::processEvents();
             all.selection->selectPayment(made->xid());
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
             const auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("whatIfTable"));
             const auto* words = place.findChild<QLabel*>(QStringLiteral("whatIfWords"));
             QVERIFY(words && table->model()->rowCount() > 2);

@@ -46,8 +46,8 @@ class DeskStoryTest : public QObject {
     }
     QString story() {
         QStringList steps;
-        const auto* table = m_console->find<QTableView>("storyTable");
-        for (int row = 0; table && row < table->model()->rowCount(); ++row) steps << table->model()->index(row, 1).data().toString();
+        const auto* table = m_console->find<QTableView>("historyTable");
+        for (int row = 0; table && row < table->model()->rowCount(); ++row) steps << table->model()->index(row, 2).data().toString();
         return steps.join(u'|');
     }
     QString customer() { return m_console->text("customerWords"); }
@@ -75,7 +75,7 @@ class DeskStoryTest : public QObject {
         QTRY_VERIFY2(customer().contains("is being checked: please do not pay again"), qPrintable(customer()));
         QTRY_VERIFY(m_console->find<QAbstractButton>("rail.desk")->accessibleDescription().contains('1'));
         search("Lindholm 120", 2);
-        QTRY_VERIFY2(story().contains("held for review"), qPrintable(story()));
+        QTRY_VERIFY2(story().contains("Held for review"), qPrintable(story()));
         m_console->shoot("desk-story");
     }
 

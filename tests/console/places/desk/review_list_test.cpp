@@ -29,7 +29,7 @@ class ReviewListTest : public QObject {
         }
         console.context().navigator->run(QStringLiteral("desk.review"));
         QTRY_COMPARE(console.rows("queueTable").size(), 3);
-        QTRY_VERIFY(console.rows("storyTable").join(u'|').contains("large-amount"));
+        QTRY_VERIFY(console.rows("historyTable").join(u'|').contains("large-amount"));
         const auto matching = [&](const char* filter) { return console.client().scheduled(filter, 10).value().payments.size(); };
         for (const auto& [button, left] : {std::pair("review.release", 2), std::pair("review.reject", 1)}) {
             QTRY_COMPARE(console.text("caseReference"), QString(left == 2 ? "GOOD" : "BAD"));

@@ -78,7 +78,7 @@ class PayFileTest : public QObject {
         auto* table = console.find<QTableView>(QStringLiteral("fileTable"));
         const auto last = table->model()->index(table->model()->rowCount() - 1, FileRows::Earlier);
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(last).center());
-        QTRY_COMPARE(console.window().places()->current(), QStringLiteral("timeline"));
+        QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QCOMPARE(console.feed().newest().find(console.context().selection->xid())->payment->refs.end_to_end_id, std::string("W-2"));
     }
 

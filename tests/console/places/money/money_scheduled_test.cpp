@@ -139,7 +139,7 @@ class MoneyScheduledTest : public QObject {
         QVERIFY(console.press(QStringLiteral("dialog.act")));
         QTRY_COMPARE(table->model()->rowCount(), 0);
         console.context().navigator->openFiltered(QStringLiteral("desk"), QStringLiteral("D-3"));
-        const auto story = [&] { return console.rows(QStringLiteral("storyTable")).join(u'|'); };
+        const auto story = [&] { return console.rows(QStringLiteral("historyTable")).join(u'|').toLower(); };
         QTRY_VERIFY2(story().contains(QStringLiteral("cancelled")) && story().contains(QStringLiteral("paid in cash")),
                      qPrintable(story()));
         const auto left = console.client().scheduled("state:waiting", 10);

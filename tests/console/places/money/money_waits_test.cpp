@@ -181,7 +181,7 @@ class MoneyWaitsTest : public QObject {
         const QSignalSpy opened(&parts.navigator, &feed::Navigator::paymentRequested);
         click(picture()->linkRect(1, 1));
         QCOMPARE(opened.size(), 1);
-        QCOMPARE(opened[0][0].toString(), QStringLiteral("timeline"));
+        QCOMPARE(opened[0][0].toString(), QStringLiteral("desk"));
         QCOMPARE(opened[0][1].value<base::Xid>(), s.xid(5));
         QCOMPARE(parts.selection.xid(), s.xid(5));
         QCOMPARE(m_table->currentIndex().row(), 4);
@@ -238,7 +238,7 @@ class MoneyWaitsTest : public QObject {
         const QSignalSpy opened(&parts.navigator, &feed::Navigator::paymentRequested);
         QTest::keyClick(m_table, Qt::Key_Return);
         QCOMPARE(opened.size(), 1);
-        QCOMPARE(opened[0][0].toString(), QStringLiteral("timeline"));
+        QCOMPARE(opened[0][0].toString(), QStringLiteral("desk"));
     }
 
     void rows_do_not_move_under_the_pointer() {

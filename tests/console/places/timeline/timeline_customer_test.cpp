@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A finished payment found with Ctrl+K opens in the Timeline, which also has the customer message.
+// A finished payment found with Ctrl+K opens on the payment page, which has the customer message.
 #include <QApplication>
 #include <QClipboard>
 #include <QPushButton>
@@ -7,7 +7,7 @@
 #include <QtTest>
 
 #include "console/places/timeline/timeline_scenes.h"
-#include "places/timeline/timeline_pane.h"
+#include "places/desk/desk_place.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 
@@ -25,17 +25,18 @@ class TimelineCustomerTest : public QObject {
         const Trace trace = committed_trace();
         s.show(trace);
         s.selection->selectPayment(trace.xid);
-        timeline::TimelinePane pane(s.context());
+        desk::DeskPlace pane(s.context());
         pane.resize(952, 568);
         pane.show();
         pane.activate();
-        auto* tell = pane.findChild<QPushButton*>(QStringLiteral("timelineCustomer"));
+        auto* tell = pane.findChild<QPushButton*>(QStringLiteral("copyCustomer"));
         QTRY_VERIFY(tell->isEnabled());
+        QCoreApplication::processEvents();
         QCOMPARE(tell->visibleRegion().boundingRect(), tell->rect());
         QSignalSpy said(s.navigator.get(), &feed::Navigator::noticeRequested);
         QTest::mouseClick(tell, Qt::LeftButton);
         QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment was successful."));
-        QVERIFY(said.first().first().toString().contains(QStringLiteral("Your payment was successful.")));
+        QCOMPARE(said.first().first().toString(), QStringLiteral("Copied."));
         s.feed->pause();  // a message for a past state is not offered
         QTRY_VERIFY(!tell->isEnabled());
     }
@@ -49,7 +50,7 @@ class TimelineCustomerTest : public QObject {
                 if (one.id == QLatin1String(command)) return one.whyNot();
             return QStringLiteral("there is no such command");
         };
-        timeline::TimelinePane pane(s.context());
+        desk::DeskPlace pane(s.context());
         pane.resize(952, 568);
         pane.show();
         QApplication::clipboard()->setText(QStringLiteral("of another payment"));
@@ -60,8 +61,8 @@ class TimelineCustomerTest : public QObject {
         pane.activate();
         QCOMPARE(whyNot(), QString());
         s.feed->pause();
-        QCOMPARE(whyNot(), QStringLiteral("History is read-only"));
-        QVERIFY(!s.commands->run(QLatin1String(command)));
+        QVERIFY(s.commands->run(QLatin1String(command)));
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("of another payment"));
         s.feed->setLive();
         s.selection->selectPayment(base::Xid{trace.xid.coordinator, trace.xid.incarnation, 999'999});  // its events are yet to come
         QSignalSpy said(s.navigator.get(), &feed::Navigator::noticeRequested);

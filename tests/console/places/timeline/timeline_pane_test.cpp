@@ -41,7 +41,7 @@ class TimelinePaneTest : public QObject {
     void pinned_pane_keeps_its_payment();
     void numbers_and_times_of_a_long_payment_are_read_whole();
     void columns_chosen_by_number_are_read_and_kept_by_name();
-    void exports_and_twin_say_the_same();
+    void exports_and_events_say_the_same();
     void an_event_chosen_before_the_first_layout_leaves_the_payment_fitted();
     void saving_completes_the_name_and_says_where();
     void past_shows_only_what_had_happened();
@@ -271,7 +271,7 @@ void TimelinePaneTest::columns_chosen_by_number_are_read_and_kept_by_name() {
     QSettings().remove(widths);
 }
 
-void TimelinePaneTest::exports_and_twin_say_the_same() {
+void TimelinePaneTest::exports_and_events_say_the_same() {
     tests::Surroundings s;
     s.show(tests::committed_trace());
     TimelinePanel panel(s.context(), PanelStyle::Embedded);
@@ -289,9 +289,7 @@ void TimelinePaneTest::exports_and_twin_say_the_same() {
         if (path.endsWith(QLatin1String("svg"))) QVERIFY(bytes.contains("Hafenbank") && bytes.contains("in doubt"));
         if (path.endsWith(QLatin1String("csv"))) QVERIFY(bytes.contains("durable PREPARED") && bytes.contains(s.selection->xid().text().c_str()));
     }
-    auto* twin = panel.findChild<widgets::DataTable*>(QStringLiteral("timelineTwin"));
-    QCOMPARE(twin->model()->rowCount(), static_cast<int>(panel.payment()->model()->events.size()));
-    QVERIFY(!twin->accessibleName().isEmpty());
+    QCOMPARE(panel.events()->rowCount(), static_cast<int>(panel.payment()->model()->events.size()));
     QVERIFY(panel.canvas()->accessibleName().contains(QStringLiteral("INV-2041")));
 }
 

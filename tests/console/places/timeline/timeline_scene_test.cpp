@@ -11,7 +11,8 @@
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "places/timeline/folding.h"
-#include "places/timeline/payment_head.h"
+#include "places/timeline/cost_box.h"
+#include "places/timeline/party_line.h"
 #include "places/timeline/scene_builder.h"
 #include "places/timeline/timeline_pane.h"
 
@@ -52,7 +53,7 @@ class TimelineSceneTest : public QObject {
     void blocked_branches_carry_their_age();
     void a_length_is_told_whole_or_not_at_all();
     void the_longest_wait_is_named_first();
-    void the_legs_are_an_equation_only_where_they_add_up();
+    void the_header_has_the_amount_of_each_leg();
     void what_a_takeover_cost_stands_beside_what_was_due();
 };
 
@@ -371,13 +372,16 @@ void TimelineSceneTest::the_longest_wait_is_named_first() {
     QVERIFY(crowded > 0);
 }
 
-void TimelineSceneTest::the_legs_are_an_equation_only_where_they_add_up() {
+void TimelineSceneTest::the_header_has_the_amount_of_each_leg() {
     auto payment = std::make_shared<events::Payment>(tests::story_payment("INV-1"));
     view::Transaction tx;
     tx.payment = payment;
-    QCOMPARE(headTextOf(tx, {}, 0).legs, QStringLiteral("120.00 = 119.40 credit + 0.60 fee"));
+    const PartyLine line = partyLineOf({}, tx);
+    QCOMPARE(line.payer, QStringLiteral("120.00 EUR not yet debited at A"));
+    QCOMPARE(line.payee, QStringLiteral("119.40 EUR not yet credited at B"));
+    QCOMPARE(line.rest, QStringLiteral("fee 0.60 EUR"));
     payment->legs.back().amount.minor += 1;  // as in an explored payment, where each branch moves money of its own
-    QCOMPARE(headTextOf(tx, {}, 0).legs, QString());
+    QCOMPARE(partyLineOf({}, tx).rest, QStringLiteral("fee 0.61 EUR"));
 }
 
 // The count includes the messages of the takeover, which the formula does not.

@@ -249,8 +249,8 @@ class WatchLiveTest : public QObject {
                      qPrintable(lastIncident()));
         auto* table = console.find<console::widgets::DataTable>("paymentsTable");
         emit table->rowActivated(table->model()->index(0, 0));
-        QTRY_VERIFY2(console.rows("storyTable").join('\n').contains("incident began | T down"),
-                     qPrintable(console.rows("storyTable").join('\n')));
+        QTRY_VERIFY2(console.rows("historyTable").join('\n').contains("Incident began · T down"),
+                     qPrintable(console.rows("historyTable").join('\n')));
         QVERIFY(console.context().commands->run("watch.incidents"));
         QTRY_VERIFY2(console.rows("incidentsTable").value(0).endsWith("1 failed (120.00 EUR), 3 rejected (360.00 EUR) | T down"),
                      qPrintable(console.rows("incidentsTable").join('\n')));
