@@ -28,17 +28,15 @@ QList<widgets::CellRow> withoutBanks(QList<widgets::CellRow> rows, bool narrow) 
 }
 
 WhatIfPane::WhatIfPane(const feed::Context& context, QWidget* parent)
-    : Pane(tr("What if"), new QWidget(parent), parent),
-      m_context(context),
-      m_bankBox(new QComboBox(this)),
-      m_choice(new widgets::SegmentedControl({tr("Wait"), tr("Roll back"), tr("Commit")}, this)),
-      m_model(new widgets::CellsModel({{"account", tr("posted balance"), -1},
+    : Pane(tr("What if"), new QWidget(parent), parent), m_context(context), m_bankBox(new QComboBox(this)) {
+    m_choice = new widgets::SegmentedControl({tr("Wait"), tr("Roll back"), tr("Commit")}, this);
+    m_model = new widgets::CellsModel({{"account", tr("posted balance"), -1},
                                        {"now", tr("now", "a balance"), 96, Qt::AlignRight},
                                        {"if_commit", {}, 184, Qt::AlignRight},
                                        {"if_abort", {}, 184, Qt::AlignRight}},
-                                      this)),
-      m_table(new widgets::DataTable("whatIfTable", tr("Balances after each decision"), m_model, this)),
-      m_words(widgets::wrappedLabel("whatIfWords", theme::TextRole::Small, widgets::Ink::Muted, this)) {
+                                      this);
+    m_table = new widgets::DataTable("whatIfTable", tr("Balances after each decision"), m_model, this);
+    m_words = widgets::wrappedLabel("whatIfWords", theme::TextRole::Small, widgets::Ink::Muted, this);
     for (const char* column : {"if_commit", "if_abort"})
         m_table->setItemDelegateForColumn(m_table->columnOf(column), new VerdictDelegate(m_table));
     m_table->setFocusPolicy(Qt::TabFocus);
