@@ -2,6 +2,7 @@
 """Brings payments into every state, and compares lists, searches, stories and the daily report with a plain list of what was asked for.
 
 The daemon keeps ten finished payments in memory. The comparison is repeated after restarts, a kill and rebuilds of the history.
+The account pages are compared with the ledgers, and at the end with fees, an exchange, card payments and closed cases.
 """
 import collections
 import csv
@@ -14,6 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+from account_oracle import Bookkeeper, compare_with_ledger
 from compatibility.cluster import Cluster
 from history_oracle import NAMES, Account, decimal
 from history_oracle_test import expect
@@ -342,6 +344,27 @@ class Run:
         for row in report["payments"]:
             expect(f"the list behind {row}", self.exact(f"payment list --filter {shlex.quote(row['filter'])}")["matched"], row["payments"])
 
+    def compare_account(self, account):
+        page = compare_with_ledger(self.cluster, account.number)
+        own = [one for one in self.wishes if account in (one.payer, one.payee)]
+        rows = {row["key"]: row for row in page["activity"]}
+        for wish in own:
+            row = rows.get(wish.key)
+            expect(f"the state of {wish} at {account}", row and row["state"], None if wish.state in ("scheduled", "held") else wish.state)
+            if wish.state in ("failed", "rejected", "cancelled", "expired", "stuck"):
+                expect(f"the balance beside {wish}", row["balance_minor"], None)
+        expect(f"the holds of {account}", [(one["key"], one["amount_minor"]) for one in page["holds"]],
+               [(one.key, one.minor - one.captured) for one in own if one.payer == account and one.state in ("authorised", "stuck")])
+        return True
+
+    def account_pages(self):
+        books = Bookkeeper(self.cluster)
+        for work in books.fees, books.exchange, books.cards, books.closed_cases:
+            work()
+        for step in (lambda: None), self.kill, self.rebuild:
+            step()
+            books.compare()
+
     def compare(self):
         eventually(lambda: self.compare_list("*", self.wishes), patience_s=60)
         self.seen |= {one.state for one in self.wishes}
@@ -369,6 +392,8 @@ class Run:
             expect("the total over gRPC", self.cluster.call("ListTransactions", {1: "*", PAYMENTS: flag})[2][MATCHED], [total])
         for day in {one.day for one in self.wishes}:
             self.compare_report(day)
+        for account in self.accounts:
+            eventually(lambda account=account: self.compare_account(account), patience_s=60)
 
     def run(self):
         for work in self.transfers, self.requests, self.cards:
@@ -379,6 +404,7 @@ class Run:
             step()
             self.compare()
         expect("the states that were compared", self.seen, set(STATES))
+        self.account_pages()
 
 
 def main():

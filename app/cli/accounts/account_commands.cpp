@@ -9,6 +9,7 @@
 #include <optional>
 
 #include "cli/accounts/account_bookings.h"
+#include "cli/accounts/account_overview.h"
 #include "cli/accounts/accounts.h"
 #include "cli/accounts/external_history.h"
 #include "cli/accounts/statement_commands.h"
@@ -32,6 +33,7 @@ struct AccountOptions {
     std::string filter, account, at;
     std::size_t limit = 100;
     std::size_t bookings = AccountBookings::everything;  // of a history
+    std::size_t activity = 10;                           // the rows of `account show`
     bool csv = false;
 };
 
@@ -199,7 +201,7 @@ void print_history(Context& context, const AccountOptions& options, const client
                    settings_text(row).empty() ? "" : "; " + settings_text(row));
     else
         say("balance at {}{}: {}\n", is_whole_day(options.at) ? "the start of " : "", options.at, at_minor ? money(*at_minor, row.currency) : why_not_known(row, at_minor));
-    if (only_head) return context.message(missing_coverage(found.coverage));
+    if (only_head) return;
     Table table({{"TIME"}, {"PAYMENT"}, {"AMOUNT", Align::right}, {"BALANCE", Align::right}});
     const auto cells = [&](const view::Posting& posting) -> std::vector<Coloured> {
         return {local_time(posting.hlc), posting.xid.empty() ? "opened" : posting.xid.short_text(), money(posting.amount_minor, row.currency),
@@ -229,7 +231,6 @@ void print_history(Context& context, const AccountOptions& options, const client
         context.message(fmt::format("Showing the newest {}; --limit shows more.", counted(options.bookings, "posting")));
     else if (!found.complete)
         context.message("The history is incomplete: older postings are not available.");
-    context.message(missing_coverage(found.coverage));
 }
 
 // A number may be other accounts' too: whoever gave it alone is told.
@@ -302,8 +303,14 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
     if (!only_head) changes = account_changes(context, *client, found->account);
     if (*at != 0) std::erase_if(changes, [&](const view::GivenOrder& change) { return change.hlc > *at; });
     if (cut && !found->postings.empty()) std::erase_if(changes, [&](const view::GivenOrder& change) { return change.hlc < found->postings.front().hlc; });
-    if (!context.json) return print_history(context, options, *found, *at, at_minor, only_head, cut, each, changes);
+    const auto overview = only_head && *at == 0 ? std::optional(read_overview(*client, *found, options.activity)) : std::nullopt;
+    if (!context.json) {
+        print_history(context, options, *found, *at, at_minor, only_head, cut, each, changes);
+        if (overview) print_overview(context, *overview);
+        return context.message(missing_coverage(found->coverage));
+    }
     Json json = to_json(found->account);
+    if (overview) json.update(overview_json(*overview));
     if (*at != 0) json.update(at_json(found->account, *at, at_minor));
     if (!only_head) {
         json["postings"] = Json::array();
@@ -340,8 +347,9 @@ void add_account_commands(CLI::App& app, Context& context) {
         list(context, *options);
     });
 
-    auto* show = account->add_subcommand("show", "show one account");
+    auto* show = account->add_subcommand("show", "show an account's balance, holds, card reservations and recent activity");
     show->add_option("account", options->account, "the account number; use NUMBER@BANK if several banks have this number")->required();
+    show->add_option("--limit", options->activity, "the number of rows of activity")->capture_default_str()->check(CLI::Range(1, 10'000));
     show->callback([&context, options] { history(context, *options, true); });
 
     auto* past = account->add_subcommand("history", "list an account's postings and their payments");

@@ -51,6 +51,7 @@ std::string capitalized(std::string text);
 std::string shell_quoted(const std::string& text);  // as one word of a shell, whatever it holds
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes);
 std::string money(const events::Payment& payment);  // both sides of a trade or an exchange
+inline const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }
 std::string amounts(const events::Sums& sums);  // "119.40 EUR and 100 JPY"
 std::string missing_coverage(const std::vector<client::Coverage>& coverage);  // "not reached: T (as of ...)", or empty
 

@@ -14,7 +14,6 @@ void add_securities_commands(CLI::App& app, Context& context);
 client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored);
 void print_scheduled(const client::ParkedPayment& scheduled);
 
-inline const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }
 // The date of the cluster that sent the list. An older service does not report it, so the local date is used.
 std::string cluster_date(const client::ScheduledList& list);
 

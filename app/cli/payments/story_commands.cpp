@@ -12,6 +12,7 @@
 #include "cli/payments/business_commands.h"
 #include "client/api/payment_calls.h"
 #include "client/api/payment_lists.h"
+#include "view/advice/account_activity.h"
 #include "view/advice/story_steps.h"
 #include "view/filter/near_search.h"
 #include "view/fold/causes/why.h"
@@ -52,6 +53,8 @@ Json payment_json(const view::Transaction& row, std::int64_t now_hlc) {
     json["traceparent"] = payment.traceparent.empty() ? Json() : Json(payment.traceparent);
     json["captured_minor"] = facts.captured_minor;
     json["refunded_minor"] = facts.refunded_minor;
+    json["reserved_minor"] = advice::reserved_minor(row);
+    json["expires_at"] = payment.expires_at_ns == 0 ? Json() : Json(view::utc_text(payment.expires_at_ns));
     return json;
 }
 
@@ -184,6 +187,9 @@ void show_story(Context& context, client::OperatorClient& client, const StoryOpt
     say("{}  {}  {} -> {}  {}\n", events::best_reference(payment), money(payment), party_name(payment.debtor), party_name(payment.creditor),
         view::label(view::status_of(row, story->now_hlc)));
     say("key {}\n", payment.idempotency_key);
+    if (const std::int64_t reserved = advice::reserved_minor(row); reserved > 0)
+        say("{} is reserved until {}\n", money(reserved, payment.amount.currency),
+            payment.expires_at_ns == 0 ? "it is captured or released" : view::time_text(payment.expires_at_ns, view::local_zone));
     for (const auto& entry : payment.metadata) say("metadata {}\n", base::shown(entry.text()));
     if (!payment.traceparent.empty()) say("trace context {}\n", payment.traceparent);
     Table table({{"TIME"}, {"STEP", Align::left, 44}, {"TRANSACTION"}, {"DETAILS", Align::left, 100}});

@@ -16,6 +16,7 @@
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
+#include "view/fold/written_time.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
 
@@ -183,6 +184,13 @@ Later later_of(const view::View& view, const view::Transaction& t, const OtherAt
     return later;
 }
 
+// The time is in UTC, so that the service, the console and the command line give the customer the same sentence.
+Text end_of_reservation(const events::Payment& authorisation) {
+    if (authorisation.expires_at_ns == 0) return msg("The reservation lasts until the merchant charges or releases it.");
+    const std::string time = view::utc_text(authorisation.expires_at_ns);
+    return msg("The reservation lasts until %1 at %2 UTC at the latest.", time.substr(0, 10), time.substr(11, 5));
+}
+
 Sentences committed(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (!t.payment) return {msg("Your payment was successful.")};
     const std::string& type = t.payment->type;
@@ -198,15 +206,16 @@ Sentences committed(const view::View& view, const view::Transaction& t, const Ot
     }
     const bool card = type == "card-authorise";
     if (card && later.taken == 0)
-        return {msg("Your card payment was authorised, and the amount is reserved. You will be charged when the merchant delivers.")};
+        return {msg("Your card payment was authorised, and the amount is reserved. You will be charged when the merchant delivers."),
+                end_of_reservation(*t.payment)};
     if (!card && later.back > 0 && later.back >= whole) return {msg("Your payment of %1 was returned in full.", money(whole))};
     Sentences words{card ? msg("The merchant has charged %1 to your card.", money(later.taken)) : msg("Your payment was successful.")};
     if (later.back > 0) words.push_back(msg("Of that, %1 was returned.", money(later.back)));
     if (!card || later.taken >= whole) return words;
-    if (later.released)
-        words.push_back(msg("Of the authorised %1, %2 is no longer reserved.", money(whole), money(whole - later.taken)));
-    else
-        words.push_back(msg("Of the authorised %1, %2 is still reserved.", money(whole), money(whole - later.taken)));
+    const auto rest = money(whole - later.taken);
+    words.push_back(later.released ? msg("Of the authorised %1, %2 is no longer reserved.", money(whole), rest)
+                                   : msg("Of the authorised %1, %2 is still reserved.", money(whole), rest));
+    if (!later.released) words.push_back(end_of_reservation(*t.payment));
     return words;
 }
 
