@@ -24,6 +24,7 @@ class ShellPermissionsTest : public QObject {
         {"watch", "watch.pay", &view::Person::submit},
         {"desk", "deskStep.node.restart.T", &view::Person::act},
         {"desk", "note", &view::Person::resolve},
+        {"money", "account.freeze", &view::Person::accounts},
         {"money", "account.change", &view::Person::accounts},
         {"watch", "injectFault", &view::Person::act},
         {"watch", "trafficRate", &view::Person::act},

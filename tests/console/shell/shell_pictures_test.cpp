@@ -45,7 +45,7 @@ class ShellPicturesTest : public QObject {
         if (place == QLatin1String("desk")) return {{"queuesPane", 0, 12}, {"timelineCanvas", 0, 16}, {"historyTable", 3, 12}, {"advicePane", 0, 16}};
         if (place == QLatin1String("timeline")) return {{"paymentHead", 0, 10}, {"timelineCanvas", 0, 16}, {"timelineEvents", 30, 16}, {"factView", 0, 8}, {"hexView", 0, 8}};
         if (place == QLatin1String("log")) return {{"logTable", 15, 16}, {"factView", 0, 8}, {"recordTextView", 0, 8}};
-        if (place == QLatin1String("money")) return {{"accountsTable", 8, 16}, {"sumsTable", 3, 10}, {"holdsTable", 0, 4}, {"accountHistoryTable", 0, 4}};
+        if (place == QLatin1String("money")) return {{"accountsTable", 8, 16}, {"customerHolds", 0, 4}, {"accountHistoryTable", 0, 4}};
         if (place == QLatin1String("lab")) return {{"lessons.list", 10, 12}};
         return {{"timelineCanvas", 0, 16}, {"storyMoney", 4, 12}, {"storyCard", 0, 12}};
     }

@@ -168,6 +168,8 @@ class ShellRoomTest : public QObject {
                 console.context().navigator->open(QStringLiteral("money"));
                 openPage(console, "moneyPages", 1);
                 wrong << look(console, at + QStringLiteral("parked"));
+                openPage(console, "moneyPages", 4);
+                wrong << look(console, at + QStringLiteral("totals"));
                 openPage(console, "moneyPages", 0);
                 console.context().navigator->run(QStringLiteral("watch.rules"));
                 wrong << look(console, at + QStringLiteral("rules"));

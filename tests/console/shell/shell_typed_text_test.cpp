@@ -344,7 +344,7 @@ class ShellTypedTextTest : public QObject {
         console.context().navigator->openFiltered(QStringLiteral("watch"), {});  // Only a list that is shown can be exported.
         save("payments", command("watch", "payments.export"), {payer, payee, reference});
         save("events", command("log", "log.export"), {reference});
-        save("accounts", behind("money.waits", "accounts.export"), {holder});
+        save("accounts", behind("money.customer", "accounts.export"), {holder});
         save("audit", behind("log.audit", "audit.export"), {person, payerShown, QStringLiteral("=1+1")});
     }
 

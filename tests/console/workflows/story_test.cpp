@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
 // The three stories of the console, through the real window and the real cluster.
+#include <QTabBar>
 #include <QMenu>
 #include <QTimer>
 
@@ -48,25 +49,35 @@ class StoryTest : public QObject {
     static bool books(tests::ConsoleUnderTest& console, const char* mara, const char* sum) {
         return console.row(QStringLiteral("storyMoney"), QStringLiteral("Mara Lindholm |")).endsWith(QString::fromUtf8(mara)) && console.row(QStringLiteral("storyMoney"), QStringLiteral("Total |")).endsWith(QLatin1String(sum));
     }
+    // Whether the page of Mara's account comes to show these amounts. Money then shows its totals and locks.
+    static bool balances(tests::ConsoleUnderTest& console, const QString& posted, const QString& held, const QString& available) {
+        auto* pages = console.find<QTabBar>(QStringLiteral("moneyPages"));
+        pages->setCurrentIndex(0);
+        const QString wanted = QStringLiteral("Balance %1 EUR, on hold %2 EUR, available %3 EUR").arg(posted, held, available);
+        const auto shown = [&] { return console.click(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")) && console.text(QStringLiteral("customerBalance")) == wanted; };
+        const bool equal = QTest::qWaitFor(shown, tests::wait_limit_ms);
+        if (!equal) qWarning("%s", qPrintable(console.text(QStringLiteral("customerBalance"))));
+        pages->setCurrentIndex(4);
+        return equal;
+    }
     // Money, in front: three locks of that payment with the amounts of its legs, Mara's 120.00 on hold, and the sums agree.
     static bool holds(tests::ConsoleUnderTest& console, const QString& reference, const QString& posted = QStringLiteral("2,480.00"), const QString& available = QStringLiteral("2,360.00")) {
         const auto leg = [&](const char* begins, const char* amount) { return console.row(QStringLiteral("holdsTable"), QLatin1String(begins)).contains(QStringLiteral(" | %1 | %2 | ").arg(reference, QString::fromUtf8(amount))); };
         const auto all = [&] {
             return console.rows(QStringLiteral("holdsTable")).size() == 3 && leg("A | DE37", "−120.00 EUR") && leg("B | LU28", "+119.40 EUR") && leg("C | NL36", "+0.60 EUR") &&
-                   console.row(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")).contains(QStringLiteral("| %1 EUR | 120.00 EUR | %2 EUR").arg(posted, available)) &&
                    console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 120.00 EUR | 0.00 EUR | 0.00 EUR | balanced");
         };
-        if (QTest::qWaitFor(all, tests::wait_limit_ms)) return true;
-        for (const char* table : {"holdsTable", "accountsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
+        if (balances(console, posted, QStringLiteral("120.00"), available) && QTest::qWaitFor(all, tests::wait_limit_ms)) return true;
+        for (const char* table : {"holdsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
         return false;
     }
     static bool nothingHeld(tests::ConsoleUnderTest& console, const QString& posted = QStringLiteral("2,480.00")) {
         const auto none = [&] {
-            return console.rows(QStringLiteral("holdsTable")).isEmpty() && console.row(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")).contains(QStringLiteral("| %1 EUR | 0.00 EUR | %1 EUR").arg(posted)) &&
+            return console.rows(QStringLiteral("holdsTable")).isEmpty() &&
                    console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 0.00 EUR | 0.00 EUR | 0.00 EUR | balanced");
         };
-        if (QTest::qWaitFor(none, tests::wait_limit_ms)) return true;
-        for (const char* table : {"holdsTable", "accountsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
+        if (balances(console, posted, QStringLiteral("0.00"), posted) && QTest::qWaitFor(none, tests::wait_limit_ms)) return true;
+        for (const char* table : {"holdsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
         return false;
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
 // What a clerk and a treasurer read and are offered is true of wallets, chains, frozen accounts and positions. Through the real window.
+#include <QSplitter>
+
 #include <QDialog>
 #include <QLineEdit>
 
@@ -155,10 +157,12 @@ class WorkingWordsTest : public QObject {
         QVERIFY(reported(transfer).contains("Your payment of 120.00 EUR was returned in full."));
 
         QCOMPARE(toCustomer(card),
-                 QString("Your card payment was authorised, and the amount is reserved. You will be charged when the merchant delivers."));
+                 QString("Your card payment was authorised, and the amount is reserved. You will be charged when the merchant delivers. "
+                         "The reservation lasts until the merchant charges or releases it."));
         const base::Xid part = followed(card, "card-capture-part", 5'000);
         QCOMPARE(toCustomer(card),
-                 QString("The merchant has charged 50.00 EUR to your card. Of the authorised 120.00 EUR, 70.00 EUR is still reserved."));
+                 QString("The merchant has charged 50.00 EUR to your card. Of the authorised 120.00 EUR, 70.00 EUR is still reserved. "
+                         "The reservation lasts until the merchant charges or releases it."));
         const base::Xid refund = followed(part, "refund", 3'000);
         QVERIFY(!refund.empty() && !followed(card, "card-capture", 3'000).empty());
         QCOMPARE(toCustomer(card), QString("The merchant has charged 80.00 EUR to your card. Of that, 30.00 EUR was returned. "
@@ -187,6 +191,7 @@ class WorkingWordsTest : public QObject {
         order.reason = "court order seventeen";
         QVERIFY(m_console->client().set_account(order).ok());
         m_console->context().navigator->open("money");
+        m_console->find<QSplitter>("moneyAccounts")->setSizes({860, 500});  // A wide list has the column "available".
         QTRY_VERIFY2(m_console->row("accountsTable", "A").contains("0.00 EUR | frozen"), qPrintable(m_console->row("accountsTable", "A")));
         QVERIFY(m_console->click("accountsTable", "A"));
         QTRY_VERIFY2(painted("accountHistoryTable").contains("court order seventeen"), qPrintable(painted("accountHistoryTable")));

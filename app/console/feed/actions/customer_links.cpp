@@ -22,7 +22,7 @@ struct CustomerLinks {
 
 void addCustomerAction(QMenu& menu, const Context& context, const std::string& name, const view::AccountId& account) {
     const QString text =
-        CustomerLinks::tr("Show the customer %1").arg(name.empty() ? accountText(account.name, *context.session) : qs(name));
+        CustomerLinks::tr("Show the account of %1").arg(name.empty() ? accountText(account.name, *context.session) : qs(name));
     menu.addAction(widgets::buttonText(text), context.navigator, [context, account] { openCustomer(context, account.node, account.name); });
 }
 

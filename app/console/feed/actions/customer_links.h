@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Leads from the names of a payment to the Customer page of their accounts. GUI thread.
+// Leads from the names of a payment to the pages of their accounts. GUI thread.
 #pragma once
 #include <functional>
 #include <vector>

@@ -23,8 +23,11 @@ QString settingsText(const view::AccountRow& row) {
 }
 
 AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
-    m_words = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
+    m_words = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
     m_words->setObjectName(QStringLiteral("account.settings"));
+    m_freeze = widgets::secondaryButton(tr("Freeze..."), this, true);
+    m_freeze->setObjectName(QStringLiteral("account.freeze"));
+    connect(m_freeze, &QPushButton::clicked, this, &AccountBar::freeze);
     m_change = widgets::secondaryButton(tr("Change account..."), this, true);
     m_change->setObjectName(QStringLiteral("account.change"));
     m_close = widgets::secondaryButton(tr("Close account..."), this, true);
@@ -32,12 +35,12 @@ AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(
     connect(m_change, &QPushButton::clicked, this, &AccountBar::change);
     connect(m_close, &QPushButton::clicked, this, &AccountBar::close);
     auto* row = new QHBoxLayout;
+    row->setSpacing(6);
+    for (QPushButton* button : {m_freeze, m_change, m_close}) row->addWidget(button);
     row->addStretch();
-    row->addWidget(m_change);
-    row->addWidget(m_close);
     auto* lines = new QVBoxLayout(this);
-    lines->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
-    lines->setSpacing(4);
+    lines->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 8);
+    lines->setSpacing(8);
     lines->addLayout(row);
     lines->addWidget(m_words);
     hide();
@@ -57,11 +60,19 @@ void AccountBar::showAgain() {
     const QString words = settingsText(*m_row);
     m_words->setText(words);
     m_words->setVisible(!words.isEmpty());
+    const bool frozen = m_row->state == events::AccountState::frozen;
+    m_freeze->setText(frozen ? tr("Unfreeze...") : tr("Freeze..."));
+    feed::allow(m_freeze,
+                !off.isEmpty() ? off
+                : closed       ? tr("The account is closed")
+                : ofABank      ? tr("An internal account cannot be frozen")
+                               : QString(),
+                frozen ? tr("Allow payments from and to the account again") : tr("Stop all payments from and to the account"));
     feed::allow(m_change,
                 !off.isEmpty() ? off
                 : closed       ? tr("The account is closed")
                                : QString(),
-                tr("Freeze the account or change its limits"));
+                tr("Change the limits and aliases, or allow only credits"));
     feed::allow(m_close,
                 !off.isEmpty()            ? off
                 : closed                  ? tr("The account is closed")
@@ -69,6 +80,10 @@ void AccountBar::showAgain() {
                 : m_row->posted_minor > 0 ? m_context.session->whyNot(&view::Person::submit)
                                           : QString(),
                 tr("Close the account and transfer its balance to another account"));
+}
+
+void AccountBar::freeze() {
+    if (m_row) (new FreezeAccountDialog(m_context, *m_row, window()))->open();
 }
 
 void AccountBar::change() {

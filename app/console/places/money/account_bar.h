@@ -19,13 +19,14 @@ class AccountBar : public QWidget {
 
   private:
     void showAgain();
+    void freeze();
     void change();
     void close();
 
     feed::Context m_context;
     std::optional<view::AccountRow> m_row;
     widgets::ElidedLabel* m_words;
-    QPushButton *m_change, *m_close;
+    QPushButton *m_freeze, *m_change, *m_close;
 };
 
 // "frozen; credit line 500.00 EUR"; empty if all settings are the defaults.

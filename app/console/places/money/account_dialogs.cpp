@@ -38,6 +38,25 @@ QString listedReferences(const std::vector<std::string>& references) {
     return feed::listed(named);
 }
 
+// Closes the dialog once the settings are saved, and otherwise shows the error in it.
+void saveAccountSettings(widgets::DialogFrame* dialog, const feed::Context& context, const view::AccountRow& row,
+                         const events::AccountSettings& settings, const QLineEdit* reason, const QLineEdit* ticket) {
+    client::AccountOrder order;
+    order.node = row.node;
+    order.account = row.account;
+    order.settings = settings;
+    context.session->sign(order, reason->text().trimmed().toStdString(), ticket->text().trimmed().toStdString());
+    dialog->setBusy(true, ChangeAccountDialog::tr("Saving..."));
+    context.executor->run(
+        dialog, dialog->windowTitle(), [order](client::OperatorClient& c) { return c.set_account(order); },
+        [dialog, context](const base::Result<view::AccountRow>& answer) {
+            dialog->setBusy(false);
+            if (!answer.ok()) return dialog->setBlockedWhy(feed::errorText(answer.error()));
+            context.navigator->say(ChangeAccountDialog::tr("The account of %1 was updated.").arg(who(*answer, context)));
+            dialog->accept();
+        });
+}
+
 }  // namespace
 
 base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency) {
@@ -162,20 +181,37 @@ void ChangeAccountDialog::review() {
 void ChangeAccountDialog::carryOut() {
     const auto settings = wanted();
     if (!settings) return;
-    client::AccountOrder order;
-    order.node = m_row.node;
-    order.account = m_row.account;
-    order.settings = *settings;
-    m_context.session->sign(order, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
-    setBusy(true, tr("Saving..."));
-    m_context.executor->run(
-        this, windowTitle(), [order](client::OperatorClient& c) { return c.set_account(order); },
-        [this](const base::Result<view::AccountRow>& answer) {
-            setBusy(false);
-            if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
-            m_context.navigator->say(tr("The account of %1 was updated.").arg(who(*answer, m_context)));
-            accept();
-        });
+    saveAccountSettings(this, m_context, m_row, *settings, m_reason, m_ticket);
+}
+
+// ---- freezing ----
+
+FreezeAccountDialog::FreezeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent)
+    : DialogFrame(
+          context.session->environment(), context.session->cluster(),
+          (row.state == AccountState::frozen ? tr("Unfreeze the account of %1") : tr("Freeze the account of %1")).arg(who(row, context)),
+          parent) {
+    setObjectName(QStringLiteral("freezeAccountDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(640);
+    const bool frozen = row.state == AccountState::frozen;
+    addWords(frozen ? tr("The account will be able to send and receive payments again.")
+                    : tr("The account will neither send nor receive payments until it is unfrozen. Payments with money on hold will still "
+                         "finish."));
+    beginRow();
+    QLineEdit* reason = addField(tr("Reason"));
+    reason->setObjectName(QStringLiteral("account.reason"));
+    reason->setMaxLength(reason_letters);
+    QLineEdit* ticket = addField(tr("Ticket"), false);
+    ticket->setMaximumWidth(220);
+    endRow();
+    setSafeButton(tr("Cancel"));
+    setActButton(frozen ? tr("Unfreeze account") : tr("Freeze account"));
+    actButton()->setObjectName(QStringLiteral("account.confirm"));
+    events::AccountSettings settings;
+    settings.state = frozen ? AccountState::open : AccountState::frozen;
+    connect(this, &DialogFrame::acted, this, [=, this] { saveAccountSettings(this, context, row, settings, reason, ticket); });
+    connect(reason, &QLineEdit::textEdited, this, [this] { setBlockedWhy({}); });  // A failed attempt may be repeated.
 }
 
 // ---- closing ----

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The dialogs that change or close an account. Each explains the effect of its action first.
+// The dialogs that change, freeze or close an account. Each explains the effect of its action first.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/dialog_frame.h"
@@ -33,6 +33,13 @@ class ChangeAccountDialog : public widgets::DialogFrame {
     widgets::TextLabel* m_consequence;
     QCheckBox* m_alone;
     QLineEdit *m_credit, *m_ceiling, *m_dayLimit, *m_paymentLimit, *m_aliases, *m_reason, *m_ticket;
+};
+
+// Unfreezes the account if it is frozen.
+class FreezeAccountDialog : public widgets::DialogFrame {
+    Q_OBJECT
+  public:
+    FreezeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
 };
 
 class CloseAccountDialog : public widgets::DialogFrame {

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Money, three pages: accounts, with what is on hold and who waits for whom, the history of one account, and whether the sums agree;
-// payments that wait for their day; and what banks owe each other.
+// The Money place: the list of accounts beside the account page, scheduled payments, interbank positions, risk rules, and the totals with
+// the locks of all accounts.
 #pragma once
 #include <QCheckBox>
-#include <optional>
 
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
@@ -12,11 +11,8 @@ class QStackedWidget;
 
 namespace indoubt::console::money {
 
-class AccountBar;
-class AccountChanges;
+class AccountPage;
 class AccountsModel;
-class Bookings;
-class CustomerPage;
 class ListModel;
 class RiskPage;
 class ScheduledPage;
@@ -34,26 +30,20 @@ class MoneyPlace : public feed::Place {
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
 
-    enum Page { Accounts, Scheduled, Positions, Risk, Customer };
-    enum Locks { Holds, Waits };  // beside the accounts
+    enum Page { Accounts, Scheduled, Positions, Risk, Totals };
+    enum Locks { Holds, Waits };  // below the totals
     void openPage(Page page);
 
-  protected:
-    void resizeEvent(QResizeEvent* event) override;
-
   private:
-    void makePages(QWidget* accounts);
+    void makePages();
+    void addCommands();
     QWidget* makeAccounts();
     QWidget* makeSums();
     QWidget* makeHolds();
-    QWidget* makeHistory();
     void refresh();
     void showHolds();
     void showHeld();  // in numbers
-    void showHistory();
-    void goOnBelow();  // the history's last line
-    void lookOn();
-    void nameZone();
+    void markAccount();
     void showSettingsColumn();
     void showStores();
     void showSums();
@@ -61,23 +51,19 @@ class MoneyPlace : public feed::Place {
     widgets::SegmentedControl *m_pages = nullptr, *m_locks = nullptr;
     QStackedWidget* m_stack = nullptr;
     ScheduledPage* m_scheduled = nullptr;
-    CustomerPage* m_customer = nullptr;
+    AccountPage* m_account = nullptr;
     RiskPage* m_risk = nullptr;
     PositionsPage* m_positions = nullptr;
     WaitsPane* m_waits = nullptr;
     std::size_t m_held = 0;
     std::size_t m_waiting = 0;  // as m_waits has counted them: one number for the head and the switch
     AccountsModel* m_accounts = nullptr;
-    ListModel *m_sumsModel = nullptr, *m_holdsModel = nullptr, *m_historyModel = nullptr;
-    widgets::DataTable *m_accountsTable = nullptr, *m_sumsTable = nullptr, *m_holdsTable = nullptr, *m_historyTable = nullptr;
+    ListModel *m_sumsModel = nullptr, *m_holdsModel = nullptr;
+    widgets::DataTable *m_accountsTable = nullptr, *m_sumsTable = nullptr, *m_holdsTable = nullptr;
     widgets::FilterField* m_field = nullptr;
-    widgets::PaneHead *m_accountsHead = nullptr, *m_holdsHead = nullptr, *m_historyHead = nullptr, *m_sumsHead = nullptr;
-    widgets::EmptyState *m_noHolds = nullptr, *m_noHistory = nullptr;
+    widgets::PaneHead *m_accountsHead = nullptr, *m_holdsHead = nullptr, *m_sumsHead = nullptr;
+    widgets::EmptyState* m_noHolds = nullptr;
     QCheckBox* m_unmask = nullptr;
-    AccountBar* m_settings = nullptr;  // of the chosen account
-    AccountChanges* m_changes = nullptr;
-    Bookings* m_bookings = nullptr;
-    std::size_t m_bookingsShown = 0;  // so far somebody has scrolled
     bool m_dirty = true;
     widgets::TextLabel* m_external = nullptr;  // says where external accounts are kept
     QWidget* m_stores = nullptr;               // the buttons for each of m_storeNodes

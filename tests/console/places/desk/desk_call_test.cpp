@@ -2,6 +2,7 @@
 // A support call in the real window: searching, exporting, the customer's page, and notes on a payment without a transaction.
 #include <QDialog>
 #include <QMenu>
+#include <QTabBar>
 #include <memory>
 
 #include "client/api/payment_calls.h"
@@ -156,6 +157,7 @@ class DeskCallTest : public QObject {
         QVERIFY(m_console->context().commands->run("money.loans"));
         showFirstCustomerOf("loans.list", 0);
         QTRY_VERIFY(!QApplication::activeModalWidget());
+        m_console->find<QTabBar>("accountCommitments")->setCurrentIndex(2);
         QTRY_VERIFY(table("customerLoans").startsWith("CAR | 600.00 EUR"));
     }
 
@@ -167,7 +169,8 @@ class DeskCallTest : public QObject {
         QTest::mousePress(m_console->find<QWidget>("casePayer"), Qt::LeftButton);
         QTRY_COMPARE(m_console->text("customerBalance"), QString("Balance 2,342.50 EUR, on hold 7.00 EUR, available 2,335.50 EUR"));
         QTRY_VERIFY(table("customerHolds").startsWith("STUCK | 7.00 EUR"));
-        QTRY_COMPARE(m_console->rows("customerPayments").size(), 3);
+        QTRY_COMPARE(m_console->rows("accountHistoryTable").size(), 4);  // The last row is the opening balance.
+        m_console->find<QTabBar>("accountCommitments")->setCurrentIndex(1);
         QTRY_VERIFY(table("customerOrders").contains("RENT | Velo Atelier"));
         QVERIFY(m_console->context().commands->run("money.waits"));
         QTRY_COMPARE(m_console->row("sumsTable", "EUR").section(" | ", 2, 2), QString("7.00 EUR"));

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Money in a window of 1280 x 720 and in the design's: decimal points stand in one line for small and large amounts.
 #include <QScrollBar>
+#include <QTabBar>
 
 #include "console/support/story_support.h"
 #include "events/stake.h"
 #include "feed/text/wording.h"
+#include "places/money/money_place.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/theme/metrics.h"
@@ -24,7 +26,7 @@ class MoneyColumnsTest : public QObject {
         for (const char* name : {"BIG-1", "BIG-2", "BIG-3"})
             lines.push_back({name, "Holder", base::Currency::of("CHF"), 4'000'000'000'000'000'000, -1});
         QVERIFY(console.client().open_accounts(base::NodeId::of("A"), lines, "ana").ok());
-        console.go(5);
+        QVERIFY(console.context().commands->run(QStringLiteral("money.waits")));
         QTRY_COMPARE_WITH_TIMEOUT(console.row(QStringLiteral("sumsTable"), QStringLiteral("CHF |")),
                                   QStringLiteral("CHF | too large to show | 0.00 CHF | 0.00 CHF | 0.00 CHF | balanced"), 15'000);
     }
@@ -51,7 +53,9 @@ class MoneyColumnsTest : public QObject {
         QVERIFY(console.click(QStringLiteral("accountsTable"), QStringLiteral("A |")));
         console.shoot(QStringLiteral("money-columns-%1").arg(size.width()));
         const QFontMetricsF metrics(theme::font(theme::TextRole::Body));
-        for (const char* name : {"accountsTable", "sumsTable", "holdsTable", "accountHistoryTable"}) {
+        for (const char* name : {"accountsTable", "accountHistoryTable", "sumsTable", "holdsTable"}) {
+            if (name == QLatin1String("sumsTable")) console.find<QTabBar>(QStringLiteral("moneyPages"))->setCurrentIndex(money::MoneyPlace::Totals);
+            QTRY_VERIFY(name == QLatin1String("holdsTable") || !console.rows(QLatin1String(name)).isEmpty());
             auto* table = console.find<QTableView>(QLatin1String(name));
             QVERIFY2(table, name);
             QVERIFY2(table->horizontalScrollBar()->maximum() == 0, name);
