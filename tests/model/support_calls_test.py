@@ -17,7 +17,7 @@ PAYMENTS = {"a": ("José Müller", "1250.50"), "b": ("Sean O'Brien", "40.00"), "
             "h": ("Katharina Schmidt", "910.00"), "i": ("Mohammed Al-Rashid", "61.50"), "j": ("Siobhán Gallagher", "184.50"),
             "k": ("Oksana Shevchenko", "689.00"), "l": ("Xavier Etxeberria", "159.90"), "m": ("Joost van den Berg", "465.00")}
 CALLS = {"Mueller": "a", "OBrien": "b", "Müller, José": "a", "Dubais": "df", "Dubios 20": "d", "1250": "a", "88元": "c", "王晓明 90 今天": "c",
-         "Dubois today": "df", "Maier about 300 euros on Monday": "e", "Shmitt 310": "e", "Dubois 2055-03-01 600": "f",
+         "Dubois today": "df", "Dubois this week": "df", "Maier about 300 euros on Monday": "e", "Shmitt 310": "e", "Dubois 2055-03-01 600": "f",
          "Catherine Schmitt 900 today": "h", "Muhammad Rashid 60 today": "i", "Tchevchenko 700 today": "k", "Shavchinka": "k",
          "Shivon Gallagher 180 today": "j", "Shivon Gallagher": "", "Eva Shevchenko 670": "fk", "Galliver": "j",
          "Shavier Echeverria": "l", "Eskeverria": "l", "Vandenberg": "m", "Dupont 460 today": "m", "Dupont 460": "",
@@ -28,6 +28,9 @@ def compare_searches(cluster):
     for search, keys in CALLS.items():
         answer = cluster.do(f"payment list --filter {shlex.quote(search)}")
         expect(search, (answer["matched"], "".join(sorted(row["key"][-1] for row in answer["near"]))), (0, keys))
+    closest = cluster.do("payment list --filter 'Eva Shevchenko 645'")["near"]
+    expect("the closest near match", closest[0]["key"], "k-f")
+    assert 'Ignored: "Dupont"' in cluster.execute([cluster.ctl_program, "payment", "list", "--filter", "Dupont 460 today"]).output
     expect("near matches beside an exact one", cluster.do("payment list --filter Muller")["near"], [])
     assert "There may be more" in cluster.execute([cluster.ctl_program, "payment", "list", "--limit", "1", "--filter", "Dubais"]).output
     return True
@@ -41,6 +44,7 @@ def advice_invites_no_second_payment(cluster):
     pay("back-1", "--type return --of k-a --amount 10")
     cluster.do("account freeze SHOP --reason test")
     assert "Other refunds have paid back 10.00 EUR" in pay("back-2", "--type return --of k-a --amount 10", 1)
+    expect("refunds", [row["key"] for row in cluster.do("payment list --filter 'Mueller refund'")["near"]], ["back-2", "back-1"])
     cluster.do("account unfreeze SHOP --reason test")
     card = "--type card-authorise --from ACCB --amount 5 --to"
     expect("two merchants", (pay("card-1", f"{card} SHOP"), pay("card-2", f"{card} ACCD")), ("", ""))

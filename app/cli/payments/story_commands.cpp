@@ -15,6 +15,7 @@
 #include "view/advice/account_activity.h"
 #include "view/advice/story_steps.h"
 #include "view/filter/near_search.h"
+#include "view/filter/search_ranking.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
@@ -93,6 +94,10 @@ void print_payments(const client::TransactionList& found) {
             count_text(matched));
 }
 
+view::SearchRanking ranking_of(const StoryOptions& options, std::int64_t now_hlc) {
+    return {view::TypedSearch(options.filter, now_hlc, view::local_zone), now_hlc, view::local_zone};
+}
+
 // An older daemon rejects the wider filter. The exact answer stands either way.
 client::TransactionList near_matches(const Context& context, client::OperatorClient& client, const StoryOptions& options,
                                      std::int64_t now_hlc) {
@@ -109,6 +114,7 @@ client::TransactionList near_matches(const Context& context, client::OperatorCli
             context.message("The search for near matches failed: " + near.error().message);
         if (!near) break;
         if (rows.empty()) continue;
+        ranking_of(options, now_hlc).sort(rows);
         near->transactions = std::move(rows);
         return *near;
     }
@@ -136,6 +142,9 @@ void list_whole(Context& context, client::OperatorClient& client, const StoryOpt
     } else if (!near.transactions.empty()) {
         say("No payment matches. These are near matches; check the name and the amount:\n");
         print_payments(near);
+        const view::Differences differences = ranking_of(options, found->now_hlc).differences(near.transactions);
+        for (const std::string& word : differences.ignored) say("Ignored: \"{}\"\n", word);
+        for (const std::string& word : differences.approximate) say("Approximate: \"{}\"\n", word);
         if (near.transactions.size() == options.limit) say("There may be more. Add a name, an amount or a day, or raise --limit.\n");
     } else {
         say("{}\n", !exact                   ? "No payment was found, but the search is incomplete."

@@ -92,4 +92,11 @@ bool NearName::matches_name(std::string_view name) const {
     return std::ranges::any_of(name_words(name), [this](const std::string& word) { return matches_word(word); });
 }
 
+std::size_t NearName::errors_in(std::string_view name) const {
+    std::size_t errors = errors_max;
+    for (const std::string& word : name_words(name))
+        for (const std::u32string letters = letters_in(word); errors > 0 && within_edits(letters, m_letters, errors - 1);) --errors;
+    return errors;
+}
+
 }  // namespace indoubt::view

@@ -17,6 +17,9 @@ class NearName {
     // neighbour, unless the heard name is very short. A long name may have up to three such errors.
     bool matches_word(std::string_view word) const;
     bool matches_name(std::string_view name) const;
+    // The fewest letters that are wrong, missing, added or swapped in a word of the name. It stops counting at `errors_max`.
+    std::size_t errors_in(std::string_view name) const;
+    static constexpr std::size_t errors_max = 5;
 
   private:
     std::u32string m_letters, m_sound;

@@ -10,8 +10,8 @@
 
 namespace indoubt::view {
 
-// Reads each word without a field as a misheard name, a rough amount or a day. Fields and quoted texts stay as they are. The filters are
-// to be tried in order: beside an amount, the second needs only one of several names. There are none if there is no such word, or if the
+// Reads each word without a field as a misheard name, a rough amount, a day or a payment type. Fields and quoted texts stay as they are.
+// The filters are to be tried in order, and the later ones ignore the type or names. There are none if there is no such word, or if the
 // search uses `or`, a negation or parentheses.
 std::vector<std::string> near_filters(std::string_view search, std::int64_t now_ns, Zone zone);
 
