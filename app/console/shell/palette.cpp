@@ -2,18 +2,16 @@
 #include "shell/palette.h"
 
 #include <QCoreApplication>
-#include <QSignalBlocker>
 #include <algorithm>
-#include <map>
 #include <utility>
 #include <vector>
 
+#include "feed/actions/customer_links.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/command_words.h"
 #include "payments/types/type.h"
 #include "payments/types/words.h"
-#include "view/filter/search.h"
 
 namespace indoubt::console::shell {
 
@@ -23,45 +21,20 @@ struct Palette {
 };
 constexpr int shown_most = 12;
 
-// The typed words as a filter. A payment need not name the holder of an account, so a holder's name also stands for the account.
-std::string paletteFilter(const view::View& view, const std::string& text, const std::stop_token& stop) {
-    constexpr std::size_t holders_most = 3, name_least = 3;
-    std::string filter = view::SearchQuery::as_filter(text);
-    std::size_t holders = 0;
-    if (const view::Needle name(text); text.size() >= name_least)
-        view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
-            if (row.kind != events::AccountKind::loan && name.within(row.holder) && !view::account_key(row.account).empty()) {
-                filter += " or " + view::SearchQuery::as_filter(view::account_key(row.account));
-                ++holders;
-            }
-            return holders < holders_most && !stop.stop_requested();
-        });
-    return filter;
-}
+constexpr QLatin1String desk_link("desk:");  // in the id of an item, before the search
 
-// How many typed words are the payment's amount or a whole word of a name. One that is only the amount of a leg, such as a fee, counts against it.
-int exactness(const view::Transaction& t, const QString& typed) {
-    if (!t.payment) return 0;
-    const QStringList names = feed::qs(t.payment->debtor.name + " " + t.payment->creditor.name).split(u' ', Qt::SkipEmptyParts);
-    int score = 0;
-    for (const QString& one : typed.split(u' ') + QStringList{typed}) {
-        const std::string text = one.toStdString();
-        const auto isAmount = [word = view::SearchWord(text)](const events::Amount& amount) {
-            return !amount.currency.is_instrument() && word.minor_amounts().at(static_cast<std::size_t>(amount.currency.minor_digits())) == amount.minor;
-        };
-        const auto isName = [&](const QString& name) { return view::Needle(text).within(name.toStdString()) && view::Needle(name.toStdString()).within(text); };
-        if (isAmount(t.payment->amount) || std::ranges::any_of(names, isName)) ++score;
-        else if (std::ranges::any_of(t.payment->legs, isAmount, &events::Leg::amount)) --score;
-    }
-    return score;
+widgets::PaletteItem paletteRemark(const QString& words) {
+    widgets::PaletteItem item;
+    item.text = words;
+    item.enabled = false;
+    return item;
 }
 
 }  // namespace
 
-PaymentProvider::PaymentProvider(const feed::Context& context) : m_context(context), m_found(context, nullptr, view::Scope::payments) {
-    m_found.setCounting(false);
-    m_found.refreshSlowly();
-    connect(&m_found, &feed::PaymentPages::changed, this, &PaymentProvider::changed);
+PaymentProvider::PaymentProvider(const feed::Context& context) : m_context(context), m_found(context, nullptr) {
+    m_found.pages().setCounting(false);
+    connect(&m_found, &feed::PaymentSearch::changed, this, &PaymentProvider::changed);
 }
 
 QString PaymentProvider::heading() const { return Palette::tr("Payments"); }
@@ -73,44 +46,31 @@ widgets::PaletteItem PaymentProvider::itemOf(const view::Transaction& t) const {
     // One reference may have been paid twice: when it began and the xid tell them apart.
     item.detail = QStringLiteral("%1  %2  %3  %4  %5")
                       .arg(t.payment ? feed::amountText(t.payment->amount.minor, t.payment->amount.currency) : QString(), feed::partiesText(t), feed::statusWord(t, m_context.feed->nowHlc()),
-                           t.begun_hlc ? feed::timeText(t.begun_hlc, m_context.session->zone(), feed::Precision::Seconds) : QString(), t.stored ? QString() : feed::qs(t.xid.short_text()));
+                           t.begun_hlc ? feed::datedText(t.begun_hlc, m_context.feed->nowHlc(), m_context.session->zone()) : QString(), t.stored ? QString() : feed::qs(t.xid.short_text()));
     if (t.payment && types::type_of(*t.payment) != types::transfer) item.detail.prepend(feed::localized(types::title(t.payment->type)) + QStringLiteral("  "));
     item.glyph = feed::statusGlyph(t, m_context.feed->nowHlc());
     return item;
 }
 
-void PaymentProvider::begin(const QString& text) {
-    m_wanted = text;
-    m_scan.request_stop();
-    const QSignalBlocker quiet(m_found);  // the palette is in the middle of listing
-    m_found.clear();
-    if (text.isEmpty()) return;
-    const auto look = [view = m_context.feed->view(), words = text.toStdString()](const std::stop_token& stop, const auto& tell) {
-        tell(feed::exact(paletteFilter(view, words, stop)));
-    };
-    m_scan = m_context.executor->scan<QString>(this, look, [this](const QString& filter) { m_found.ask(filter, {}, m_wanted); });
+const feed::PaymentSearch& PaymentProvider::found(const QString& query) {
+    if (const QString text = query.simplified(); std::exchange(m_wanted, text) != text) m_found.ask(text);
+    return m_found;
 }
 
-QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
+QList<widgets::PaletteItem> PaymentProvider::results() const {
     QList<widgets::PaletteItem> items;
-    if (const QString text = query.simplified(); text != m_wanted) begin(text);
-    if (m_wanted.isEmpty() || (hasOnlyNearMatches() && m_found.exact())) return items;
-    const auto say = [&](const QString& words) {
-        widgets::PaletteItem item;
-        item.text = words;
-        item.enabled = false;
-        items << item;
-    };
-    std::multimap<int, view::TransactionPtr, std::greater<>> found;
-    for (int row = 0; m_found.answered() && !m_found.near() && row < m_found.size(); ++row)
-        if (const auto t = m_found.at(row)) found.emplace(exactness(*t, m_wanted), t);
-    for (const auto& [score, t] : found)
-        if (items.size() < shown_most) items << itemOf(*t);
-    if (!m_found.notice().isEmpty()) say(m_found.notice());
-    else if (!m_found.answered()) say(Palette::tr("Searching..."));
-    else if (m_found.size() > shown_most) say(Palette::tr("More than %1 results. Keep typing to narrow the search").arg(shown_most));
+    const std::vector<base::Xid> results = m_found.results();
+    for (const base::Xid& xid : results)
+        if (const auto payment = m_found.find(xid); payment && items.size() < shown_most) items << itemOf(*payment);
+    if (!items.isEmpty()) items.front().uncertain = !m_found.firstIsCertain();
+    if (!m_found.notice().isEmpty()) items << paletteRemark(m_found.notice());
+    else if (m_found.searching()) items << paletteRemark(Palette::tr("Searching..."));
+    else if (std::ssize(results) > shown_most) items << paletteRemark(Palette::tr("More than %1 results. Keep typing to narrow the search").arg(shown_most));
+    if (const QString words = m_found.explanation(); !words.isEmpty()) items.prepend(paletteRemark(words));
     return items;
 }
+
+QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) { return found(query).near() ? QList<widgets::PaletteItem>() : results(); }
 
 void PaymentProvider::choose(const QString& id) {
     const auto xid = base::Xid::parse(id.toStdString());
@@ -118,15 +78,49 @@ void PaymentProvider::choose(const QString& id) {
     m_context.navigator->openPayment(QStringLiteral("desk"), *xid);
 }
 
+QString AccountProvider::heading() const { return Palette::tr("Accounts"); }
+
+QList<widgets::PaletteItem> AccountProvider::search(const QString& query) {
+    const view::FoundAccounts& found = m_payments.found(query).accounts();
+    QList<widgets::PaletteItem> items;
+    if (!found.rows.empty()) m_listed.clear();  // Closing the palette ends the search before an item is chosen.
+    for (const view::AccountRow& account : found.rows) {
+        const QString number = feed::accountText(account.account, *m_context.session);
+        widgets::PaletteItem item;
+        item.id = feed::exact(account.node.name() + ' ' + account.account);
+        item.text = account.holder.empty() ? number : feed::qs(account.holder);
+        item.detail = QStringLiteral("%1  %2  %3").arg(number, feed::qs(account.currency.code()), feed::nodeTitle(m_context.feed->view(), account.node));
+        item.glyph = theme::Glyph::Person;
+        item.yields = !found.by_number;
+        m_listed.insert(item.id, account);
+        items << item;
+    }
+    if (found.total > found.rows.size())
+        items << paletteRemark(Palette::tr("Showing %1 of %2 accounts.").arg(feed::countText(found.rows.size()), feed::countText(found.total)));
+    return items;
+}
+
+void AccountProvider::choose(const QString& id) {
+    if (const auto account = m_listed.constFind(id); account != m_listed.constEnd()) feed::openCustomer(m_context, account->node, account->account);
+}
+
 QString NearMatchProvider::heading() const { return Palette::tr("Near matches"); }
 
 QList<widgets::PaletteItem> NearMatchProvider::search(const QString& query) {
-    if (!m_payments.hasOnlyNearMatches()) return {};
+    if (!m_payments.found(query).near()) return {};
     widgets::PaletteItem item;
-    item.id = query.simplified();
+    item.id = desk_link + query.simplified();
     item.text = Palette::tr("Show near matches on the Desk");
     item.glyph = theme::Glyph::Desk;
-    return {item};
+    QList<widgets::PaletteItem> items = m_payments.results();
+    items.prepend(item);
+    for (auto& one : items) one.yields = true;  // An account that matches exactly comes first.
+    return items;
+}
+
+void NearMatchProvider::choose(const QString& id) {
+    if (id.startsWith(desk_link)) return m_context.navigator->openFiltered(QStringLiteral("desk"), id.mid(desk_link.size()));
+    m_payments.choose(id);
 }
 
 CommandProvider::CommandProvider(const feed::Context& context) : m_context(context) {

@@ -54,7 +54,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileOpener* files, Lang
         return button && button->isVisible() ? button : nullptr;
     };
     commands.add(this, {QLatin1String(feed::export_payments_id), tr("Export payments"), tr("the list that is shown, as CSV"), {}, theme::Glyph::Copy, [exportButton] { exportButton()->click(); },
-                        [exportButton] { return exportButton() ? QString() : tr("open the list in Watch or on the Desk first"); }});
+                        [exportButton] { return exportButton() ? exportButton()->accessibleDescription() : tr("open the list in Watch or on the Desk first"); }});
     commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume the view"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
     commands.add(this, {QStringLiteral("time.live"), tr("Back to live"), {}, QStringLiteral("End"), theme::Glyph::StepLast, [this] { m_context.feed->setLive(); }, live});
     commands.add(this, {QStringLiteral("time.go"), tr("Go to a time"), tr("any point in the history"), QStringLiteral("Ctrl+G"), theme::Glyph::Clock, [this] { askForTime(m_context, m_workspace.window()); }, live});

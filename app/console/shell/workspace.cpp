@@ -130,6 +130,8 @@ void Workspace::buildPalette(QMainWindow* window) {
     connect(m_palette, &widgets::CommandPalette::closed, this, [this] { m_payments->search({}); });  // this cancels the search
     m_commands = std::make_unique<CommandProvider>(m_context);
     connect(m_commands.get(), &CommandProvider::changed, m_palette, &widgets::CommandPalette::refresh);
+    m_accounts = std::make_unique<AccountProvider>(m_context, *m_payments);
+    m_palette->addProvider(m_accounts.get());
     m_palette->addProvider(m_payments.get());
     m_palette->addProvider(m_commands.get());
     m_nearMatches = std::make_unique<NearMatchProvider>(m_context, *m_payments);

@@ -17,6 +17,7 @@ class WatchPlace;
 
 namespace indoubt::console::shell {
 
+class AccountProvider;
 class ClusterStatus;
 class CommandProvider;
 class FirstRun;
@@ -75,6 +76,7 @@ class Workspace : public QObject {
     TimeBarLink* m_timeLink;
     widgets::CommandPalette* m_palette = nullptr;
     std::unique_ptr<PaymentProvider> m_payments;
+    std::unique_ptr<AccountProvider> m_accounts;
     std::unique_ptr<CommandProvider> m_commands;
     std::unique_ptr<NearMatchProvider> m_nearMatches;
     ActionNotice* m_notice = nullptr;

@@ -154,8 +154,7 @@ class FeedReadingTest : public QObject {
         menu->close();
         (*cluster->sink).whole(true);
         QTRY_VERIFY(!parts.feed.reading());
-        QTRY_VERIFY2(others->accessibleName().startsWith(others->text()) && !others->text().startsWith(QStringLiteral("Other")),
-                     qPrintable(others->accessibleName()));
+        QTRY_VERIFY2(!others->accessibleName().endsWith(u'?'), qPrintable(others->accessibleName()));
     }
 
     void a_cluster_without_history_is_ready_quickly() {

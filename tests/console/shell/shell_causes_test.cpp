@@ -94,7 +94,7 @@ class ShellCausesTest : public QObject {
         for (const auto& cause : causes)
             for (const bool keys : {true, false}) {
                 const QString key = console::feed::keyOf(cause);
-                QWidget* part = nullptr;  // its card or its row
+                QWidget* part = nullptr;
                 QTRY_VERIFY2((part = console.find<QWidget>(QStringLiteral("deskCause.") + key)), qPrintable(key));
                 part->setFocus(Qt::TabFocusReason);
                 if (keys)

@@ -29,20 +29,20 @@ class ShellHandsTest : public QObject {
         console.shoot(QStringLiteral("story-0-money"));
     }
 
-    // What is typed into a place that was only just opened restarts no node.
+    // What is typed into a place that was only just opened presses no button.
     void no_button_has_the_focus_unseen() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.context().commands->run(QStringLiteral("drill.stuck")));
         console.go(2);
-        QPushButton* restart = nullptr;
-        QTRY_VERIFY_WITH_TIMEOUT((restart = console.find<QPushButton>(QStringLiteral("deskStep.node.restart.T"))), 12000);
-        restart->setFocus();
-        QCOMPARE(console.window().focusWidget(), restart);
+        QPushButton* deliver = nullptr;
+        QTRY_VERIFY_WITH_TIMEOUT((deliver = console.find<QPushButton>(QStringLiteral("act.4"))), 12000);
+        deliver->setFocus();
+        QCOMPARE(console.window().focusWidget(), deliver);
         console.go(1);
         console.find<console::watch::PaymentsPane>(QStringLiteral("paymentsPane"))->table()->setFocus();
         console.go(2);
-        QTRY_VERIFY(restart->isVisible());
+        QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("act.4")));
         QVERIFY2(!qobject_cast<QAbstractButton*>(console.window().focusWidget()), "a button would be pressed by the next space");
     }
 

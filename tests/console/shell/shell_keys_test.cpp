@@ -13,6 +13,7 @@
 
 #include "console/support/barriers.h"
 #include "console/support/story_support.h"
+#include "feed/text/cause_words.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/theme/style.h"
@@ -292,12 +293,12 @@ class ShellKeysTest : public QObject {
         QVERIFY(paid.ok() &&
                 console.until(paid->xid, [&](const view::Transaction& t) { return t.long_in_doubt(console.feed().liveHlc()); }));
         console.go(2);
-        QPointer<QPushButton> heal;
-        QTRY_VERIFY(heal = console.find<QPushButton>(QStringLiteral("deskStep.fault.clear")));
-        QTRY_VERIFY(heal->isEnabled());
-        heal->setFocus(Qt::MouseFocusReason);
-        heal->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!heal || !heal->isEnabled(), 10'000);
+        QTRY_VERIFY(!console.feed().causes().empty());
+        QPointer<QWidget> cause;
+        QTRY_VERIFY(cause = console.find<QWidget>(QStringLiteral("deskCause.") + console::feed::keyOf(console.feed().causes().front())));
+        cause->setFocus(Qt::TabFocusReason);
+        QVERIFY(console.context().commands->run(QStringLiteral("fault.clear")));
+        QTRY_VERIFY_WITH_TIMEOUT(!cause, 10'000);
         QCOMPARE(focused(), QStringLiteral("queueTable"));
     }
 

@@ -22,7 +22,6 @@ class ShellPermissionsTest : public QObject {
     static constexpr Control controls[] = {
         {"watch", "step.node.restart.T", &view::Person::act},
         {"watch", "watch.pay", &view::Person::submit},
-        {"desk", "deskStep.node.restart.T", &view::Person::act},
         {"desk", "note", &view::Person::resolve},
         {"money", "account.freeze", &view::Person::accounts},
         {"money", "account.change", &view::Person::accounts},

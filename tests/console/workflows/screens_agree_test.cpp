@@ -162,19 +162,19 @@ class ScreensAgreeTest : public QObject {
         QTRY_VERIFY(feed::heldUp(all.feed->causes()) > badge);  // they count again in the next turn of the event loop
     }
 
-    void the_desk_names_those_that_are_undetermined() {
+    void a_cause_names_those_that_are_undetermined() {
         Surroundings all;
         all.show(Trace{twoAreDown().log, {}, 0});
-        Desk desk(all);
-        const auto* card = desk.place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + feed::keyOf(firstCause(all)));
+        Open<watch::WatchPlace> watch(all);
+        const auto* card = watch.place.findChild<widgets::CauseCard*>(QStringLiteral("cause.") + feed::keyOf(firstCause(all)));
         QVERIFY(card);
         const QString words = wordsOn(card);
         QVERIFY2(words.contains(QStringLiteral("2 payments stay stuck")), qPrintable(words));
         QVERIFY2(!words.contains(QStringLiteral("No forced outcome is needed")), qPrintable(words));
     }
 
-    // The card keeps its position under the pointer, but the row below it must stop saying that C is down.
-    void other_causes_update_while_a_card_is_held_in_place() {
+    // The rows keep their positions under the pointer, but they must stop saying that C is down.
+    void causes_update_while_their_rows_are_held_in_place() {
         Script s = begun();
         s.crash(s.T);
         s.crash(s.C);
@@ -215,8 +215,8 @@ class ScreensAgreeTest : public QObject {
         auto* cards = watch.place.findChild<widgets::CauseCard*>()->parentWidget();
         auto* box = desk.place.findChild<QWidget*>(QStringLiteral("deskCauses"));
         const auto first = [](const QWidget* place) {
-            const widgets::CauseCard* top = nullptr;
-            for (const auto* card : place->findChildren<widgets::CauseCard*>())
+            const QWidget* top = nullptr;
+            for (const auto* card : place->findChildren<QWidget*>(QRegularExpression(QStringLiteral("^(cause|deskCause)\\.node"))))
                 if (card->isVisible() && (!top || card->y() < top->y())) top = card;
             return top ? top->objectName().section(u'.', 1, 2) : QString();
         };

@@ -162,7 +162,7 @@ QString PaymentPages::notice() const {
 
 // Rows that came from the service stay when it is unreachable. For a new query, the view is the only source left.
 PaymentSource PaymentPages::source() const {
-    return {m_context, listedFilter(), m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService), m_scope};
+    return {m_context, near() ? m_near : m_filter, m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService), m_scope};
 }
 
 void PaymentPages::onFeed(bool restarted) {

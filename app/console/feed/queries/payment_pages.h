@@ -48,7 +48,6 @@ class PaymentPages : public QObject {
 
     view::Scope scope() const { return m_scope; }
     bool near() const { return !m_near.isEmpty(); }
-    const QString& listedFilter() const { return near() ? m_near : m_filter; }
     bool asked() const { return m_asked; }
     bool answered() const { return m_answered; }                                      // the rows belong to the current query
     bool hasMore() const { return m_more; }                                           // further rows follow the last one

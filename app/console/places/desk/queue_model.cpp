@@ -48,13 +48,18 @@ QVariant QueueModel::headerData(int section, Qt::Orientation orientation, int ro
 QueueModel::QueueModel(const feed::Context& context, QObject* parent)
     : ColumnsModel(parent),
       m_context(context),
-      m_found(new feed::PaymentPages(context, this, view::Scope::payments)),
+      m_search(new feed::PaymentSearch(context, this)),
+      m_found(&m_search->pages()),
       m_review(new feed::PaymentPages(context, this, view::Scope::payments)),
       m_mine(new feed::PaymentPages(context, this)),
       m_reminders(new feed::PaymentPages(context, this)),
       m_freeReminders(new feed::PaymentPages(context, this)) {
     m_columns = describe();
+    connect(m_search, &feed::PaymentSearch::changed, this, [this] {
+        if (!m_text.isEmpty()) refresh();
+    });
     for (auto* query : queries()) {
+        if (query == m_found) continue;
         query->refreshSlowly();
         ask(query);
         // A refresh walks all open payments, so the queries that only supply a count cause one only when that count changes.
@@ -66,7 +71,7 @@ QueueModel::QueueModel(const feed::Context& context, QObject* parent)
 }
 
 QString QueueModel::filterOf(const feed::PaymentPages* query) const {
-    if (query == m_found) return m_text;
+    if (query == m_found) return m_search->filter();
     if (query == m_review) return m_queue == Queue::Review ? QStringLiteral("state:held") : QString();  // the view has their number
     if (query == m_mine) return QStringLiteral("claimed:me is:open,uncompared,uncorrected,to-tell,reminder");
     const QString due = QStringLiteral("is:to-tell,look-again");
@@ -82,10 +87,12 @@ view::PaymentOrder QueueModel::orderOf(const feed::PaymentPages* query) const {
 }
 
 void QueueModel::ask(feed::PaymentPages* query) {
-    if (const QString filter = filterOf(query); filter.isEmpty())
+    if (query == m_found)
+        m_search->ask(m_text, m_sort ? std::optional(orderOf(query)) : std::nullopt);
+    else if (const QString filter = filterOf(query); filter.isEmpty())
         query->clear();
     else
-        query->ask(filter, orderOf(query), query == m_found ? m_text : QString());
+        query->ask(filter, orderOf(query));
 }
 
 feed::PaymentPages* QueueModel::listed() const {
@@ -127,6 +134,7 @@ void QueueModel::setFilter(const QString& text) {
 
 void QueueModel::setShown(bool shown) {
     for (auto* query : queries()) query->setActive(shown);
+    m_search->setActive(shown);
 }
 
 void QueueModel::showTo(int row) {
@@ -135,7 +143,7 @@ void QueueModel::showTo(int row) {
 
 std::size_t QueueModel::matching() const { return static_cast<std::size_t>(listed() ? totalOf(*listed()) : belonging()); }
 
-bool QueueModel::settled() const { return !listed() || isCounted(*listed()); }
+bool QueueModel::settled() const { return !listed() || (isCounted(*listed()) && !m_search->searching()); }
 
 bool QueueModel::exact(Queue queue) const {
     return queue == Queue::Reminders ? m_reminders->exact() && isCounted(*m_reminders) : !m_context.feed->partly();
@@ -166,7 +174,7 @@ void QueueModel::selectAll(const Selected& then) {
 bool QueueModel::near() const { return m_found->near() || view::has_near_term(m_text.toStdString()); }
 
 feed::CsvTable QueueModel::asTable() const {
-    if (const auto* query = listed()) return feed::paymentsTable(m_context, query->listedFilter(), orderOf(query), {}, query->scope());
+    if (const auto* query = listed()) return feed::paymentsTable(m_context, filterOf(query), orderOf(query), {}, query->scope());
     std::vector<view::TransactionPtr> payments;
     const std::int64_t now = m_context.feed->nowHlc();
     for (const auto& xid : m_rows)
@@ -180,7 +188,7 @@ feed::CsvTable QueueModel::asTable() const {
 void QueueModel::stopSelecting() { std::exchange(m_selecting, std::stop_source(std::nostopstate)).request_stop(); }
 
 view::TransactionPtr QueueModel::find(const base::Xid& xid) const {
-    if (auto found = listed() ? listed()->find(xid) : nullptr) return found;
+    if (auto found = !m_text.isEmpty() ? m_search->find(xid) : listed() ? listed()->find(xid) : nullptr) return found;
     if (auto here = xid == m_context.selection->xid() ? feed::selectedRow(m_context) : m_context.feed->view().find(xid)) return here;
     return m_keptPayment && m_keptPayment->xid == xid ? m_keptPayment : nullptr;
 }
@@ -300,7 +308,8 @@ std::vector<base::Xid> QueueModel::collect() {
         return inOrder(std::move(payments));
     }
     std::vector<base::Xid> xids;
-    for (int row = 0; query->answered() && row < query->size(); ++row) xids.push_back(query->xidAt(row));
+    if (query == m_found) xids = m_search->results();
+    for (int row = 0; query != m_found && query->answered() && row < query->size(); ++row) xids.push_back(query->xidAt(row));
     // A reminder without a time is due at once, but the query sorts it last. A longer list is not loaded as a whole, and keeps that order.
     if (query != m_found && !m_sort && totalOf(*query) <= rows_in_sight) {
         if (m_held && std::ranges::is_permutation(xids, m_rows)) xids = m_rows;
@@ -309,8 +318,8 @@ std::vector<base::Xid> QueueModel::collect() {
             return payment && payment->to_tell();
         });
     }
-    m_extra = keeps && query->answered() && query->rowOf(m_kept) < 0 ? 1 : 0;
-    if (m_extra > 0) xids.insert(xids.begin() + std::min(keptRow, query->size()), m_kept);
+    m_extra = keeps && query->answered() && std::ranges::count(xids, m_kept) == 0 ? 1 : 0;
+    if (m_extra > 0) xids.insert(xids.begin() + std::min(keptRow, static_cast<int>(xids.size())), m_kept);
     return xids;
 }
 
@@ -357,7 +366,7 @@ QueueModel::Columns QueueModel::describe() const {
         if (t.stored && at) return feed::dayShort(t.stored->due);
         return at ? feed::dueShort(at, m_context.feed->nowHlc(), m_context.session->zone()) : QStringLiteral("–");
     };
-    // The design gives the queue 360 px: each column begins with what its head needs, and grows with what is listed.
+    // The design gives the queue 264 px: each column begins with what its head needs, and grows with what is listed.
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
             {{"state", tr("status"), 80}, [this](const view::Transaction& t) { return feed::statusWord(t, m_context.feed->nowHlc()); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
@@ -374,6 +383,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     if (!t) return {};
     const std::int64_t now = m_context.feed->nowHlc(), due = feed::shownDue(*t);
     const int column = index.column();
+    const auto nameOf = [this](const events::Party& party) { return party.name.empty() ? feed::accountText(party.account, *m_context.session) : feed::qs(party.name); };
     if (m_text.isEmpty() && !stands(*t, now)) {
         if (role == widgets::ToneRole) return int(Tone::Muted);
         if (role == Qt::ToolTipRole) return tr("No longer in this queue. The row is removed when you select another payment");
@@ -387,14 +397,13 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case DateRole: return m_text.isEmpty() ? QString() : feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
         case AgeRole: return m_text.isEmpty() ? feed::ageText((now - t->begun_hlc) / 1'000'000'000 * 1'000'000'000) : QString();
         case GlyphRole: return int(feed::statusGlyph(*t, now));
-        case PartiesRole:  // A queue has room only for the payer.
-            if (!m_text.isEmpty() || !t->payment) return feed::partiesText(*t);
-            return feed::withOtherAmounts(*t->payment, t->payment->debtor.name.empty() ? feed::accountText(t->payment->debtor.account, *m_context.session) : feed::qs(t->payment->debtor.name));
+        case PayerRole: return t->payment ? feed::withOtherAmounts(*t->payment, nameOf(t->payment->debtor)) : feed::partiesText(*t);
+        case PayeeRole: return t->payment && !m_text.isEmpty() ? nameOf(t->payment->creditor) : QString();  // A queue has no room for it.
         case widgets::TailRole: return column == Reference && listed() == m_reminders && !t->claimed_by.empty() ? QVariant(feed::qs(t->claimed_by)) : QVariant();
         case Qt::AccessibleDescriptionRole:
-            return m_text.isEmpty() ? index.data(PartiesRole) : QVariant(QStringList{m_columns[State].text(*t), index.data(DateRole).toString(), feed::partiesText(*t)}.join(QStringLiteral(", ")));
+            return m_text.isEmpty() ? index.data(PayerRole) : QVariant(QStringList{m_columns[State].text(*t), index.data(DateRole).toString(), feed::partiesText(*t)}.join(QStringLiteral(", ")));
         case Qt::ToolTipRole:
-            if (column == Reference) return feed::partiesText(*t);
+            if (column == Reference) return QStringList{feed::partiesText(*t), m_search->differences(t->xid)}.join(u'\n').trimmed();
             if (column == Due && t->to_tell()) return tr("reminder: inform the customer");
             if (column != Due || !due) return {};
             return due == t->look_again_ns ? tr("reminder: %1").arg(feed::hourText(due, now, m_context.session->zone()))

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "feed/actions/csv_file.h"
-#include "feed/queries/payment_pages.h"
+#include "feed/queries/payment_search.h"
 #include "places/desk/select_all.h"
 #include "ui/widgets/column_sort.h"
 #include "ui/widgets/amount.h"
@@ -25,19 +25,21 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     Q_OBJECT
   public:
     enum Column { Due, State, Reference, OnHold };
-    enum Role { DateRole = Qt::UserRole, PartiesRole, GlyphRole, AgeRole };  // in any column; QString, except for the theme::Glyph
+    enum Role { DateRole = Qt::UserRole, PayerRole, PayeeRole, GlyphRole, AgeRole };  // in any column; QString, except for the theme::Glyph
 
     QueueModel(const feed::Context& context, QObject* parent);
     ~QueueModel() override { stopSelecting(); }
     void setQueue(Queue queue);
     void setCause(const QString& key);     // in place of a queue: the payments that wait for this cause, as many as its card counts
     bool ofCause() const { return !m_cause.isEmpty(); }
+    const QString& cause() const { return m_cause; }
     Queue queue() const { return m_queue; }
     void setWhose(Whose whose);            // what is looked for is found whoever works on it
     Whose whose() const { return m_whose; }
     int count(Whose whose) const { return m_whoseCounts[static_cast<int>(whose)]; }  // in this queue, as of the last refresh
     void setFilter(const QString& text);   // in place of the queue; empty: the queue again
     const QString& search() const { return m_text; }
+    const feed::PaymentSearch& found() const { return *m_search; }
     void setSort(const widgets::ChosenSort& sort);  // nothing: the most urgent first
     const widgets::ChosenSort& sort() const { return m_sort; }
     const feed::PaymentPages* query() const { return listed(); }  // behind the rows; null: they come from the view
@@ -57,7 +59,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     void refresh();                        // once a second and after events
 
     bool near() const;                     // the rows are near matches, which only the user may select
-    feed::CsvTable asTable() const;        // every payment of the list
+    feed::CsvTable asTable() const;        // every payment of the list, but no near match unless the search asks for them with `near:`
     view::TransactionPtr find(const base::Xid& xid) const;
     base::Xid xidAt(int row) const;
     int rowOf(const base::Xid& xid) const;
@@ -93,6 +95,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     Whose m_whose = Whose::All;
     widgets::ChosenSort m_sort;
     QString m_text;                        // the search; empty: a queue or a cause is listed
+    feed::PaymentSearch* m_search;
     feed::PaymentPages *m_found, *m_review, *m_mine, *m_reminders, *m_freeReminders;
     std::stop_source m_selecting{std::nostopstate};
     std::vector<base::Xid> m_rows;

@@ -20,8 +20,9 @@
 #include "feed/actions/may_order.h"
 #include "feed/actions/payments_file.h"
 #include "feed/filter/cause_filter.h"
-#include "places/desk/causes_box.h"
+#include "places/desk/cause_rows.h"
 #include "places/desk/result_delegates.h"
+#include "places/desk/search_summary.h"
 #include "places/desk/work_list.h"
 #include "feed/text/cause_words.h"
 #include "feed/filter/filter_hint.h"
@@ -45,7 +46,14 @@ namespace indoubt::console::desk {
 
 QueuesPane::~QueuesPane() = default;
 
-static constexpr Queue seldom[] = {Queue::ToApprove, Queue::Review, Queue::Reminders};  // on top while there is something in them: else they only take room
+// In a low window, the queues that need an operator most get the rows.
+static constexpr Queue by_urgency[] = {Queue::Stuck,  Queue::Damage,    Queue::ToApprove, Queue::Heuristic, Queue::Undelivered,
+                                       Queue::Review, Queue::Reminders, Queue::Waiting,   Queue::PastDue,   Queue::Watched};
+static constexpr Queue with_causes[] = {Queue::Stuck, Queue::Damage, Queue::Heuristic};
+
+static Queue queueOf(const view::Cause& cause) {
+    return cause.kind == view::Cause::Kind::damage ? Queue::Damage : cause.kind == view::Cause::Kind::heuristic ? Queue::Heuristic : Queue::Stuck;
+}
 
 static QString whoseKey() { return QStringLiteral("desk/whose"); }
 
@@ -66,44 +74,20 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_filter->setObjectName(QStringLiteral("deskFilter"));
     m_filter->setAccessibleName(tr("Search payments"));
     m_filter->setLanguage(m_language.get());
-    m_filter->setFieldHint(tr("reference, party, amount, is:stuck"));
+    m_filter->setFieldHint(tr("Name, amount or reference"));
     lineLayout->addWidget(m_filter, 1);
-    m_all = widgets::quietButton(tr("All", "payments of the queue, or that match"), line);
-    m_all->setObjectName(QStringLiteral("deskAll"));
-    m_all->setAccessibleName(tr("Select all payments in the list"));
-    m_all->setToolTip(tr("Select all payments in the list, including those not loaded yet. Shift-click or Ctrl-click to select some"));
-    connect(m_all, &QPushButton::clicked, this, &QueuesPane::chooseAll);
-    lineLayout->addWidget(m_all);
     outer->addWidget(line);
-    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     m_filter->setResults([this] { return m_table; });
     connect(m_filter, &widgets::FilterField::filterChanged, this, &QueuesPane::applyFilter);
-    m_head = new widgets::PaneHead(tr("Stuck"), this);
-    m_head->addRight(feed::exportPaymentsButton(context, this, [this] { return m_model->asTable(); }));
-    outer->addWidget(m_head);
-    m_lists = new QWidget(this);
-    auto* lists = theme::tight<QVBoxLayout>(m_lists);
+    connect(m_filter, &QLineEdit::returnPressed, this, [this] {
+        m_enterWaits = m_filter->verdict().ok && m_model->found().hasWords();
+        openFirst();
+    });
+    addQueues();
     outer->addWidget(m_lists);
-    m_causes = new CausesBox(context, m_lists);
-    lists->addWidget(m_causes);
-    connect(m_causes, &CausesBox::chosen, this, &QueuesPane::openCause);
-    lists->addWidget(new widgets::Rule(Qt::Horizontal, false, m_lists));
-
-    m_group = new QButtonGroup(this);
-    m_group->setExclusive(true);
-    addQueue(Queue::ToApprove, theme::Glyph::Check, tr("awaiting approval"));
-    addQueue(Queue::Review, theme::Glyph::Pause, tr("held for review"));
-    addQueue(Queue::Reminders, theme::Glyph::Clock, tr("reminders due"));
-    for (const Queue queue : seldom) m_rows[int(queue)]->hide();
-    addQueue(Queue::Stuck, theme::Glyph::Blocked, tr("stuck in all"));
-    addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("decided, not delivered"));
-    addQueue(Queue::Waiting, theme::Glyph::Lock, tr("waiting for a lock"));
-    addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("heuristic outcome"));
-    addQueue(Queue::Damage, theme::Glyph::Damage, tr("heuristic damage"));
-    addQueue(Queue::PastDue, theme::Glyph::Clock, tr("overdue"));
-    addQueue(Queue::Watched, theme::Glyph::Bell, tr("watched by me"));
-    addOtherQueues();
-    lists->addStretch(1);
+    m_summary = new SearchSummary(context, m_model->found(), this);
+    outer->addWidget(m_summary);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     m_rows[int(Queue::Stuck)]->setChecked(true);
     connect(m_group, &QButtonGroup::idToggled, this, [this](int id, bool on) {
         if (on && (m_model->ofCause() || m_model->queue() != Queue(id))) open(Queue(id));
@@ -118,7 +102,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         chooseFirst();
     });
 
-    addWhose();
+    outer->addWidget(buildListHead());
 
     connect(context.session, &feed::Session::watchedChanged, m_model, &QueueModel::refresh);
 
@@ -129,7 +113,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     amounts->setAligned(true);
     m_table->setItemDelegateForColumn(QueueModel::OnHold, amounts);
     m_table->setItemDelegateForColumn(QueueModel::Reference, new ResultReferenceDelegate(m_table));
-    m_table->verticalHeader()->setDefaultSectionSize(result_row_height);
+    m_table->verticalHeader()->setDefaultSectionSize(queue_row_height);
     feed::offerCustomersInMenu(m_table, context, [this](int row) { return m_model->find(m_model->xidAt(row)); });
     giveWay();
     m_empty = widgets::wrappedLabel("deskQueueEmpty", theme::TextRole::Body, widgets::Ink::Muted, m_table->viewport());
@@ -141,12 +125,14 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_foundWords = widgets::wrappedLabel("deskFound", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_foundWords->setContentsMargins(8, 4, 8, 4);
     outer->addWidget(m_foundWords);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    outer->addWidget(buildFoot());
     const auto lookOn = [this] {
         m_model->showTo(m_table->verticalScrollBar()->value() + m_table->viewport()->height() / std::max(1, m_table->verticalHeader()->defaultSectionSize()));
     };
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, lookOn);
     connect(m_table->verticalScrollBar(), &QScrollBar::rangeChanged, this, lookOn);
-    m_table->setMinimumHeight(theme::grid::tableHead + result_row_height);
+    m_table->setMinimumHeight(theme::grid::tableHead + queue_row_height);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &QueuesPane::followRows);
     connect(m_table, &QTableView::pressed, this, [this] { chooseList(nullptr); });
@@ -167,36 +153,41 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         m_context.selection->selectPayment(xid);
     });
     connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        if (const auto xid = m_model->xidAt(index.row()); !xid.empty() && !view::is_request(xid)) m_context.navigator->openPayment(QStringLiteral("timeline"), xid);
+        if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(QStringLiteral("desk"), xid);
     });
     connect(context.selection, &feed::Selection::storyChanged, m_table->viewport(), qOverload<>(&QWidget::update));
     connect(m_model, &QAbstractItemModel::modelReset, this, &QueuesPane::followSelection);
     connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
         m_opensOnly = false;  // somebody has chosen meanwhile
+        if (!m_context.selection->xid().empty()) m_enterWaits = false;
         followSelection();
     });
     connect(m_model, &QueueModel::refreshed, this, [this] {
         for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setCount(m_model->count(Queue(it.key())), m_model->exact(Queue(it.key())));
-        for (const Queue queue : seldom) m_rows[int(queue)]->setVisible(shows(queue));
         arrange();
         showWhose();
         showFound();
         m_table->setWaiting(m_model->pending());
         m_all->setEnabled(m_model->rowCount() > 1 && !m_model->near());
-        if (looksFor()) showCauses();
+        m_summary->refresh();
         showEmpty();
         chooseFound();
         openOnly();
+        openFirst();
     });
     followSelection();  // the queue was read before there was a table
 }
 
-// It goes with the queues: what is looked for is found whoever works on it.
-void QueuesPane::addWhose() {
-    auto* line = new QWidget(m_lists);
-    line->setFixedHeight(theme::grid::filterRow);
-    auto* inside = new QHBoxLayout(line);
-    inside->setContentsMargins(8, 0, 8, 0);
+// A search finds payments whoever has claimed them, so a title then replaces the switch.
+QWidget* QueuesPane::buildListHead() {
+    auto* line = new QWidget(this);
+    line->setFixedHeight(theme::grid::paneHead);
+    auto* inside = theme::padded<QHBoxLayout>(line, {8, 0, 0, 0}, 0);
+    m_title = new widgets::TextLabel({}, theme::TextRole::Reference, widgets::Ink::Text, line);
+    m_title->setObjectName(QStringLiteral("deskListTitle"));
+    m_title->setContentsMargins(4, 0, 0, 0);
+    m_title->hide();
+    inside->addWidget(m_title);
     m_whose = new widgets::SegmentedControl(whoseWords(), line);
     m_whose->setObjectName(QStringLiteral("deskWhose"));
     m_whose->setAccessibleName(tr("Filter the queue by owner"));
@@ -205,7 +196,14 @@ void QueuesPane::addWhose() {
     markQueue();
     inside->addWidget(m_whose);
     inside->addStretch();
-    m_lists->layout()->addWidget(line);
+    m_all = widgets::quietButton(tr("Select all"), line);
+    m_all->setObjectName(QStringLiteral("deskAll"));
+    m_all->setAccessibleName(tr("Select all payments in the list"));
+    m_all->setToolTip(tr("Select all payments in the list, including those not loaded yet. Shift-click or Ctrl-click to select some"));
+    m_all->setMinimumWidth(m_all->sizeHint().width() - 10);  // In a narrow column it gives up most of its padding.
+    m_all->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    connect(m_all, &QPushButton::clicked, this, &QueuesPane::chooseAll);
+    inside->addWidget(m_all);
     connect(m_whose, &widgets::SegmentedControl::currentChanged, this, [this](int index) {
         QSettings().setValue(whoseKey(), index);
         m_whoseByHand = true;
@@ -216,6 +214,19 @@ void QueuesPane::addWhose() {
         if (m_model->belonging() > 0 && !listed) chooseFirst();
         else showOne();  // those chosen together are listed no more
     });
+    return line;
+}
+
+QWidget* QueuesPane::buildFoot() {
+    auto* line = new QWidget(this);
+    line->setFixedHeight(theme::grid::paneHead);
+    auto* inside = theme::padded<QHBoxLayout>(line, {theme::grid::pad, 0, 0, 0}, 0);
+    m_count = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, line);
+    m_count->setObjectName(QStringLiteral("deskCount"));
+    inside->addWidget(m_count, 1);
+    m_export = feed::exportPaymentsButton(m_context, this, [this] { return m_model->asTable(); });
+    inside->addWidget(m_export);
+    return line;
 }
 
 // Which queue is listed. None is while the list has all that somebody has claimed, or the payments of a cause.
@@ -224,6 +235,7 @@ void QueuesPane::markQueue() {
     m_group->setExclusive(false);  // else one always stays marked
     for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setChecked(!none && Queue(it.key()) == m_model->queue());
     m_group->setExclusive(true);
+    arrange();
 }
 
 void QueuesPane::showWhose() {
@@ -231,7 +243,12 @@ void QueuesPane::showWhose() {
     for (int i = 0; i < words.size(); ++i) {
         const auto count = static_cast<std::uint64_t>(m_model->count(Whose(i)));
         const QString number = feed::countText(count) + (m_model->incomplete(Whose(i)) ? QStringLiteral("+") : QString());
-        m_whose->setLabel(i, count ? QStringLiteral("%1 %2").arg(words[i], number) : words[i]);
+        m_whose->setTabToolTip(i, tr("%1: %2", "a queue, and how many are in it").arg(words[i], number));
+        if (Whose(i) != Whose::Mine) continue;  // The queue's row and the foot have the other counts.
+        const QString counted = QStringLiteral("%1 %2").arg(words[i], number);
+        const QFontMetrics metrics(theme::font(theme::TextRole::Small));
+        const int grown = m_whose->sizeHint().width() + metrics.horizontalAdvance(counted) - metrics.horizontalAdvance(m_whose->label(i));
+        m_whose->setLabel(i, count > 0 && grown + m_all->minimumWidth() + 10 <= width() ? counted : words[i]);
     }
 }
 
@@ -244,9 +261,10 @@ void QueuesPane::addList(WorkList* list) {
     auto* row = new widgets::CountRow(list->glyph(), list->title(), m_lists);
     row->setObjectName(QStringLiteral("queue.") + list->id());
     row->setCheckable(true);
+    row->setDivider(false);
     row->hide();
     auto* rows = static_cast<QVBoxLayout*>(m_lists->layout());
-    rows->insertWidget(rows->indexOf(m_rows[int(Queue::ToApprove)]), row);
+    rows->insertWidget(rows->indexOf(m_otherQueues), row);
     m_listRows[list] = row;
     connect(row, &QAbstractButton::clicked, this, [this, list] { chooseList(list); });
     connect(list, &WorkList::countChanged, this, &QueuesPane::showLists);
@@ -272,44 +290,10 @@ void QueuesPane::showLists() {
     arrange();
 }
 
-void QueuesPane::addQueue(Queue queue, theme::Glyph glyph, const QString& words) {
-    auto* row = new widgets::CountRow(glyph, words, m_lists);
-    row->setObjectName(QStringLiteral("queue.%1").arg(int(queue)));
-    row->setCheckable(true);
-    row->setDivider(true);
-    m_group->addButton(row, int(queue));
-    m_rows[int(queue)] = row;
-    m_glyphs[int(queue)] = glyph;
-    m_lists->layout()->addWidget(row);
-}
-
-// However many causes there are, and whatever they say, the list below begins at the same height: somebody may be aiming at a row.
-void QueuesPane::arrange() {
-    constexpr int listed_rows = 8, queues_least = 2, queues_most = 7;
-    namespace grid = theme::grid;
-    const int queue = grid::row + 1, below = 1 + grid::filterRow;
-    const int available = height() - (grid::filterRow + 1 + grid::paneHead) - below - grid::tableHead - listed_rows * grid::row;
-    // In a low window, the list also gets what three causes and three queues do not need.
-    const int needed = std::max(m_causes->wantedRoom(), CausesBox::least + queue) + 3 * queue;
-    const int shared = std::clamp(std::clamp(needed, available - 2 * result_row_height, available), CausesBox::least + queues_least * queue, CausesBox::usual + queues_most * queue);
-    const auto visible = [](const QWidget* row) { return !row->isHidden(); };
-    const auto seldomRows = static_cast<int>(std::ranges::count_if(seldom, [&](Queue one) { return visible(m_rows[int(one)]); }));
-    const auto listRows = static_cast<int>(std::ranges::count_if(m_listRows, visible));
-    showQueues(std::max(1, (shared - CausesBox::least) / queue - seldomRows - listRows - 1));
-    const int queues = (listRows + static_cast<int>(std::ranges::count_if(m_rows, visible)) + (visible(m_otherQueues) ? 1 : 0)) * queue;
-    // Without a cause, the list gets the room. It keeps its place while the user points at it, unless a cause needs that room.
-    const bool pointedAt = widgets::isHandOn(this) && m_causes->minimumHeight() > CausesBox::quiet;
-    if (m_causes->isQuiet() && !pointedAt) {
-        m_causes->setFixedHeight(CausesBox::quiet);
-        return m_lists->setFixedHeight(CausesBox::quiet + queues + below);
-    }
-    m_causes->setRoom(std::min(m_causes->wantedRoom(), shared - queues));
-    m_lists->setFixedHeight(std::max(shared, CausesBox::least + queues) + below);
-}
-
 void QueuesPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     arrange();
+    showWhose();
 }
 
 // A window that is minimised is looked at again soon.
@@ -331,11 +315,10 @@ void QueuesPane::open(Queue queue) {
     giveWay();
     m_table->fitAnew();
     m_model->setQueue(queue);
-    m_causes->setChosen({});
     markQueue();
 }
 
-// Its payments take the place of a queue's: as many as its card counts, whatever queues they stand in.
+// Its payments take the place of a queue's: as many as its row counts, whatever queues they stand in.
 void QueuesPane::list(const QString& cause) {
     if (m_model->whose() == Whose::Mine) m_whose->setCurrentIndex(int(Whose::All));
     m_filter->clear();
@@ -343,7 +326,6 @@ void QueuesPane::list(const QString& cause) {
     giveWay();
     m_table->fitAnew();
     m_model->setCause(cause);
-    m_causes->setChosen(cause);
     markQueue();
 }
 
@@ -379,20 +361,7 @@ void QueuesPane::openUrgent() {
     if (m_context.feed->connected() && !m_context.feed->reading() && m_model->count(Queue::Reminders) > 0) open(Queue::Reminders);
 }
 
-void QueuesPane::refresh() {
-    showCauses();
-    m_model->refresh();
-}
-
-void QueuesPane::showCauses() {
-    m_causes->refresh();
-    const bool looksFor = this->looksFor();
-    const QString remark = !looksFor ? tr("by cause") : m_model->query() && m_model->query()->near() ? tr("no exact result") : tr("in any state");
-    m_head->setTitle(!looksFor ? tr("Stuck") : m_model->near() ? tr("Near matches") : tr("Results"));
-    m_head->setRemark(m_context.feed->actable() ? remark : tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)));
-    const auto& causes = m_causes->causes();
-    m_head->setRight(looksFor || causes.empty() ? QString() : feed::countedText(causes, m_context.feed->view().counters(m_context.feed->nowHlc()).stuck));
-}
+void QueuesPane::refresh() { m_model->refresh(); }
 
 void QueuesPane::chooseFound() {
     if (m_together.isEmpty() || !m_model->settled()) return;
@@ -405,14 +374,22 @@ void QueuesPane::chooseFound() {
 // Else the payment of another customer would stand open beside it, with what to tell them.
 void QueuesPane::openOnly() {
     if (!m_opensOnly || !isVisible() || !m_model->query() || !m_model->query()->answered()) return;
-    if (m_many.empty() && !m_context.selection->xid().empty() && m_model->query()->rowOf(m_context.selection->xid()) < 0) {
+    if (m_many.empty() && !m_context.selection->xid().empty() && !m_model->found().find(m_context.selection->xid())) {
         m_context.selection->clear();
         m_opensOnly = true;  // clearing is not a choice by the user
     }
     if (!m_model->settled()) return;
     m_opensOnly = false;
-    const bool only = m_model->matching() == 1 && m_model->query()->exact() && !m_model->near();
+    const bool only = m_model->matching() == 1 && m_model->found().firstIsCertain() && m_model->query()->exact() && !m_model->near();
     if (only && m_many.empty()) m_context.selection->selectPayment(m_model->query()->xidAt(0));
+}
+
+// Enter in the search opens what it opens in the palette.
+void QueuesPane::openFirst() {
+    const feed::PaymentSearch& found = m_model->found();
+    if (!m_enterWaits || found.searching()) return;
+    m_enterWaits = false;
+    if (m_many.empty() && !m_model->near() && found.firstIsCertain()) m_context.navigator->openPayment(QStringLiteral("desk"), found.results().front());
 }
 
 // Rows that somebody chose with Shift or Ctrl are meant together. Whatever else is shown speaks of one of the rows that are marked: a click
@@ -465,12 +442,19 @@ void QueuesPane::showFound() {
     const auto* query = m_model->query();
     const std::size_t matching = m_model->matching(), listed = static_cast<std::size_t>(m_model->belonging());
     const bool exact = !query || (query->total() && query->exact());
-    m_filter->setCountText(feed::countText(matching) + (exact ? QString() : QStringLiteral("+")));
+    const QString number = feed::countText(matching) + (exact ? QString() : QStringLiteral("+"));
+    QString count = matching == 1 && exact ? tr("1 payment") : tr("%1 payments").arg(number);
+    if (!m_context.feed->actable()) count = tr("%1 as of %2").arg(count, feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds));
+    const bool unknown = matching == 0 && (query ? !query->exact() : !m_context.feed->notKnownThen().isEmpty());
+    m_count->setText(unknown ? QString() : count);
+    m_title->setText(m_model->near() ? tr("Near matches") : tr("Results"));
+    feed::allow(m_export, m_model->found().near() ? tr("near matches are not exported; correct the search first") : QString(),
+                tr("Export all matching payments as CSV"));
     QStringList words;
     if (m_model->near()) words << tr("Check the name and the amount with the customer.");
     else if (m_model->selecting()) words << tr("Selecting all matches...");
-    else if (matching > listed) words << tr("Showing %1 of %2. \"All\" selects every match.").arg(feed::countText(listed), feed::countText(matching));
-    if (query && !query->notice().isEmpty()) words << query->notice();
+    else if (matching > listed) words << tr("Showing %1 of %2. \"Select all\" includes the others.").arg(feed::countText(listed), feed::countText(matching));
+    if (const QString notice = searches() ? m_model->found().notice() : query ? query->notice() : QString(); !notice.isEmpty()) words << notice;
     m_foundWords->setText(words.join(u' '));
     m_foundWords->setVisible(!words.isEmpty() && m_model->rowCount() > 0);
 }
@@ -542,10 +526,9 @@ bool QueuesPane::looksFor() const { return !m_filter->text().trimmed().isEmpty()
 // below the search, in place of causes and queues.
 void QueuesPane::giveWay() {
     const bool looksFor = this->looksFor();
-    if (m_lists->isHidden() != looksFor) {
-        m_lists->setHidden(looksFor);
-        showCauses();
-    }
+    m_lists->setHidden(looksFor);
+    m_whose->setHidden(looksFor);
+    m_title->setVisible(looksFor);
     m_table->setGivingWay({QueueModel::State, QueueModel::Due});
     showAsResults(looksFor);
 }
@@ -553,6 +536,7 @@ void QueuesPane::giveWay() {
 void QueuesPane::showAsResults(bool on) {
     if (std::exchange(m_showsResults, on) == on) return;
     for (const int column : {QueueModel::Due, QueueModel::State}) m_table->setColumnHidden(column, on);
+    m_table->verticalHeader()->setDefaultSectionSize(on ? result_row_height : queue_row_height);
     m_table->fitAnew();
 }
 
@@ -561,6 +545,7 @@ void QueuesPane::lookFor(const QString& text) {
     if (std::exchange(m_lookedFor, text) == text) return;
     showOne();
     m_opensOnly = !text.isEmpty();
+    m_enterWaits = false;
 }
 
 void QueuesPane::applyFilter(const QString& text) {
@@ -568,7 +553,7 @@ void QueuesPane::applyFilter(const QString& text) {
     if (wanted != m_together) m_together.clear();
     giveWay();
     if (!feed::compilePaymentFilter(wanted, m_context, view::Scope::payments).ok) return;  // the field itself points at the character
-    if (wanted == m_lookedFor) return;  // the field reports a change late, and asking again would cancel "All"
+    if (wanted == m_lookedFor) return;  // the field reports a change late, and asking again would cancel "Select all"
     lookFor(wanted);
     m_model->setFilter(wanted);
 }
@@ -613,7 +598,7 @@ void QueuesPane::goOnWith(std::vector<base::Xid> payments, const QString& togeth
 
 void QueuesPane::listCauses() {
     if (looksFor()) open(m_model->queue());  // they stand where the search has taken their place
-    m_causes->list();
+    m_causes[int(Queue::Stuck)]->list();
 }
 
 QString QueuesPane::whyNoCause() const {
@@ -628,6 +613,7 @@ QString QueuesPane::whyEmpty() const {
         return query->notice().isEmpty() ? tr("Searching...") : tr("No results yet. %1").arg(query->notice());
     if (!filter.isEmpty()) return tr("No results. %1").arg(m_hint->of(filter)).trimmed();
     if (m_context.feed->partly()) return m_context.feed->notKnown();
+    if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty()) return notKnown;
     if (!m_context.feed->actable()) return tr("This queue was empty.");
     if (m_model->ofCause() && m_model->count(Whose::All) == 0) return tr("No payments are waiting on this cause any more.");
     if (m_model->whose() == Whose::Mine) return tr("None of your claimed payments needs attention.");
@@ -659,54 +645,84 @@ void QueuesPane::showEmpty() {
     if (empty) m_empty->setText(whyEmpty());
 }
 
-// Only queues with payments have a row. One more row opens a list of all queues.
-
-// What needs a person most comes first.
-static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck,  Queue::Undelivered,
-                                  Queue::Waiting, Queue::PastDue,   Queue::Watched};
-
-bool QueuesPane::shows(Queue queue) const {
-    if (m_model->count(queue) > 0 || m_model->queue() == queue) return true;
-    return std::ranges::count(seldom, queue) == 0;
-}
-
-int QueuesPane::usualQueues() const {
-    return static_cast<int>(std::count_if(std::begin(usual), std::end(usual), [this](Queue queue) { return shows(queue); }));
-}
-
-void QueuesPane::addOtherQueues() {
-    m_otherQueues = new widgets::CountRow(theme::Glyph::None, {}, m_lists);
+void QueuesPane::addQueues() {
+    m_lists = new widgets::Surface(this);
+    m_lists->setObjectName(QStringLiteral("deskCauses"));
+    m_lists->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    theme::tight<QVBoxLayout>(m_lists);
+    m_group = new QButtonGroup(this);
+    addQueue(Queue::Stuck, theme::Glyph::Blocked, tr("Stuck"));
+    addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("Decided, not delivered"));
+    addQueue(Queue::Waiting, theme::Glyph::Lock, tr("Waiting for a lock"));
+    addQueue(Queue::PastDue, theme::Glyph::Clock, tr("Overdue"));
+    addQueue(Queue::ToApprove, theme::Glyph::Check, tr("Awaiting approval"));
+    addQueue(Queue::Review, theme::Glyph::Pause, tr("Held for review"));
+    addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("Forced, to review"));
+    addQueue(Queue::Damage, theme::Glyph::Damage, tr("Damaged"));
+    addQueue(Queue::Reminders, theme::Glyph::Clock, tr("Reminders due"));
+    addQueue(Queue::Watched, theme::Glyph::Bell, tr("Watched by me"));
+    m_otherQueues = new widgets::CountRow(theme::Glyph::ChevronDown, tr("Other queues..."), m_lists);
     m_otherQueues->setObjectName(QStringLiteral("deskOtherQueues"));
     m_otherQueues->setCheckable(false);
-    m_otherQueues->setDivider(true);
-    m_otherQueues->hide();
+    m_otherQueues->setDivider(false);
     m_lists->layout()->addWidget(m_otherQueues);
     connect(m_otherQueues, &QAbstractButton::clicked, this, &QueuesPane::listQueues);
 }
 
-void QueuesPane::showQueues(int most) {
-    const bool all = !m_context.feed->partly();
-    theme::Glyph glyph = all ? theme::Glyph::Check : theme::Glyph::None;
-    std::uint64_t filled = 0;
-    QList<Queue> visible;
-    if (std::ranges::find(usual, m_model->queue()) != std::end(usual)) visible << m_model->queue();
-    const bool aimed = widgets::isHandOn(m_lists);  // then a queue that has become empty keeps its row, and no other one moves up
-    for (const Queue queue : usual) {
-        const bool wanted = m_model->count(queue) > 0 || (aimed && m_rows[int(queue)]->isVisible());
-        if (wanted && visible.size() < most && !visible.contains(queue)) visible << queue;
+void QueuesPane::addQueue(Queue queue, theme::Glyph glyph, const QString& words) {
+    auto* row = new widgets::CountRow(glyph, words, m_lists);
+    row->setObjectName(QStringLiteral("queue.%1").arg(int(queue)));
+    row->setDivider(false);
+    m_group->addButton(row, int(queue));
+    m_rows[int(queue)] = row;
+    m_glyphs[int(queue)] = glyph;
+    m_lists->layout()->addWidget(row);
+    if (std::ranges::count(with_causes, queue) == 0) return;
+    auto* causes = m_causes[int(queue)] = new CauseRows(m_context, m_lists);
+    m_lists->layout()->addWidget(causes);
+    connect(causes, &CauseRows::chosen, this, [this](const QString& key) {
+        openCause(key);
+        markQueue();  // The click has toggled the row, even if its cause is gone.
+    });
+}
+
+// While the operator aims at a row, no row comes or goes, because that would move the rows below it.
+void QueuesPane::arrange() {
+    if (!m_table) return;
+    const std::vector<view::Cause> causes = stuckCauses(*m_context.feed);
+    const bool chosenShown = m_model->ofCause() || !m_rows[int(m_model->queue())]->isHidden();
+    if (!chosenShown || !(widgets::isHandOn(m_lists) || widgets::isHandOn(m_table))) showRows(causes);
+    for (auto* rows : std::as_const(m_causes)) rows->describe(causes, m_chosenList ? QString() : m_model->cause());
+    int unseen = 0;
+    for (const Queue queue : by_urgency) unseen += m_rows[int(queue)]->isHidden() ? m_model->count(queue) : 0;
+    if (unseen > 0 || m_context.feed->partly()) m_otherQueues->setCount(unseen, false);
+    else m_otherQueues->setValue({});
+}
+
+void QueuesPane::showRows(const std::vector<view::Cause>& causes) {
+    namespace grid = theme::grid;
+    constexpr int payments_least = 4, rows_least = 3, rows_most = 10, causes_least = 3;
+    const int free = height() - grid::filterRow - 2 * (grid::paneHead + 1) - grid::tableHead - payments_least * queue_row_height;
+    const auto lists = std::ranges::count_if(m_listRows, [](const QWidget* row) { return !row->isHidden(); });
+    int room = std::clamp(free / (grid::row + 1) - 1 - static_cast<int>(lists), rows_least, rows_most);
+    QHash<int, std::vector<view::Cause>> below;
+    int causeRows = 0;
+    for (const view::Cause& cause : causes) {
+        if (cause.over() && feed::keyOf(cause) != m_model->cause()) continue;
+        below[int(queueOf(cause))].push_back(cause);
+        ++causeRows;
     }
-    for (const Queue queue : usual) {
-        if (!visible.contains(queue)) widgets::restFocus(m_rows[int(queue)]);
-        m_rows[int(queue)]->setVisible(visible.contains(queue));
-        if (visible.contains(queue) || m_model->count(queue) == 0) continue;
-        if (filled++ == 0) glyph = m_glyphs[int(queue)];
+    const int queuesMost = std::max(2, room - std::min(causeRows, causes_least));
+    QList<Queue> shown;
+    if (!m_model->ofCause()) shown << m_model->queue();
+    for (const Queue queue : by_urgency)
+        if ((m_model->count(queue) > 0 || below.contains(int(queue))) && shown.size() < queuesMost && !shown.contains(queue)) shown << queue;
+    for (const Queue queue : by_urgency) {
+        if (!shown.contains(queue)) widgets::restFocus(m_rows[int(queue)]);
+        m_rows[int(queue)]->setVisible(shown.contains(queue));
     }
-    m_otherQueues->setVisible(visible.size() < usualQueues());
-    m_otherQueues->setGlyph(glyph);
-    m_otherQueues->setText(filled > 0 ? feed::counted(filled, tr("1 other queue has payments..."), tr("%1 other queues have payments..."))
-                           : all      ? tr("The other queues are empty...")
-                                      : tr("Other queues..."));
-    m_otherQueues->setValue(filled > 0 || all ? QString() : QStringLiteral("?"));  // its words count queues, not payments
+    room -= static_cast<int>(shown.size());
+    for (const Queue queue : with_causes) room -= m_causes[int(queue)]->arrange(below.value(int(queue)), shown.contains(queue) ? room : 0);
 }
 
 void QueuesPane::listQueues() {
@@ -714,12 +730,11 @@ void QueuesPane::listQueues() {
     menu->setObjectName(QStringLiteral("queuesMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(tr("Queues: choose one to list its payments"));
-    for (const Queue queue : usual) {
-        if (!shows(queue)) continue;
+    for (const Queue queue : by_urgency) {
         auto* row = m_rows[int(queue)];
         const theme::Glyph glyph = m_glyphs[int(queue)];
         const auto known = static_cast<std::uint64_t>(m_model->count(queue));
-        const QString count = known > 0 || !m_context.feed->partly() ? feed::countText(known) : QStringLiteral("?");
+        const QString count = known > 0 || (m_model->exact(queue) && !m_context.feed->partly()) ? feed::countText(known) : QStringLiteral("?");
         const QString text = tr("%1: %2", "a queue, and how many are in it").arg(row->text(), count);
         auto* entry = menu->addAction(theme::glyphIcon(glyph), widgets::buttonText(text));
         entry->setObjectName(QStringLiteral("queuesMenu.%1").arg(int(queue)));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The left of the Desk: the search; causes with the remedy that forces nothing, the queues with their counts, and the chosen queue, or in
-// place of all of them what was found.
+// The left column of the Desk: the search, the queues that have payments with their causes, and the list of the chosen one. Search
+// results replace the queues.
 #pragma once
 #include <QHash>
 #include <QSet>
@@ -19,7 +19,8 @@ class FilterHint;
 
 namespace indoubt::console::desk {
 
-class CausesBox;
+class CauseRows;
+class SearchSummary;
 class WorkList;
 
 class QueuesPane : public QWidget {
@@ -70,17 +71,16 @@ class QueuesPane : public QWidget {
     void chooseFirst();
     void chooseFound();
     void openOnly();
+    void openFirst();
+    void addQueues();
     void addQueue(Queue queue, theme::Glyph glyph, const QString& words);
-    void addOtherQueues();
-    void showQueues(int most);           // the listed one first, then those with payments
     void listQueues();                   // to choose one
-    void showCauses();
-    bool shows(Queue queue) const;
-    int usualQueues() const;
     void arrange();
+    void showRows(const std::vector<view::Cause>& causes);  // decides which queues and causes have a row
     void markQueue();
     void showLists();
-    void addWhose();
+    QWidget* buildListHead();
+    QWidget* buildFoot();
     void showWhose();
     QString whyEmpty() const;
     void showEmpty();
@@ -97,10 +97,11 @@ class QueuesPane : public QWidget {
     feed::Context m_context;
     QueueModel* m_model;
     feed::FilterHint* m_hint;
-    widgets::PaneHead* m_head;
     QWidget* m_lists;                    // causes and queues
-    CausesBox* m_causes;
-    widgets::TextLabel *m_empty, *m_foundWords;
+    QHash<int, CauseRows*> m_causes;     // by the queue above them
+    SearchSummary* m_summary;
+    widgets::TextLabel *m_empty, *m_foundWords, *m_title;
+    widgets::ElidedLabel* m_count;
     QButtonGroup* m_group;
     QHash<int, widgets::CountRow*> m_rows;
     QHash<WorkList*, widgets::CountRow*> m_listRows;
@@ -111,7 +112,7 @@ class QueuesPane : public QWidget {
     widgets::FilterField* m_filter;
     widgets::SegmentedControl* m_whose;
     widgets::DataTable* m_table = nullptr;
-    QPushButton* m_all;
+    QPushButton *m_all, *m_export;
     std::vector<base::Xid> m_many;
     QString m_togetherOf;
     bool m_following = false, m_showsResults = false;
@@ -119,6 +120,7 @@ class QueuesPane : public QWidget {
     bool m_whoseByHand = false;          // since the start: Mine may be empty
     QString m_together;                  // what this filter finds is meant together, once all of it is found
     bool m_opensOnly = false;            // this search is new: where it finds a single payment, that is meant
+    bool m_enterWaits = false;           // Enter was pressed in the search before its answer arrived
     QString m_lookedFor;                 // what the list holds; empty: a queue or a cause
 };
 

@@ -2,6 +2,7 @@
 #include "places/desk/result_delegates.h"
 
 #include <QPainter>
+#include <algorithm>
 #include <cmath>
 
 #include "places/desk/queue_model.h"
@@ -15,6 +16,7 @@ namespace {
 
 QRect upperLine(const QRect& cell) { return {cell.left(), cell.top() + 2, cell.width(), 20}; }
 QRect lowerLine(const QRect& cell) { return {cell.left(), cell.top() + 21, cell.width(), 18}; }
+QRect thirdLine(const QRect& cell) { return lowerLine(cell).translated(0, result_row_height - queue_row_height); }
 
 int smallTextWidth(const QString& text) {
     return static_cast<int>(std::ceil(theme::tabularWidth(theme::font(theme::TextRole::Small), text)));
@@ -24,22 +26,21 @@ int smallTextWidth(const QString& text) {
 
 void ResultReferenceDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index,
                                         const theme::Tokens& tokens) const {
-    constexpr int gap = 6;
-    const QString date = index.data(QueueModel::DateRole).toString();
+    const QString payee = index.data(QueueModel::PayeeRole).toString();
     const auto draw = [&](const QRect& box, const QString& text, Qt::TextElideMode elide) {
         theme::drawTabular(painter, box, Qt::AlignLeft | Qt::AlignVCenter,
                            QFontMetricsF(painter.font()).elidedText(text, elide, box.width()));
     };
     painter.setFont(theme::font(theme::TextRole::Reference));
     painter.setPen(tokens.text);
-    if (date.isEmpty())
+    if (payee.isEmpty())
         RowDelegate::paintCell(painter, upperLine(cell), option, index, tokens);
     else
-        draw(upperLine(cell).adjusted(0, 0, -smallTextWidth(date) - gap, 0), index.data().toString(), Qt::ElideMiddle);
+        draw(upperLine(cell), index.data().toString(), Qt::ElideMiddle);
     painter.setFont(theme::font(theme::TextRole::Small));
     painter.setPen(tokens.muted);
-    theme::drawTabular(painter, upperLine(cell), Qt::AlignRight | Qt::AlignVCenter, date);
-    draw(lowerLine(cell), index.data(QueueModel::PartiesRole).toString(), Qt::ElideRight);
+    draw(lowerLine(cell), index.data(QueueModel::PayerRole).toString(), Qt::ElideRight);
+    if (!payee.isEmpty()) draw(thirdLine(cell), QStringLiteral("→ ") + payee, Qt::ElideRight);
 }
 
 void ResultAmountDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index,
@@ -57,12 +58,15 @@ void ResultAmountDelegate::paintCell(QPainter& painter, const QRect& cell, const
     const QString word = state.data().toString();
     const QRect line = lowerLine(cell);
     const int width = glyph_size + gap + smallTextWidth(word);
-    if (width > line.width()) needRoom(index, width - line.width());
+    const QString date = index.data(QueueModel::DateRole).toString();
+    if (const int needed = std::max(width, smallTextWidth(date)); needed > line.width()) needRoom(index, needed - line.width());
     theme::stampGlyph(painter, static_cast<theme::Glyph>(value.toInt()),
                       QRect(line.right() + 1 - width, line.top() + 2, glyph_size, glyph_size), tokens);
     painter.setFont(theme::font(theme::TextRole::Small));
     painter.setPen(tokens.text);
     theme::drawTabular(painter, line, Qt::AlignRight | Qt::AlignVCenter, word);
+    painter.setPen(tokens.muted);
+    theme::drawTabular(painter, thirdLine(cell), Qt::AlignRight | Qt::AlignVCenter, date);
 }
 
 }  // namespace indoubt::console::desk

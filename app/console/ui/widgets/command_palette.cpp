@@ -9,6 +9,7 @@
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
+#include <utility>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
@@ -159,7 +160,7 @@ CommandPalette::CommandPalette(QWidget* window)
     layout->setSpacing(0);
     m_query->setObjectName(QStringLiteral("palette.query"));
     m_query->setAccessibleName(tr("Search and commands"));
-    m_query->setPlaceholderText(tr("reference, IBAN tail, amount, XID, command"));
+    m_query->setPlaceholderText(tr("Name, amount, reference, account or command"));
     m_query->setFrame(false);
     m_query->setFixedHeight(fieldHigh);
     m_query->setTextMargins(36, 0, 12, 0);
@@ -207,7 +208,7 @@ void CommandPalette::open(const QString& query) {
 void CommandPalette::refresh() {
     if (!isVisible()) return;
     list(m_query->text(), true);
-    if (m_enterWaits) take();
+    if (m_enterWaits) enter();
 }
 
 void CommandPalette::search(const QString& query) {
@@ -256,21 +257,32 @@ void CommandPalette::list(const QString& query, bool keep) {
     rows = first + rows;
     if (rows.isEmpty()) rows << remark(tr("No results"));
     m_model->set(rows);
-    int choice = -1;
+    int choice = -1, fallback = -1;
     for (int i = 0; i < rows.size(); ++i) {
         if (rows[i].heading || !rows[i].item.enabled) continue;
         // Enter runs nothing that is not called so: what is said about an action finds it, and the arrows choose it.
-        if (choice < 0 && (rows[i].provider->ranked() || placeOfName(wanted, rows[i].item) > 0)) choice = i;
+        if (rows[i].item.yields && fallback < 0) fallback = i;
+        if (choice < 0 && !rows[i].item.yields && (rows[i].provider->ranked() || placeOfName(wanted, rows[i].item) > 0)) choice = i;
         if (!before.isEmpty() && rows[i].item.id == before && (wanted.isEmpty() || (keep && m_moved))) choice = i;
     }
+    if (choice < 0) choice = fallback;
     m_list->setCurrentIndex(choice < 0 ? QModelIndex() : m_model->index(choice));
     if (choice == 1) m_list->scrollToTop();
     place();
 }
 
+// Enter waits for the answers that may change the first entry, so its effect does not depend on how fast they come.
+void CommandPalette::enter() {
+    const QString wanted = m_query->text().trimmed();
+    const PaletteModel::Row* row = m_list->currentIndex().isValid() ? &m_model->rows[m_list->currentIndex().row()] : nullptr;
+    const bool named = row != nullptr && row->provider != nullptr && !row->provider->ranked() && wanted.size() >= leastOfWord(wanted) &&
+                       placeOfName(wanted, row->item) == 3;
+    const bool early = std::exchange(m_enterWaits, !m_moved && !named && std::ranges::any_of(m_providers, &PaletteProvider::searching));
+    if (!m_enterWaits && !(early && row != nullptr && row->item.uncertain)) take();
+}
+
 void CommandPalette::take() {
     const QModelIndex index = m_list->currentIndex();
-    m_enterWaits = !index.isValid() && std::ranges::any_of(m_providers, &PaletteProvider::searching);
     if (!index.isValid()) return;
     const PaletteModel::Row row = m_model->rows[index.row()];
     if (row.heading || !row.item.enabled || row.provider == nullptr) return;
@@ -316,6 +328,7 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
     auto* key = static_cast<QKeyEvent*>(event);
     const auto move = [this](int by) {
         m_moved = true;
+        m_enterWaits = false;
         int row = m_list->currentIndex().row();
         for (int left = std::abs(by); left > 0; --left) {
             int next = row + (by > 0 ? 1 : -1);
@@ -333,7 +346,7 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
     switch (key->key()) {
         case Qt::Key_Return:
         case Qt::Key_Enter:
-            take();
+            enter();
             return true;
         case Qt::Key_Tab:
         case Qt::Key_Backtab:

@@ -24,6 +24,8 @@ struct PaletteItem {
     QString also = {};   // its name in the other language: found by it, too, which is not shown
     QString said = {};   // its names and what else people say for it: the same
     bool acts = false;   // on a node, a fault or money: Enter takes it by a name of its own, as written, whatever else finds it
+    bool yields = false;     // Enter prefers any other entry
+    bool uncertain = false;  // it may not be what was meant, so an Enter that was pressed before it appeared does not take it
 };
 
 // `search` is called per keystroke on the GUI thread and must answer within a few milliseconds. A provider whose answers are
@@ -63,6 +65,7 @@ class CommandPalette : public QFrame {
   private:
     void search(const QString& query);
     void list(const QString& query, bool keep);
+    void enter();
     void take();
     void dismiss();
     void place();

@@ -74,9 +74,11 @@ class DeskCallTest : public QObject {
     void the_export_has_the_rows_of_the_list_that_is_shown() {
         search("Dubois", 2);
         QCOMPARE(exported(), (QStringList{"RENT scheduled", "ONE paid"}));
-        search("Mueller", 1);
-        QCOMPARE(exported(), QStringList{"OTHER paid"});
-        search("Hosay Mueller 120", 1);
+        for (const char* near : {"Mueller", "Hosay Mueller 120"}) {
+            search(near, 1);
+            QCOMPARE(exported(), QStringList{"not available"});
+        }
+        search("near:Mueller", 1);
         QCOMPARE(exported(), QStringList{"OTHER paid"});
         search({}, 0);
         QCOMPARE(exported(), QStringList());
@@ -95,6 +97,33 @@ class DeskCallTest : public QObject {
         QVERIFY(m_console->context().selection->xid().empty());
         pay("EXACT", "Ida Mueller", 500);
         QTRY_VERIFY(!queue().near() && table("queueTable").startsWith("EXACT") && queue().rowCount() == 1);
+    }
+
+    // The export reads its rows after the file has been chosen, when the list may have changed.
+    void the_rows_of_an_export_never_include_near_matches() {
+        search("Mueller", 1);
+        int rows = 0;
+        QVERIFY(queue().asTable().rows(&m_console->client(), {}, [&rows](const auto&) { ++rows; }).ok());
+        QCOMPARE(rows, 0);
+    }
+
+    void the_service_finds_an_old_exact_reference_and_a_refund() {
+        pay("INV-2041", "Claire Lefevre", 900);
+        events::Payment back;
+        back.idempotency_key = back.refs.reference = "BACK";
+        back.type = "return";
+        back.follows = "INV-2041";
+        back.amount = {100, base::Currency::of("EUR")};
+        QVERIFY(m_console->client().submit(back, std::nullopt, client::Wait::applied).ok());
+        for (int i = 0; i < 110; ++i) pay(("INV-2041-" + std::to_string(i)).c_str(), "Hugo Schmit", 100);
+        m_console->keys(Qt::Key_K, Qt::ControlModifier);
+        QTRY_VERIFY(qobject_cast<QLineEdit*>(QApplication::focusWidget()));
+        QTest::keyClicks(QApplication::focusWidget(), "INV-2041");
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QTRY_VERIFY(!m_console->context().selection->xid().empty());
+        QCOMPARE(m_console->feed().view().find(m_console->context().selection->xid())->payment->refs.reference, "INV-2041");
+        search("Lefevre refund this week", 1);
+        QVERIFY(!queue().near() && table("queueTable").startsWith("BACK"));
     }
 
     void the_palette_leads_to_near_matches() {

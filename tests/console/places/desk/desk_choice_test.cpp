@@ -94,7 +94,7 @@ class DeskChoiceTest : public QObject {
         QCOMPARE(all.selection->xid(), made->xid());
     }
 
-    void the_card_of_a_cause_opens_a_payment_of_its_own() {
+    void the_row_of_a_cause_opens_a_payment_of_its_own() {
         auto made = std::make_unique<DeskCase>();
         damageAt(*made, "A", "INV-2040");
         const base::Xid atA = made->xid();
@@ -147,44 +147,36 @@ class DeskChoiceTest : public QObject {
             return false;
         };
         QTRY_VERIFY(listed());
-        // Its card is still the one that was chosen.
+        // Its row is still the one that was chosen.
         QCOMPARE(feed::keyOf(forced()), opened);
-        QVERIFY(desk.place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + opened));
+        QVERIFY(desk.place.findChild<widgets::CountRow*>(QStringLiteral("deskCause.") + opened)->isChecked());
     }
 
     // Else it would go to whatever comes first in the window, with a ring around it.
-    void the_focus_goes_to_the_list_when_the_card_of_a_cause_goes() {
-        auto made = std::make_unique<DeskCase>();
-        damageAt(*made, "A", "INV-2040");
-        damageAt(*made, "B", "INV-2041");
+    void the_focus_goes_to_the_list_when_the_row_of_a_cause_goes() {
+        auto made = undetermined();
         Surroundings all;
         show(all, *made);
         Desk desk(all);
         desk.place.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&desk.place));
-        auto* card = desk.place.findChild<widgets::CauseCard*>();
-        QVERIFY(card);
-        QTest::mouseClick(card, Qt::LeftButton, {}, QPoint(5, 5));
-        card->setFocus(Qt::MouseFocusReason);
-        QVERIFY(card->hasFocus());
-        for (const auto& cause : all.feed->view().causes(all.feed->nowHlc())) {
-            auto* other = desk.place.findChild<widgets::CountRow*>(QStringLiteral("deskCause.") + feed::keyOf(cause));
-            if (!other) continue;
-            QTest::mouseClick(other, Qt::LeftButton);
-            QCOMPARE(desk.place.focusWidget(), desk.table);
-            return;
-        }
-        QFAIL("one of the two stands in a line of its own");
+        auto* row = desk.place.findChild<QWidget*>(QStringLiteral("deskCause.") + feed::keyOf(all.feed->causes().front()));
+        QVERIFY(row);
+        row->setFocus(Qt::TabFocusReason);
+        QVERIFY(row->hasFocus());
+        made->restart("T");
+        made->passMs(3000);
+        QTRY_COMPARE((hear(all, *made), desk.place.focusWidget()), desk.table);
     }
 
-    void the_queues_move_up_and_the_search_stays_when_a_cause_goes() {
+    void the_list_moves_up_and_the_search_stays_when_a_cause_goes() {
         auto made = undetermined();
         Surroundings all;
         show(all, *made);
         Desk desk(all);
         auto* pane = desk.place.findChild<QWidget*>(QStringLiteral("queuesPane"));
-        const auto cards = [&] { return pane->findChildren<widgets::CauseCard*>().size(); };
-        const auto top = [&] { return pane->findChild<widgets::CountRow*>(QStringLiteral("queue.0"))->y(); };
+        const auto cards = [&] { return pane->findChildren<QWidget*>(QRegularExpression(QStringLiteral("^deskCause\\."))).size(); };
+        const auto top = [&] { return desk.table->y(); };
         auto* search = pane->findChild<widgets::FilterField*>(QStringLiteral("deskFilter"));
         QTRY_COMPARE(cards(), 1);
         QTest::qWait(0);
@@ -192,15 +184,15 @@ class DeskChoiceTest : public QObject {
         const QPoint searchAt = search->mapTo(pane, QPoint());
         made->restart("T");
         made->passMs(3000);
-        pane->setAttribute(Qt::WA_UnderMouse);
+        desk.table->setAttribute(Qt::WA_UnderMouse);
         QCursor::setPos(QCursor::pos() + QPoint(1, 0));
         hear(all, *made);
-        QTRY_COMPARE(cards(), 0);
         QCoreApplication::processEvents();
         QCOMPARE(top(), before);  // The list does not move under the pointer.
-        pane->setAttribute(Qt::WA_UnderMouse, false);
+        desk.table->setAttribute(Qt::WA_UnderMouse, false);
         hear(all, *made);
-        QTRY_VERIFY(top() < before);  // once the words in its place are laid out
+        QTRY_COMPARE(cards(), 0);
+        QTRY_VERIFY(top() < before);
         QCOMPARE(search->mapTo(pane, QPoint()), searchAt);
         // What is found stands right below it.
         desk.place.setFilter(QStringLiteral("ref:INV"));

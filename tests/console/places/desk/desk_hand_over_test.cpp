@@ -117,9 +117,9 @@ class DeskHandOverTest : public QObject {
         place.show();
         place.activate();
         QTRY_COMPARE_WITH_TIMEOUT(references(place), (QStringList{"NEXT", "LATER", "WHENEVER"}), 20'000);
-        QTRY_COMPARE(whose(place)->label(0), QStringLiteral("All 3"));
-        QTRY_COMPARE(whose(place)->label(1), QStringLiteral("Mine 1"));
-        QTRY_COMPARE(whose(place)->label(2), QStringLiteral("Unclaimed 1"));
+        QTRY_COMPARE(whose(place)->tabToolTip(0), QStringLiteral("All: 3"));
+        QTRY_COMPARE(whose(place)->tabToolTip(1), QStringLiteral("Mine: 1"));
+        QTRY_COMPARE(whose(place)->tabToolTip(2), QStringLiteral("Unclaimed: 1"));
 
         whose(place)->setFocus();
         QTest::keyClick(whose(place), Qt::Key_Right);
@@ -129,7 +129,7 @@ class DeskHandOverTest : public QObject {
         auto* chip = place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"));
         QTRY_COMPARE(chip->text(), QStringLiteral("released by %1").arg(QString::fromStdString(me)));
         QCOMPARE(chip->toolTip(), QStringLiteral("my shift ends"));
-        QTRY_COMPARE(whose(place)->label(2), QStringLiteral("Unclaimed 2"));
+        QTRY_COMPARE(whose(place)->tabToolTip(2), QStringLiteral("Unclaimed: 2"));
         QTest::keyClick(whose(place), Qt::Key_Right);
         QCOMPARE(references(place), (QStringList{"LATER", "WHENEVER"}));
 
@@ -233,7 +233,7 @@ class DeskHandOverTest : public QObject {
         auto* release = place.findChild<QPushButton*>(QStringLiteral("manyRelease"));
         QTRY_VERIFY_WITH_TIMEOUT(release->isVisible() && release->isEnabled(), 10'000);
         QVERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
-        QTRY_COMPARE_WITH_TIMEOUT(whose(place)->label(1), QStringLiteral("Mine 3"), 10'000);
+        QTRY_COMPARE_WITH_TIMEOUT(whose(place)->tabToolTip(1), QStringLiteral("Mine: 3"), 10'000);
         QTest::mouseClick(release, Qt::LeftButton);
         auto* dialog = place.findChild<widgets::DialogFrame*>(QStringLiteral("manyWhy"));
         QVERIFY(dialog);
@@ -292,11 +292,11 @@ class DeskHandOverTest : public QObject {
                    later = m_fed.cluster().client().resolve_reference("LATER");
         QVERIFY(free.ok() && later.ok());
         QVERIFY(claim(*free, m_fed.session().actor()) && claim(*later, m_fed.session().actor()));
-        QTRY_COMPARE(whose(place)->label(1), QStringLiteral("Mine 2"));
+        QTRY_COMPARE(whose(place)->tabToolTip(1), QStringLiteral("Mine: 2"));
         auto* damage = place.findChild<QAbstractButton*>(QStringLiteral("queue.%1").arg(int(desk::Queue::Damage)));
         QTest::mouseClick(damage, Qt::LeftButton);
         QTRY_COMPARE(references(place), QStringList());
-        QCOMPARE(whose(place)->label(1), QStringLiteral("Mine 2"));
+        QCOMPARE(whose(place)->tabToolTip(1), QStringLiteral("Mine: 2"));
         m_fed.selection().selectPayment(*free);
         whose(place)->setCurrentIndex(1);
         QCOMPARE(references(place), (QStringList{"LATER", "WHENEVER"}));

@@ -76,7 +76,7 @@ class DeskManyTest : public QObject {
         QVERIFY(!causes.empty());
         const auto words = feed::wordsOf(fed.feed().newest(), causes.front(), fed.feed().liveHlc(), fed.session());
         QCOMPARE(words.steps.front().command, QStringLiteral("fault.clear"));  // otherwise later payments get stuck too
-        auto* card = place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + feed::keyOf(causes.front()));
+        auto* card = place.findChild<widgets::CountRow*>(QStringLiteral("deskCause.") + feed::keyOf(causes.front()));
         QVERIFY(card);
         QTest::keyClick(card, Qt::Key_Space);
         auto* commit = [&]() -> QPushButton* {

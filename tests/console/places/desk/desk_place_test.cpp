@@ -212,7 +212,7 @@ class DeskPlaceTest : public QObject {
         place.show();
         place.activate();
         watching.refresh();
-        const auto cards = [&] { return watching.causes() + static_cast<int>(place.findChildren<widgets::CauseCard*>().size()); };
+        const auto cards = [&] { return watching.causes() + static_cast<int>(place.findChildren<QWidget*>(QRegularExpression(QStringLiteral("^deskCause\\."))).size()); };
         QCOMPARE(watching.causes(), 1);
         QVERIFY(cards() >= 2);
         fed.feed->scrubTo(before);
@@ -261,10 +261,10 @@ class DeskPlaceTest : public QObject {
         QCOMPARE(what->headerData(1, Qt::Horizontal).toString(), QStringLiteral("then"));
         QVERIFY2(!remarks(watch).contains(QStringLiteral("live")) && remarks(watch).count(QStringLiteral("as of ")) >= 2, qPrintable(remarks(watch)));
         QTRY_VERIFY2(remarks(watch).contains(QStringLiteral("up to ")), qPrintable(remarks(watch)));  // counted on a worker
-        QVERIFY2(remarks(place).contains(QStringLiteral("as of ")), qPrintable(remarks(place)));
+        QVERIFY(part<widgets::ElidedLabel>(place, "deskCount")->text().contains(QStringLiteral("as of ")));
         for (auto* pane : {static_cast<QWidget*>(&place), static_cast<QWidget*>(&watch)})
             for (auto* button : pane->findChildren<QPushButton*>()) {
-                const bool step = button->objectName().startsWith(QLatin1String("deskStep.")) || (button->objectName().startsWith(QLatin1String("step.")) && button->objectName() != QLatin1String("step.filter"));
+                const bool step = button->objectName().startsWith(QLatin1String("step.")) && button->objectName() != QLatin1String("step.filter");
                 QVERIFY2(!step || !button->isEnabled(), qPrintable(button->objectName()));
             }
         fed.feed->setLive();
@@ -451,7 +451,7 @@ class DeskPlaceTest : public QObject {
         place.resize(1368, 828);
         place.show();
         place.activate();
-        QVERIFY(part<widgets::EmptyState>(place, "deskNothingStuck")->isVisible());
+        QCOMPARE(part<widgets::CountRow>(place, "queue.0")->accessibleName(), QStringLiteral("Stuck: 0"));
         QCOMPARE(words(place, "deskQueueEmpty"), QStringLiteral("No payment is stuck."));
         place.setFilter(QStringLiteral("amount:9999EUR"));
         QTRY_VERIFY2(words(place, "deskQueueEmpty").startsWith(QStringLiteral("No results.")), qPrintable(words(place, "deskQueueEmpty")));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// After a click on the Desk, the cause card and the advice show the current state, although the pointer is still over them.
+// After a click on the Desk, the causes and the advice show the current state, although the pointer is still over them.
 #include <QApplication>
 #include <QDateTime>
 #include <QLabel>
@@ -73,17 +73,11 @@ class DeskPressedTest : public QObject {
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
             QCoreApplication::processEvents();
         }
-        widgets::CauseCard* card() const {
-            for (auto* one : box->findChildren<widgets::CauseCard*>())
-                if (one->isVisible()) return one;
+        // The visible row of that cause; null if it has none.
+        QAbstractButton* row(const char* cause) const {
+            for (auto* one : box->findChildren<widgets::CountRow*>())
+                if (one->isVisible() && one->objectName().contains(QLatin1String(cause))) return one;
             return nullptr;
-        }
-        bool speaksOf(const char* cause) const { return card() && card()->objectName().contains(QLatin1String(cause)); }
-        QString words() const {
-            QStringList said;
-            for (const auto* label : card()->findChildren<QLabel*>())
-                if (label->isVisible()) said << label->text();
-            return said.join(u'\n');
         }
         Script s{false};
         Surroundings all;
@@ -99,35 +93,21 @@ class DeskPressedTest : public QObject {
     void cleanupTestCase() { widgets::handRestMs() = 3000; }
     void init() { QSettings().clear(); }
 
-    void an_ended_cause_does_not_say_that_nothing_waits_while_others_do() {
+    void an_ended_cause_keeps_its_row_under_the_pointer_and_then_yields_to_the_current_one() {
         Restarted at;
-        QVERIFY(at.speaksOf("node-down.T"));
+        QVERIFY(at.row("node-down.T"));
+        const QString before = at.row("node-down.T")->text();
         at.goOn();
-        QVERIFY(at.speaksOf("node-down.T"));  // not clicked yet, so the card keeps its position
-        QVERIFY2(at.words().contains(QStringLiteral("Resolved")), qPrintable(at.words()));
-        QVERIFY2(!at.words().contains(QStringLiteral("no payments waiting")) && !at.words().contains(QStringLiteral("No action")),
-                 qPrintable(at.words()));
-    }
-
-    void a_clicked_card_is_replaced_by_the_current_cause() {
-        Restarted at;
-        auto* restart = at.card()->actions().value(0);
-        QVERIFY(restart && restart->text() == QStringLiteral("Restart T"));
-        const QDeadlineTimer secondClick(1000, Qt::PreciseTimer);
-        restart->click();
-        at.goOn();
-        QVERIFY(at.speaksOf("node-down.T") || secondClick.hasExpired());  // A second click must not hit the button of another card.
-        QTRY_VERIFY((at.look(), at.speaksOf("node-down.C")));
+        QVERIFY(at.row("node-down.T") && !at.row("node-down.C"));
+        QVERIFY2(at.row("node-down.T")->text() != before, qPrintable(before));
+        QCOMPARE(at.row("queue.0")->accessibleName(), QStringLiteral("Stuck: 1"));  // It does not say that nothing waits.
+        at.box->setAttribute(Qt::WA_UnderMouse, false);
+        at.look();
+        QVERIFY(at.row("node-down.C") && !at.row("node-down.T"));
     }
 
     // If C's card replaces T's while the pointer rests on "Restart T", the click must not restart C.
-    void a_click_never_triggers_an_unintended_action_data() {
-        QTest::addColumn<bool>("onWatch");
-        QTest::newRow("Desk") << false;
-        QTest::newRow("Watch") << true;
-    }
     void a_click_never_triggers_an_unintended_action() {
-        QFETCH(bool, onWatch);
         widgets::handRestMs() = 0;  // the pointer has been idle for a long time
         const auto back = qScopeGuard([] {
             widgets::handRestMs() = 600'000;
@@ -136,11 +116,11 @@ class DeskPressedTest : public QObject {
         Restarted at;
         watch::CausesPane pane(at.all.context(), nullptr);
         pane.resize(340, 600);
-        pane.setVisible(onWatch);
-        at.desk->setVisible(!onWatch);
+        pane.show();
+        at.desk->hide();
         at.look();
         const auto button = [&](const char* text) -> QPushButton* {
-            for (auto* one : (onWatch ? &pane : at.box)->findChildren<QPushButton*>())
+            for (auto* one : pane.findChildren<QPushButton*>())
                 if (one->isVisible() && one->text() == QLatin1String(text)) return one;
             return nullptr;
         };
@@ -232,10 +212,8 @@ class DeskPressedTest : public QObject {
         look();
         QTRY_VERIFY2((look(), text("manyAdvice").contains(QStringLiteral("All have finished"))), qPrintable(text("manyAdvice")));
         QVERIFY2(text("manyAdvice").contains(QStringLiteral("Other payments are still waiting")), qPrintable(text("manyAdvice")));
-        QString card;
-        for (const auto* one : desk.findChild<QWidget*>(QStringLiteral("deskCauses"))->findChildren<widgets::CauseCard*>())
-            if (one->isVisible()) card = one->objectName();
-        QVERIFY2(card.contains(QStringLiteral("node-down.C")), qPrintable(card));
+        const auto rows = desk.findChildren<QWidget*>(QRegularExpression(QStringLiteral("^deskCause\\.node-down\\.C")));
+        QVERIFY(rows.size() == 1 && rows.front()->isVisible());
     }
 
     // The link is at the bottom of the advice, so the verdict at the top must be scrolled back into view.

@@ -61,14 +61,14 @@ class DeskRemindersTest : public QObject {
         auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
         auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"));
         QVERIFY(whose && table);
-        QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 1"), 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(whose->tabToolTip(1), QStringLiteral("Mine: 1"), 15'000);
         QVERIFY(!remindersDue(place)->isVisible());
         fed.selection().selectPayment(paid->xid);
         QTRY_COMPARE(place.findChild<widgets::Chip*>(QStringLiteral("caseDue"))->text(), QStringLiteral("reminder when finished"));
         QVERIFY(client.clear_faults(std::nullopt, "Ana").ok());
         QTRY_VERIFY_WITH_TIMEOUT(!fed.feed().newest().find(paid->xid)->open(), 15'000);
         place.activate();
-        QTRY_COMPARE(whose->label(1), QStringLiteral("Mine 1"));  // also while all are listed
+        QTRY_COMPARE(whose->tabToolTip(1), QStringLiteral("Mine: 1"));  // also while all are listed
         QTRY_VERIFY_WITH_TIMEOUT(remindersDue(place)->isVisible(), 15'000);
         whose->setCurrentIndex(1);
         QCOMPARE(table->model()->rowCount(), 1);
@@ -131,7 +131,7 @@ class DeskRemindersTest : public QObject {
         auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
         QTRY_VERIFY_WITH_TIMEOUT(remindersDue(place)->isVisible(), 15'000);
         QTest::mouseClick(remindersDue(place), Qt::LeftButton);
-        QTRY_COMPARE(whose->label(0), QStringLiteral("All 1"));
+        QTRY_COMPARE(whose->tabToolTip(0), QStringLiteral("All: 1"));
         QCOMPARE(whose->label(1), QStringLiteral("Mine"));
         QCOMPARE(whose->label(2), QStringLiteral("Unclaimed"));
         QCOMPARE(reference(place, 0).data(widgets::TailRole).toString(), QStringLiteral("Ben"));
@@ -167,9 +167,9 @@ class DeskRemindersTest : public QObject {
         const auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
         QTRY_VERIFY_WITH_TIMEOUT(remindersDue(place)->isVisible(), 15'000);
         QTest::mouseClick(remindersDue(place), Qt::LeftButton);
-        QCOMPARE(whose->label(0), QStringLiteral("All 1"));
+        QCOMPARE(whose->tabToolTip(0), QStringLiteral("All: 1"));
         QCOMPARE(whose->label(1), QStringLiteral("Mine"));
-        QTRY_COMPARE(whose->label(2), QStringLiteral("Unclaimed 1"));
+        QTRY_COMPARE(whose->tabToolTip(2), QStringLiteral("Unclaimed: 1"));
         QCOMPARE(reference(place, 0).data().toString(), QStringLiteral("CALL-6"));
         auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
         QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
@@ -266,7 +266,7 @@ class DeskRemindersTest : public QObject {
         place.show();
         place.activate();
         auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
-        QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 4"), 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(whose->tabToolTip(1), QStringLiteral("Mine: 4"), 15'000);
         whose->setCurrentIndex(1);
         const auto* model = place.findChild<desk::QueueModel*>();
         QCOMPARE(model->rowCount(), 4);
@@ -287,7 +287,7 @@ class DeskRemindersTest : public QObject {
         QPushButton* confirm = nullptr;
         QTRY_VERIFY((confirm = place.findChild<QPushButton*>(QStringLiteral("manyConfirm"))) && confirm->isEnabled());
         QTest::mouseClick(confirm, Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 1"), 15'000);
+        QTRY_COMPARE_WITH_TIMEOUT(whose->tabToolTip(1), QStringLiteral("Mine: 1"), 15'000);
 
         // The sum of a selection includes the two released payments, which are in no list and not in the view.
         place.setFilter(QStringLiteral("ref:OLD-"));

@@ -3,6 +3,7 @@
 #include <QDateTime>
 #include <QLabel>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QSettings>
 #include <QTabBar>
 #include <QtTest>
@@ -13,12 +14,13 @@
 #include "console/support/protocol_case.h"
 #include "feed/text/cause_words.h"
 #include "places/desk/desk_place.h"
-#include "places/desk/queue_model.h"
+#include "places/desk/queues_pane.h"
 #include "places/timeline/timeline_canvas.h"
 #include "support/test_main.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/aimed.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
@@ -125,30 +127,39 @@ class DeskRoomTest : public QObject {
         QTRY_VERIFY2(spoiltTexts(desk.place).isEmpty(), qPrintable(spoiltTexts(desk.place).join(u'\n')));
     }
 
-    void the_card_keeps_its_next_step_beside_three_other_causes() {
+    // The payment's own next step is the only one.
+    void causes_are_plain_rows_between_their_queue_and_the_list() {
         Script s = manyCurrencies();
         for (const auto node : {s.A, s.B, s.C}) s.crash(node);
         s.wait_ns(3 * second);
         Surroundings all;
         all.show(Trace{s.log, {}, 0});
-        Desk desk(all);
         QCOMPARE(all.feed->causes().size(), std::size_t(4));
-        widgets::CauseCard* card = nullptr;
-        QTRY_VERIFY((card = desk.place.findChild<widgets::CauseCard*>()));
-        const auto hasNextStep = [card] {
-            return std::ranges::any_of(card->findChildren<QLabel*>(), [](const QLabel* label) {
-                return label->isVisible() && label->text().contains(QStringLiteral("Next step: restart"));
-            });
-        };
-        QTRY_VERIFY(hasNextStep());
-        QTRY_VERIFY2(spoiltTexts(desk.place).isEmpty(), qPrintable(spoiltTexts(desk.place).join(u'\n')));
-        widgets::CauseText text;
-        text.bestStep = QStringLiteral("Next step: restart T.");
-        text.remark = QStringLiteral("A remark of many lines. ").repeated(20);
-        card->setText(text);
-        card->fitInto(106);
-        QVERIFY(hasNextStep());
-        QVERIFY(card->heightForWidth(card->width()) <= 106);
+        for (const int width : {264, 240}) {
+            desk::QueuesPane pane(all.context(), nullptr);
+            const auto hide = qScopeGuard([&pane] { pane.hide(); });
+            pane.setFixedSize(width, small.height());
+            pane.show();
+            pane.refresh();
+            QCoreApplication::processEvents();
+            const auto box = [&pane](const QString& name) {
+                const auto* part = pane.findChild<QWidget*>(name);
+                return part && part->isVisible() ? QRect(part->mapTo(&pane, QPoint()), part->size()) : QRect();
+            };
+            QRect above = box("queue.0");
+            for (const auto& cause : all.feed->causes()) {
+                const QRect row = box("deskCause." + feed::keyOf(cause));
+                QVERIFY(row.left() > 0 && row.top() == above.bottom() + 1);
+                above = row;
+            }
+            QVERIFY(pane.findChild<QWidget*>("deskCauses")->findChildren<QPushButton*>().isEmpty());
+            QCOMPARE(box("queueTable").top(), box("deskOtherQueues").bottom() + 2 + theme::grid::paneHead);
+            QVERIFY(box("deskWhose").right() < box("deskAll").left() && box("deskAll").right() < width);
+            QVERIFY(box("payments.export").top() > box("queueTable").bottom());
+            QCOMPARE(pane.findChild<widgets::ElidedLabel*>("deskCount")->text(), QString("6 payments"));
+            QTRY_VERIFY2(spoiltTexts(pane).isEmpty(), qPrintable(spoiltTexts(pane).join(u'\n')));
+            shoot(pane, QString("desk-column-%1").arg(width));
+        }
     }
 
     void the_diagram_shows_three_acceptors_and_three_banks_without_scrolling() {
@@ -171,7 +182,7 @@ class DeskRoomTest : public QObject {
     }
 
     // Rows must not move while ages grow and causes appear, change and disappear.
-    void the_list_begins_at_the_same_height_whatever_is_stuck() {
+    void the_list_stays_under_the_pointer_whatever_is_stuck() {
         DeskCase made;
         made.pay("INV-2040");
         Surroundings all;
@@ -179,13 +190,13 @@ class DeskRoomTest : public QObject {
         Desk desk(all);
         QCoreApplication::processEvents();
         const int quiet = desk.top();
-        int top = 0;
+        const int rest = std::exchange(widgets::handRestMs(), 600'000);
+        const auto restore = qScopeGuard([rest] { widgets::handRestMs() = rest; });
+        desk.table->setAttribute(Qt::WA_UnderMouse);
         QStringList moved;
         const auto look = [&](const char* when) {
             hear(all, made);
-            if (all.feed->causes().empty()) return;  // The list then has the room of the causes.
-            if (top == 0) top = desk.top();
-            if (desk.top() != top) moved << QStringLiteral("%1: %2 px").arg(QLatin1String(when)).arg(desk.top() - top);
+            if (desk.top() != quiet) moved << QStringLiteral("%1: %2 px").arg(QLatin1String(when)).arg(desk.top() - quiet);
         };
         made.fault("T", "crash before force COMMIT at T");
         made.pay("INV-2041");
@@ -206,12 +217,13 @@ class DeskRoomTest : public QObject {
         made.pay("INV-2044");
         made.passMs(3000);
         look("three");
-        QVERIFY(quiet < top);
         QVERIFY2(moved.isEmpty(), qPrintable(moved.join(u'\n')));
+        QCOMPARE(desk.place.findChild<QWidget*>("deskOtherQueues")->accessibleName(), QString("Other queues...: 2"));
+        desk.table->setAttribute(Qt::WA_UnderMouse, false);
+        QTRY_VERIFY((hear(all, made), desk.top() > quiet));
     }
 
-    // Space for the age is reserved from the start, so the title wraps once and the buttons below it do not move.
-    void a_card_keeps_its_buttons_in_place_while_it_grows_old() {
+    void a_cause_keeps_its_row_in_place_while_it_grows_old() {
         DeskCase made;
         made.fault("T", "crash before force COMMIT at T");
         made.pay("INV-2041");
@@ -220,10 +232,10 @@ class DeskRoomTest : public QObject {
         hear(all, made);
         Desk desk(all);
         const auto at = [&] {
-            const auto* button = desk.place.findChild<QPushButton*>(QStringLiteral("deskStep.node.restart.T"));
-            return button ? button->mapTo(&desk.place, QPoint()) : QPoint();
+            const auto* row = desk.place.findChild<QWidget*>(QStringLiteral("deskCause.") + feed::keyOf(all.feed->causes().front()));
+            return row ? row->mapTo(&desk.place, QPoint()) : QPoint();
         };
-        emit all.feed->secondPassed();
+        hear(all, made);
         const QPoint before = at();
         QVERIFY(!before.isNull());
         for (const int later : {4, 61, 599}) {

@@ -149,7 +149,7 @@ class DeskStoryTest : public QObject {
     void one_dialog_rolls_back_all_banks() {
         const base::Xid xid = stuck("crash before force COMMIT at T");
         const auto* queue = m_console->find<QTableView>("queueTable")->model();
-        QTRY_COMPARE(queue->index(0, 0).data(console::desk::QueueModel::PartiesRole).toString(), QString("Mara Lindholm"));
+        QTRY_COMPARE(queue->index(0, 0).data(console::desk::QueueModel::PayerRole).toString(), QString("Mara Lindholm"));
         QVERIFY(m_console->client().node(base::NodeId::of("C"), view::NodeAction::crash, "test").ok());
         QTRY_VERIFY(m_console->feed().view().node(base::NodeId::of("C"))->state == view::NodeState::down);
         m_console->keys(Qt::Key_K, Qt::ControlModifier);

@@ -7,7 +7,7 @@
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
 #include "feed/text/cause_words.h"
-#include "places/desk/causes_box.h"
+#include "places/desk/cause_rows.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"

@@ -19,12 +19,14 @@ class LateItems : public widgets::PaletteProvider {
     QString heading() const override { return QStringLiteral("Late"); }
     bool ranked() const override { return true; }
     QList<widgets::PaletteItem> search(const QString&) override { return items; }
+    bool searching() const override { return late; }
     void choose(const QString& id) override { chosen << id; }
     static widgets::PaletteItem item(const QString& id, bool enabled = true) {
         return {.id = id, .text = id, .detail = {}, .key = {}, .enabled = enabled, .why = {}};
     }
     QList<widgets::PaletteItem> items;
     QStringList chosen;
+    bool late = false;
 };
 
 // Returns all its items, as the command registry does.
@@ -80,6 +82,27 @@ class WidgetsPaletteTest : public QObject {
         QTest::keyClicks(query, QStringLiteral("o"));
         arrive();
         QCOMPARE(marked(), QStringLiteral("INV-1"));
+    }
+
+    void enter_waits_for_the_answer_unless_a_command_is_named_in_full() {
+        QWidget window;
+        LateItems payments;
+        Commands commands;
+        commands.items = {LateItems::item("Claim the payment")};
+        payments.late = true;
+        widgets::CommandPalette palette(&window);
+        palette.addProvider(&payments);
+        palette.addProvider(&commands);
+        window.show();
+        for (const char* typed : {"claim", "clai"}) {
+            palette.open(typed);
+            QTest::keyClick(palette.findChild<QLineEdit*>(QStringLiteral("palette.query")), Qt::Key_Return);
+            QCOMPARE(commands.chosen.size(), 1);
+        }
+        payments.items = {LateItems::item("Claire")};
+        payments.late = false;
+        palette.refresh();
+        QCOMPARE(payments.chosen, QStringList{"Claire"});
     }
 
     void a_notice_is_not_dimmed_like_a_disabled_command() {
