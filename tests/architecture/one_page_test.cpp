@@ -12,9 +12,8 @@ using namespace indoubt::tests::architecture;
 namespace {
 
 QStringList links_past_the_page(const QVector<SourceFile>& tree) {
-    // The Expand button, Enter on the Desk's list, and two links to a single event.
-    const QStringList expanding{"places/timeline/timeline_panel.cpp", "places/desk/queues_pane.cpp", "places/log/log_actions.cpp",
-                                "feed/invariants/invariants_badge.cpp"};
+    // The Expand button, and two links to a single event.
+    const QStringList expanding{"places/timeline/timeline_panel.cpp", "places/log/log_actions.cpp", "feed/invariants/invariants_badge.cpp"};
     const QRegularExpression link(R"(.*\bopen(Payment)?\(.*"timeline".*)");
     QStringList wrong;
     for (const SourceFile& file : tree)

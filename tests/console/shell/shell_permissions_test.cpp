@@ -22,6 +22,7 @@ class ShellPermissionsTest : public QObject {
     static constexpr Control controls[] = {
         {"watch", "step.node.restart.T", &view::Person::act},
         {"watch", "watch.pay", &view::Person::submit},
+        {"desk", "act.2", &view::Person::act},
         {"desk", "note", &view::Person::resolve},
         {"money", "account.freeze", &view::Person::accounts},
         {"money", "account.change", &view::Person::accounts},

@@ -4,9 +4,7 @@
 #include <QCoreApplication>
 #include <QDialog>
 #include <QMenu>
-#include <QMouseEvent>
 #include <algorithm>
-#include <utility>
 
 #include "feed/text/wording.h"
 #include "ui/widgets/data_table.h"
@@ -37,21 +35,6 @@ void popUpCustomers(QWidget* parent, QPoint at, const std::function<void(QMenu&)
     menu->popup(at);
 }
 
-class NameClicks : public QObject {
-  public:
-    NameClicks(QWidget* names, std::function<void(QPoint)> clicked) : QObject(names), m_clicked(std::move(clicked)) {
-        names->installEventFilter(this);
-    }
-    bool eventFilter(QObject* /*watched*/, QEvent* event) override {
-        if (event->type() != QEvent::MouseButtonPress) return false;
-        m_clicked(static_cast<QMouseEvent*>(event)->globalPosition().toPoint());
-        return true;
-    }
-
-  private:
-    std::function<void(QPoint)> m_clicked;
-};
-
 }  // namespace
 
 const events::Leg* legOf(const events::Payment& payment, Side side) {
@@ -77,14 +60,6 @@ void addCustomerActions(QMenu& menu, const Context& context, const view::Transac
         const events::Party& party = side == Side::Payer ? payment->payment->debtor : payment->payment->creditor;
         if (const events::Leg* leg = legOf(*payment->payment, side)) addCustomerAction(menu, context, party.name, view::identity_of(*leg));
     }
-}
-
-void offerCustomersOnClick(QWidget* names, const Context& context, const std::function<view::TransactionPtr()>& payment) {
-    names->setCursor(Qt::PointingHandCursor);
-    new NameClicks(names, [names, context, payment](QPoint at) {
-        if (const auto shown = payment(); shown && shown->payment)
-            popUpCustomers(names, at, [&](QMenu& menu) { addCustomerActions(menu, context, shown); });
-    });
 }
 
 void offerCustomersInMenu(widgets::DataTable* table, const Context& context, const std::function<view::TransactionPtr(int row)>& payment) {

@@ -18,7 +18,6 @@ void openCustomer(const Context& context, base::NodeId node, const std::string& 
 
 // In all of these, the payment may be null.
 void addCustomerActions(QMenu& menu, const Context& context, const view::TransactionPtr& payment);
-void offerCustomersOnClick(QWidget* names, const Context& context, const std::function<view::TransactionPtr()>& payment);
 void offerCustomersInMenu(widgets::DataTable* table, const Context& context, const std::function<view::TransactionPtr(int row)>& payment);
 
 // For rows that name parties but have no legs, such as those of a file.

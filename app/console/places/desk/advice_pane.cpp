@@ -316,7 +316,7 @@ void AdvicePane::refresh() {
             words.title = statusTitle(*story->payment);
     if (!m_showsBanks) foldBankActions(words.actions, tr("Show actions for single banks"));
     for (auto& action : words.actions)
-        if (action.act == Act::Restart && off.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
+        if (action.act == Act::Restart && untouchable.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
     const auto put = [](TextLabel* label, const QString& text) {
         if (label->text() != text) label->setText(text);  // a text that is being read or selected is not laid out anew
         label->setVisible(!text.isEmpty());
@@ -338,7 +338,7 @@ void AdvicePane::refresh() {
     m_paymentActions->refresh();
     mark(m_beside, alsoOpen(view, *transaction, m_context.feed->nowHlc(), theme::tokensOf(this).text));
     put(m_off, transaction->stored ? untouchable : off);
-    fillActions(words, !off.isEmpty());
+    fillActions(words, off);
     // Once a request is answered its buttons go, and Enter must not press what comes next.
     if (answering && !m_request->isAncestorOf(window()->focusWidget())) restingPlace()->setFocus(Qt::ShortcutFocusReason);
     fillFacts(*transaction, words);
@@ -424,7 +424,7 @@ bool AdvicePane::isAimed() const {
     return !m_shownActions.isEmpty() && m_shownActions.first() == qs(m_xid.text()) && (widgets::isAimedAt(m_steps) || m_scroll->underMouse());
 }
 
-void AdvicePane::fillActions(const AdviceWords& words, bool off) {
+void AdvicePane::fillActions(const AdviceWords& words, const QString& off) {
     // After a step by key nothing is under a pointer: no button has to keep its place.
     const bool keeps = isAimed() && (!m_order || m_steps->underMouse());
     QList<AdviceAction> steps, closings;
@@ -435,7 +435,7 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     for (const auto& action : actions) labels << QString::number(int(action.act)) + action.label + action.whyNot;
     const bool asked = m_request->nextStep() != nullptr;  // then the focus begins there: who opened the request came for it
     labels << (!asked ? QString() : m_request->hasSaferStep() ? QStringLiteral("asked") : QStringLiteral("only asked"));
-    labels << (off ? QStringLiteral("off") : QString()) << (m_watching ? QStringLiteral("watching") : QString());
+    labels << off << (m_watching ? QStringLiteral("watching") : QString());
     if (labels == m_shownActions) return;  // a button under the hand is not replaced
     const bool same = !m_shownActions.isEmpty() && m_shownActions.first() == labels.first();
     m_shownActions = labels;
@@ -459,8 +459,8 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
         button->setObjectName(QStringLiteral("act.%1").arg(int(action.act)) + (action.act == Act::Forget ? QStringLiteral(".") + qs(action.node.name()) : QString()));
         if (action.act == Act::None) button->setObjectName(QStringLiteral("actOver"));
         button->setProperty("node", qs(action.node.name()));  // what may be done at several
-        button->setEnabled(action.act != Act::None && (!off || action.act == Act::ShowRecord) && action.whyNot.isEmpty() && !(action.act == Act::TellMe && m_watching));
-        button->setToolTip(action.whyNot);
+        button->setEnabled(action.act != Act::None && (off.isEmpty() || action.act == Act::ShowRecord) && action.whyNot.isEmpty() && !(action.act == Act::TellMe && m_watching));
+        button->setToolTip(action.whyNot.isEmpty() && action.act != Act::ShowRecord ? off : action.whyNot);
         if (action.act == Act::TellMe && m_watching) button->setText(tr("You will be notified"));
         connect(button, &QPushButton::clicked, this, [this, action] { act(action); });
         (closesCase(action) ? m_closing : m_actions)->addWidget(button);

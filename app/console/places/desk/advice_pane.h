@@ -78,7 +78,7 @@ class AdvicePane : public widgets::Surface {
     void compensate(const AdviceAction& action);
     bool isAimed() const;
     QWidget* restingPlace() const;
-    void fillActions(const AdviceWords& words, bool off);
+    void fillActions(const AdviceWords& words, const QString& off);
     void fillFacts(const view::Transaction& transaction, const AdviceWords& words);
     void readLog(const AdviceAction& action);
     void showResult(theme::Glyph glyph, const QString& text, const QString& logFilter = {});

@@ -107,30 +107,6 @@ void CauseCard::setTight(bool tight) {
     showBest();
 }
 
-void CauseCard::fitInto(int height) {
-    setTight(false);
-    showBest();  // An earlier call may have left things out.
-    for (TextLabel* words : {m_size, m_due, m_detail}) words->setVisible(!words->text().isEmpty());
-    const auto fits = [&] {
-        layout()->activate();  // words shown or hidden just now count at once
-        return heightForWidth(width()) <= height;
-    };
-    for (TextLabel* words : {m_detail, m_due}) {
-        if (fits()) return;
-        words->hide();
-    }
-    if (!fits()) setTight(true);
-    if (!fits()) m_size->hide();
-    if (!fits()) {
-        const QString remark = std::exchange(m_text.remark, {});
-        showBest();
-        m_text.remark = remark;
-        m_size->setVisible(!m_text.size.isEmpty());
-        if (!fits()) m_size->hide();
-    }
-    layout()->activate();
-}
-
 void CauseCard::showBest() {
     const QString remark = m_tight && m_text.spare ? QString() : m_text.remark;
     m_best->setMarkup(m_text.bestStep.isEmpty() ? Markup()

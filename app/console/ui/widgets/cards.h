@@ -54,7 +54,6 @@ class CauseCard : public QWidget {
     QList<QPushButton*> actions() const;  // from the left
     void setSelected(bool selected);
     void setTight(bool tight);  // leaves out what it can spare
-    void fitInto(int height);   // after setText: of what does not fit the figures go first, and what to do stays
 
   signals:
     void chosen();

@@ -28,7 +28,7 @@ class SearchButton : public QAbstractButton {
   public:
     explicit SearchButton(QWidget* parent) : QAbstractButton(parent) {
         setObjectName(QStringLiteral("band.search"));
-        setText(tr("reference, IBAN tail, amount, XID, command"));
+        setText(tr("Find a payment, account or command"));
         setAccessibleName(tr("Search and commands"));
         setAccessibleDescription(text());
         setCursor(Qt::IBeamCursor);
