@@ -61,7 +61,7 @@ void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
     say("\n");
     print_owed_table(owed);
     if (!print_corrections(client, tx)) return;
-    say("To compensate the heuristic damage by posting the decided outcome: indoubtctl tx close {} --as {} --reason TEXT\n", tx.xid.text(),
+    say("To close the case and post the decided outcome: indoubtctl tx close {} --as {} --reason TEXT\n", tx.xid.text(),
         tx.decision == events::Outcome::commit ? "paid" : "unpaid");
 }
 

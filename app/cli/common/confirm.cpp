@@ -26,7 +26,7 @@ void note_stop_signal(int signal) {
 
 bool can_answer(const Context& context) { return !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1; }
 
-bool confirmed(Context& context, bool yes, const std::string& intention) {
+bool confirmed(Context& context, bool yes, const std::string& intention, const std::string& to_type) {
     if (yes) return true;
     std::fflush(stdout);  // the preview comes first
     if (!can_answer(context)) {
@@ -34,10 +34,10 @@ bool confirmed(Context& context, bool yes, const std::string& intention) {
         context.exit_code = exit_bad_input;
         return false;
     }
-    tell("{}? y/N ", intention);
+    tell("{}? {} ", intention, to_type.empty() ? "y/N" : "Type " + to_type + " to confirm:");
     constexpr std::size_t answer_bytes_max = 4096;
     const auto answer = base::read_line(STDIN_FILENO, "standard input", answer_bytes_max);
-    if (answer && (*answer == "y" || *answer == "Y" || *answer == "yes")) return true;
+    if (answer && (to_type.empty() ? *answer == "y" || *answer == "Y" || *answer == "yes" : *answer == to_type)) return true;
     context.message("Cancelled; nothing was done.");
     context.fail_expectation();
     return false;

@@ -9,8 +9,8 @@ namespace indoubt::cli {
 
 bool can_answer(const Context& context);  // a person is at a terminal, and the output is not JSON
 // `intention` is a sentence without final punctuation. Unless `yes` is set, asks for confirmation. On false, the message and the exit code
-// are set.
-bool confirmed(Context& context, bool yes, const std::string& intention);
+// are set. If `to_type` is given, that text is the only answer that confirms.
+bool confirmed(Context& context, bool yes, const std::string& intention, const std::string& to_type = {});
 
 // From now on, the first SIGINT or SIGTERM only sets stop_signal(), and the second one ends the program.
 void stop_on_signal();

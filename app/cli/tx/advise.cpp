@@ -21,6 +21,7 @@
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/forced_outcomes.h"
+#include "view/fold/node_names.h"
 #include "view/fold/xa.h"
 #include "view/queries/payment_status.h"
 
@@ -49,7 +50,7 @@ std::string damage_text(const view::Transaction& tx, const advice::ForcedAgainst
     if (std::ranges::any_of(tx.branches, &view::Branch::ended_externally))
         return fmt::format("Heuristic damage: the decision is {}, but {}{}", events::word(against.proved), view::forced_text(tx),
                            against.stake.empty() ? "" : ": " + amounts(against.stake) + " affected");
-    return "Heuristic damage: the decision is " + std::string(events::word(against.proved)) + ", and " + join(names_of(against.branches), " and ") + (against.branches.size() == 1 ? " was" : " were") + " forced to the opposite outcome" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " affected");
+    return "Heuristic damage: the decision is " + std::string(events::word(against.proved)) + ", and " + view::listed(against.branches).english() + (against.branches.size() == 1 ? " was" : " were") + " forced to the opposite outcome" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " affected");
 }
 
 Text reading_text(const view::Transaction& tx, const commit::Reading& reading) {
@@ -57,7 +58,8 @@ Text reading_text(const view::Transaction& tx, const commit::Reading& reading) {
     return branch && branch->ended_externally ? view::ended_externally_text(branch->heuristic) : base::verbatim(commit::word(reading));
 }
 
-void print_evidence(const view::Transaction& tx, const std::vector<commit::Reading>& readings, const commit::Quorum& quorum) {
+void print_evidence(const view::Transaction& tx, std::vector<commit::Reading> readings, const commit::Quorum& quorum) {
+    std::ranges::stable_sort(readings, {}, [](const commit::Reading& one) { return one.coordinator ? base::NodeId() : one.node; });
     Table table({{"NODE"}, {"ROLE"}, {"STATE"}, {"RECORD", Align::right}, {"AS OF"}});
     const auto as_of = [](bool reached, std::int64_t when) { return reached ? std::string("now") : when > 0 ? "last seen " + local_time(when) : std::string("never"); };
     for (const auto& reading : readings)
@@ -185,13 +187,13 @@ void advise(Context& context, const base::Xid& xid) {
                                                                                "of the outcome.\n", capitalized(settled));
     if (const Text intent = advice::intent_text(known, *payment); !intent.empty()) say("{}\n", intent);
     print_external(known, *payment, against);
-    if (print_corrections(known.shape(), *payment)) say("To compensate by posting the decided outcome: {}\n{}\n", next, overdraft_hint);
+    if (print_corrections(known.shape(), *payment)) say("To close the case and post the decided outcome: {}\n{}\n", next, overdraft_hint);
     else if (!safe.empty()) say("Next step (forces nothing): {}\n", safe);
     else if (advice.ground == Ground::records_lost) say("To force an outcome: {}\n", next);
     else if (advice.ground == Ground::ended_apart) print_apart(*payment);
     else if (advice.ground == Ground::forced_apart) {
         print_apart(*payment);
-        say("Choose the outcome that the customers were told: {}\nThe branches with the other outcome are then compensated.\n", next);
+        say("Choose the outcome that the customers were told: {}\nClosing corrects the branches with the other outcome.\n", next);
     }
     else if (advice.ground == Ground::forced_for_good && !next.empty()) say("To close the case: {}\n", next);
     say("Customer message: {}\n", customer);

@@ -96,12 +96,6 @@ void print(const batch::Summary& summary, const std::string& filter) {
             say("Next step for {} skipped ({}): {}\n", payments_text(group.payments.size()), reasons_text(group), next);
 }
 
-Json money_json(const events::Sums& money) {
-    Json all = Json::array();
-    for (const auto& [currency, minor] : money) all.push_back({{"currency", currency.code()}, {"amount_minor", total_json(minor)}});
-    return all;
-}
-
 Json summary_json(const batch::Summary& summary, const std::string& filter) {
     Json groups = Json::array();
     for (const batch::Group& group : summary.groups()) {
@@ -126,7 +120,7 @@ Json summary_json(const batch::Summary& summary, const std::string& filter) {
 }
 
 struct Results {
-    std::array<std::size_t, 6> count{};
+    std::array<std::size_t, static_cast<std::size_t>(End::skipped) + 1> count{};
     std::size_t aborted_by_then = 0, committed_by_then = 0, settled = 0;  // the first two ended without an operator action
     Json json = Json::array();
     std::size_t of(End end) const { return count[static_cast<std::size_t>(end)]; }
@@ -221,6 +215,12 @@ void print_skipped(const batch::Summary& summary) {
 }
 
 }  // namespace
+
+Json money_json(const events::Sums& money) {
+    Json all = Json::array();
+    for (const auto& [currency, minor] : money) all.push_back({{"currency", currency.code()}, {"amount_minor", total_json(minor)}});
+    return all;
+}
 
 void order_many(Context& context, Action action, const ForMany& options) {
     auto* client = context.client();

@@ -17,4 +17,6 @@ struct ForMany {
 };
 void order_many(Context& context, client::Action action, const ForMany& options);
 
+Json money_json(const events::Sums& money);  // one object for each currency
+
 }  // namespace indoubt::cli

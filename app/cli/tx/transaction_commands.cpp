@@ -8,6 +8,7 @@
 #include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
 #include "cli/payments/risk_commands.h"
+#include "cli/tx/resolve_many.h"
 #include "cli/tx/resolve_whole.h"
 #include "cli/tx/show_xa.h"
 #include "client/api/payment_lists.h"
@@ -275,6 +276,17 @@ void timeline(Context& context, client::OperatorClient& client, const PaymentOpt
     context.message(missing_coverage(coverage));
 }
 
+// What is given up by forgetting this branch. Empty if it has no heuristic damage that could still be compensated.
+std::string forget_warning(const view::Transaction& tx, base::NodeId node) {
+    const view::Branch* branch = tx.branch(node);
+    if (!branch || view::is_xa(tx.xid) || !view::damage_known(tx, *branch)) return {};
+    const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, node) : events::Sums();
+    return fmt::format("Warning: {} contradicts the decision{}. Forgetting posts nothing, and makes compensation impossible. "
+                       "`indoubtctl tx close {} --as {}` corrects the accounts instead.",
+                       node.name(), stake.empty() ? "" : " by " + amounts(stake), tx.xid.short_text(),
+                       branch->heuristic == events::Heuristic::rollback ? "paid" : "unpaid");
+}
+
 void order(Context& context, const PaymentOptions& options, client::Action action) {
     if (!options.filter.empty() && !options.reference.empty()) return context.fail(base::invalid_argument("give either a payment or --filter, not both"));
     const auto look_again = options.due.empty() ? base::Result<std::int64_t>(std::int64_t{0}) : view::read_due(options.due, now_ns(), view::local_zone);
@@ -309,6 +321,15 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
             }
         }
     }
+    std::string warning;
+    if (action == client::Action::forget && request.branch) {
+        const auto before = client->show(*xid);
+        if (options.dry_run && !context.take(before)) return;
+        if (before) warning = forget_warning(**before, *request.branch);
+        if (options.dry_run && context.json) return context.print({{"xid", xid->text()}, {"warning", nullable(warning)}});
+        if (options.dry_run) return say("{}\nNothing was forgotten.\n", warning.empty() ? "This branch has no known heuristic damage to compensate." : warning);
+        if (!context.json) context.message(warning);
+    }
     if (options.dry_run) {
         if (!consequence) return context.fail(base::failed_precondition("there is no preview, because the payment cannot be read or that branch is not in doubt"));
         return context.json ? context.print({{"xid", xid->text()}, {"consequence", consequence->text()}}) : say("{}\nNothing was forced.\n", consequence->text());
@@ -341,6 +362,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
                                           ? "No decision was known before, so this outcome is now the recorded decision."
                                           : consequence->text();
         }
+        if (!warning.empty()) document["warning"] = warning;
         if (!taken_from.empty()) document["taken_over_from"] = taken_from;
         document["missed"] = names_of(reply->missed);
         return context.print(with_coverage(std::move(document), reply->coverage));
@@ -387,8 +409,20 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
                                                                           "(asked_at in `tx show --json`)");
     command->callback([&context, options, action] { order(context, *options, action); });
     if (many) or_many(command, options);
+    if (action == client::Action::forget) command->add_flag("--dry-run", options->dry_run, "only show whether damage would remain");
     if (action == client::Action::claim || action == events::OrderKind::release_claim) add_due(command, options);
     if (many && where) where->excludes(command->get_option("--filter"));  // of many payments each has its own
+}
+
+// Rolls back, commits or closes the named payment, or all that match the filter.
+void resolve_payments(Context& context, const PaymentOptions& options, batch::Resolution resolution) {
+    if (options.filter.empty() == options.reference.empty())
+        return context.fail(base::invalid_argument(options.filter.empty() ? "no payment given; name one, or select several with --filter" : "give either a payment or --filter, not both"));
+    if (options.filter.empty())
+        return context.connected(resolve_all_branches, options.reference,
+                                 client::WholeRequest{{}, resolution.commit, options.dry_run, false, {}, options.reason, options.ticket, options.key, {}, resolution.closes});
+    if (!options.dry_run && options.reason.empty()) return context.fail(base::invalid_argument("--reason is required"));
+    context.connected(resolve_many, resolution, ForMany{options.filter, options.reason, options.ticket, options.key, options.yes}, options.dry_run);
 }
 
 void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options) {
@@ -400,18 +434,18 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
     auto* rollback = command->add_flag("--rollback", options->rollback, "roll back the branches");
     commit->excludes(rollback);
     auto* all = command->add_flag("--all-branches", options->all_branches, "apply the outcome to every branch, and force it only if there is no safe way");
-    command->add_option("--branch", options->branch, "force only the branch of this participant")->excludes(all)->type_name("NODE");
+    auto* branch = command->add_option("--branch", options->branch, "force only the branch of this participant")->excludes(all)->type_name("NODE");
     command->add_flag("--dry-run", options->dry_run, "only show the preview");
     command->add_option("--reason", options->reason, "the reason to record in the audit log; required, except with --dry-run")->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
     command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
+    or_many(command, options);
+    branch->excludes(command->get_option("--filter"));  // A filter always resolves all branches.
     command->callback([&context, options, command] {
-        if (!options->all_branches && options->branch.empty()) return context.fail(base::invalid_argument("--branch is required, or --all-branches"));
+        if (!options->all_branches && options->branch.empty() && options->filter.empty()) return context.fail(base::invalid_argument("--branch is required, or --all-branches"));
         if (!options->dry_run && command->count("--reason") == 0) return context.fail(base::invalid_argument("--reason is required"));
         if (!options->commit && !options->rollback) return context.fail(base::invalid_argument("--commit or --rollback is required"));
-        if (options->all_branches)
-            return context.connected(resolve_all_branches, options->reference,
-                                     client::WholeRequest{{}, options->commit, options->dry_run, false, {}, options->reason, options->ticket, options->key});
+        if (options->branch.empty()) return resolve_payments(context, *options, {options->commit, false});
         order(context, *options, options->commit ? client::Action::force_commit : client::Action::force_rollback);
     });
 }
@@ -424,10 +458,10 @@ void add_close(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
     command->add_option("--reason", options->reason, "the reason to record in the audit log; required, except with --dry-run")->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
     command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
+    or_many(command, options);
     command->callback([&context, options, command] {
         if (!options->dry_run && command->count("--reason") == 0) return context.fail(base::invalid_argument("--reason is required"));
-        context.connected(resolve_all_branches, options->reference,
-                          client::WholeRequest{{}, options->result == "paid", options->dry_run, false, {}, options->reason, options->ticket, options->key, {}, true});
+        resolve_payments(context, *options, {options->result == "paid", true});
     });
 }
 
@@ -466,8 +500,8 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     add_close(tx, context, options);
     add_order(tx, context, options, "approve", "approve and carry out a forced outcome or a closing that another user requested", events::OrderKind::approve_request, false);
     add_order(tx, context, options, "decline", "decline an approval request, or withdraw your own", events::OrderKind::decline_request, false);
-    add_order(tx, context, options, "forget", "forget a finished branch with a forced outcome; requires --reason if the outcome "
-                                              "contradicts the decision", client::Action::forget, true);
+    add_order(tx, context, options, "forget", "forget a finished branch with a forced outcome; it can then no longer be compensated. "
+                                              "Requires --reason if the outcome contradicts the decision", client::Action::forget, true);
     add_compensate(tx, context);
     add_order(tx, context, options, "retry", "query the coordinator again, or resend its decision", client::Action::retry, false);
     add_order(tx, context, options, "refuse", "make a branch that has not voted yet log a NO vote", client::Action::refuse, true);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/batch/next_step.h"
 
+#include <algorithm>
+
 #include "alerts/rules/built_in.h"
 #include "engine/commit/declared.h"
 #include "events/alert_names.h"
@@ -10,6 +12,7 @@
 #include "view/fold/causes/majority.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/view.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::batch {
 namespace {
@@ -26,6 +29,13 @@ Text wait_after_repair(const view::View& view, const view::Cause& cause) {
                           : msg("%1 payments will fail when the vote timeout expires at %2.", votes, coordinator);
     return votes == 1 ? msg("1 payment will be decided when the vote timeout expires at %1.", coordinator)
                       : msg("%1 payments will be decided when the vote timeout expires at %2.", votes, coordinator);
+}
+
+bool awaits_decision(const view::View& view, const view::Cause& cause) {
+    return std::ranges::any_of(cause.payments, [&view](const base::Xid& xid) {
+        const view::TransactionPtr payment = view.find(xid);
+        return payment && payment->open();
+    });
 }
 
 Text step_for_kind(const view::View& view, const view::Cause& cause, const view::Transaction* first) {
@@ -53,10 +63,11 @@ Text step_for_kind(const view::View& view, const view::Cause& cause, const view:
         case CauseKind::not_delivered:
             return msg("retry the delivery");
         case CauseKind::heuristic:
-            return msg("compare with the coordinator's decision, then close the case");
+            return awaits_decision(view, cause) ? msg("close each case once its decision is known") : msg("close each case");
         case CauseKind::damage:
-            return first && first->forced_open() && !first->damage_open() ? msg("compensate once the branch has received the decision")
-                                                                          : msg("compensate");
+            if (first && view::is_xa(first->xid)) return msg("correct the data, then forget the branch");
+            return first && first->forced_open() && !first->damage_open() ? msg("close each case once the branch has received the decision")
+                                                                          : msg("close each case as paid or unpaid");
         case CauseKind::lost_records:
             return msg("resolve each payment on the Desk");
         case CauseKind::not_known:

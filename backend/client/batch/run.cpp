@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "client/api/operator_client.h"
+#include "client/batch/side_by_side.h"
 #include "events/notes.h"
 
 namespace indoubt::batch {
@@ -17,8 +18,6 @@ namespace {
 Outcome outcome_of_error(End end, const base::Error& error) { return {.end = end, .text = error.message, .error = error}; }
 
 using base::ErrorCode;
-
-constexpr std::size_t at_once = 8;  // the service runs four actions at a time, and each waits for a disk
 
 constexpr std::chrono::seconds delivered_within{10};
 constexpr std::chrono::milliseconds between_questions{20}, without_clock{500};
@@ -65,14 +64,6 @@ Outcome changed(client::OperatorClient& client, const view::Transaction& payment
                                                 : msg("it had already aborted: %1", payment.reason);
     }
     return outcome;
-}
-
-// Runs `work` on one thread per item, up to the service's concurrency limit.
-void side_by_side(std::size_t things, const std::function<void()>& work) {
-    std::vector<std::thread> workers;
-    for (std::size_t i = 1; i < std::min(at_once, things); ++i) workers.emplace_back(work);
-    if (things > 0) work();
-    for (auto& worker : workers) worker.join();
 }
 
 class Run {
@@ -161,13 +152,15 @@ bool is_settled(const Outcome& outcome, client::Action order) {
 }
 
 std::string_view word(End end) {
-    constexpr std::array words{"not tried", "done", "done in part", "refused", "changed since", "not known"};
+    constexpr std::array words{"not tried",     "done",      "done in part",      "refused",
+                               "changed since", "not known", "awaiting approval", "skipped"};
     return words.at(static_cast<std::size_t>(end));
 }
 
 Text label(End end) {
-    constexpr std::array labels{translatable("not attempted"), translatable("done"),          translatable("partly done"),
-                                translatable("rejected"),      translatable("state changed"), translatable("unknown")};
+    constexpr std::array labels{translatable("not attempted"),     translatable("done"),          translatable("partly done"),
+                                translatable("rejected"),          translatable("state changed"), translatable("unknown"),
+                                translatable("awaiting approval"), translatable("skipped")};
     return base::term(labels.at(static_cast<std::size_t>(end)));
 }
 

@@ -29,6 +29,8 @@ enum class End : std::uint8_t {
     refused,    // the text is the service's error
     changed,    // the summary no longer applies; the text gives the current state
     not_known,  // it may have been executed; retrying with the same key safely returns the result
+    requested,  // it needs four-eyes approval, which has been requested
+    skipped,    // the preview excluded it; the text says why
 };
 std::string_view word(End end);  // for JSON output
 Text label(End end);             // for users
@@ -36,9 +38,10 @@ Text label(End end);             // for users
 struct Outcome {
     End end = End::not_tried;
     Text text;
-    bool ended = false;                                 // for `changed`: it had already finished, and nothing is left to do
+    bool ended = false;                                 // for `changed` and `skipped`: it had already finished, and nothing is left to do
     events::Outcome by_itself = events::Outcome::none;  // for `ended`: its outcome, if it finished without an operator action
     std::optional<base::Error> error = {};              // the error, if a failed call caused this result
+    bool names_result = false;                          // for `done`: the text is the result itself, such as "forced to COMMIT"
 };
 // Whether the purpose of the action has been achieved.
 bool is_settled(const Outcome& outcome, client::Action order);

@@ -7,6 +7,7 @@
 #include "view/advice/evidence.h"
 #include "view/filter/filter.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/node_names.h"
 #include "view/fold/view.h"
 
 namespace indoubt::batch {
@@ -39,7 +40,7 @@ Text over_text(const view::Transaction& payment) {
 
 // The final check: excludes a payment if no node that could execute the action is reachable.
 Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const view::Transaction& payment) {
-    Text away;
+    std::vector<base::NodeId> away;
     bool anybody = judged.start.empty() && advice::reached(nodes, payment.xid.coordinator) && judged.order->order == Action::retry &&
                    payment.decision != events::Outcome::none;
     bool waits = anybody;
@@ -50,11 +51,13 @@ Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const vie
         if (advice::reached(nodes, branch.node))
             anybody = true;
         else
-            away = away.empty() ? base::verbatim(branch.node.name()) : msg("%1 and %2", away, branch.node.name());
+            away.push_back(branch.node);
     }
     if (!waits)
         return leave(std::move(judged), Left::other, msg("nothing to retry: no branch is in doubt, and no decision is undelivered"));
-    if (!anybody) return leave(std::move(judged), Left::out_of_reach, msg("the decision can be delivered once %1 can be reached", away));
+    if (!anybody)
+        return leave(std::move(judged), Left::out_of_reach,
+                     msg("the decision can be delivered once %1 can be reached", view::listed(away)));
     return judged;
 }
 
@@ -90,7 +93,8 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
     if (std::any_of(payment.branches.begin(), payment.branches.end(), forced))
         return leave(std::move(judged), Left::other,
                      view::ended_externally(payment) ? msg("a branch was ended outside Indoubt: review this payment individually")
-                                                     : msg("a branch was forced: review this payment individually"));
+                     : payment.open()                ? msg("a branch was forced, and the payment has not finished")
+                                                     : msg("a branch was forced, and the case has yet to be closed"));
     if (view::only_awaits_booking(nodes, payment))
         return leave(std::move(judged), Left::out_of_reach,
                      msg("external accounts have not confirmed the outcome; the branch retries automatically"));

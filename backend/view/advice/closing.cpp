@@ -35,6 +35,7 @@ class ClosingPlanner {
         report.refusal = objection();
         report.forces = m_kept;
         for (const view::Branch* branch : m_branches) report.branches.push_back(standing(*branch, report.refusal.empty()));
+        std::ranges::sort(report.branches, {}, &view::BranchResult::node);
         if (!report.refusal.empty() || (!m_payment.forced_open() && !m_payment.open())) return plan;
         report.way = way();
         plan.closing_steps = next_steps();
@@ -100,7 +101,7 @@ class ClosingPlanner {
             return m_paid ? msg("No balance changes. The forced commit is kept, and the payment counts as paid.")
                           : msg("No balance changes. The forced rollback is kept, and the payment counts as unpaid.");
         if (!first_where([this](const auto& one) { return needs_compensation(one); }))
-            return msg("Nothing is compensated, because the forced outcome agrees with the decision.");
+            return msg("No balance changes, because the forced outcome agrees with the decision.");
         if (m_paid) return msg("The missing legs are booked, and the payment counts as paid.");
         if (is_still_scheduled(m_view, m_payment))
             return msg("The forced bookings are reversed. The payment is still scheduled, so a new attempt then pays it.");

@@ -147,6 +147,7 @@ ForcedAgainst forced_against(const view::View& view, const view::Transaction& t)
         against.branches.push_back(branch.node);
         if (t.payment) stake.add_branch(*t.payment, branch.node);
     }
+    std::ranges::sort(against.branches);
     against.stake = stake.sums();
     return against;
 }

@@ -17,11 +17,9 @@ using commit::Verdict;
 
 namespace {
 
-Text together(const std::vector<base::NodeId>& nodes) { return view::chained(view::names_of(nodes)); }
-
 Text ground_text(const commit::Advice& advice, bool with_record) {
     const std::string node = advice.node.name();
-    const Text record = with_record && advice.lsn > 0 ? msg(" (record %1)", advice.lsn) : Text(), holders = together(advice.rests_on);
+    const Text record = with_record && advice.lsn > 0 ? msg(" (record %1)", advice.lsn) : Text(), holders = view::listed(advice.rests_on);
     const std::string_view outcome = advice.verdict == Verdict::safe_to_commit ? "COMMIT" : "ABORT", toward = events::word(advice.toward);
     switch (advice.ground) {
         case Ground::all_agree:
@@ -51,7 +49,7 @@ Text ground_text(const commit::Advice& advice, bool with_record) {
         case Ground::only_store_knows:
             if (advice.would_settle.size() > 1)
                 return msg("the vote of %1 is unknown; the payment aborts unless its coordinator receives every vote and stores COMMIT",
-                           together({advice.would_settle.begin() + 1, advice.would_settle.end()}));
+                           view::listed({advice.would_settle.begin() + 1, advice.would_settle.end()}));
             return msg("etcd may have stored COMMIT; any coordinator that can reach etcd will finish the payment");
         case Ground::only_coordinator_knows:
             return msg("every reachable branch voted YES, and only the coordinator knows whether it has decided");
@@ -84,8 +82,8 @@ Text reason_of(const commit::Advice& advice, bool with_record) {
     Text ground = ground_text(advice, with_record);
     if (advice.against.empty()) return ground;
     if (advice.toward == events::Outcome::none)
-        return msg("%1; the outcome forced at %2 may then cause heuristic damage", ground, together(advice.against));
-    return msg("%1; the outcome forced at %2 would then cause heuristic damage", ground, together(advice.against));
+        return msg("%1; the outcome forced at %2 may then cause heuristic damage", ground, view::listed(advice.against));
+    return msg("%1; the outcome forced at %2 would then cause heuristic damage", ground, view::listed(advice.against));
 }
 
 Text settled_by(const commit::Advice& advice) {
@@ -97,7 +95,7 @@ Text settled_by(const commit::Advice& advice) {
     if (advice.ground != Ground::only_coordinator_knows && advice.ground != Ground::only_store_knows)
         return msg("a response from any of %1", base::join(view::names_of(nodes)));
     // A YES vote from an unavailable branch would leave the outcome undetermined.
-    const Text others = together({nodes.begin() + 1, nodes.end()});
+    const Text others = view::listed({nodes.begin() + 1, nodes.end()});
     return nodes.size() == 2 ? msg("%1, or a NO vote from %2", answer, others) : msg("%1, or a NO vote from any of %2", answer, others);
 }
 

@@ -82,6 +82,7 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
     view::WholeOutcome& report = plan.report;
     for (const view::Branch& branch : transaction.branches)
         if (branch.updater) report.branches.push_back(standing_of(view, transaction, branch, wanted));
+    std::ranges::sort(report.branches, {}, &view::BranchResult::node);
     const commit::Advice advice = advise(view, transaction);
     report.refusal = objection_to(transaction, advice, wanted);
     if (!report.refusal.empty()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Node names as arguments of messages.
 #pragma once
+#include <algorithm>
 #include <vector>
 
 #include "base/text.h"
@@ -19,14 +20,14 @@ std::vector<NodeId> branches_where(const Transaction& tx, const Which& which) {
     std::vector<NodeId> nodes;
     for (const Branch& branch : tx.branches)
         if (which(branch)) nodes.push_back(branch.node);
+    std::ranges::sort(nodes);
     return nodes;
 }
 
-// "A and B and C"
-inline Text chained(const std::vector<Text>& items) {
-    Text all;
-    for (const Text& item : items) all = all.empty() ? item : msg("%1 and %2", all, item);
-    return all;
+// "A, B and C", in the order of the timeline's lanes.
+inline Text listed(std::vector<NodeId> nodes) {
+    std::ranges::sort(nodes);
+    return base::join_and(names_of(nodes));
 }
 
 }  // namespace indoubt::view

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "engine/commit/declared.h"
+#include "events/closing.h"
 #include "events/notes.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/retries.h"
@@ -63,6 +64,21 @@ Text decision_label(const TimelineModel& model, int decide, const events::Note& 
     if (note.outcome == Outcome::commit) return commit_label(model, decide);
     if (note.refusal == Refusal::none) return msg("decides %1", events::word(note.outcome));
     return msg("decides %1, %2", events::word(note.outcome), refusal_text(note.refusal));
+}
+
+// An operator closes a case, not the coordinator, and the result may differ from the decision. The last step of the closing has the mark.
+void mark_closing(TimelineModel& model) {
+    for (std::size_t i = model.events.size(); i-- > 0;) {
+        const Event& event = model.events[i];
+        const events::Record* record = event.kind == EventKind::append && event.xid == model.xid ? event.record() : nullptr;
+        const int lane = model.lane_index(event.node);
+        if (!record || !events::ends_closing(*record) || lane < 0) continue;
+        const std::string& actor = record->order->actor;
+        const bool paid = events::closing_result(record->order.get()) == Outcome::commit;
+        Text label = paid ? msg("closed as paid by %1", actor) : msg("closed as unpaid by %1", actor);
+        model.marks.push_back({MarkKind::close, lane, static_cast<int>(i), std::move(label)});
+        return;
+    }
 }
 
 }  // namespace
@@ -150,6 +166,7 @@ void build_marks(TimelineModel& model) {
         if (event.fault != 0 && event.kind != EventKind::fault_on && event.kind != EventKind::fault_off)
             add(MarkKind::fault, fault_label(event));
     }
+    mark_closing(model);
 }
 
 }  // namespace indoubt::view

@@ -85,7 +85,7 @@ struct TimelineLock {
     events::LegKind leg = events::LegKind::debit;
 };
 
-enum class MarkKind : std::uint8_t { submit, decide, end, crash, restart, suspend, resume, fault, order, ask, timer, answer, vote, wait, forget, refuse, gap, elect };
+enum class MarkKind : std::uint8_t { submit, decide, end, crash, restart, suspend, resume, fault, order, ask, timer, answer, vote, wait, forget, refuse, gap, elect, close };
 struct TimelineMark {
     MarkKind kind = MarkKind::timer;
     int lane = 0;

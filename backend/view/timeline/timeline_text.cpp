@@ -222,7 +222,11 @@ class Sheet {
             }
         }
         switch (now.kind) {
-            case EventKind::append: return say(at, lane, (now.durable ? "[ " : ". ") + std::string(now.record() ? events::word(*now.record()) : ""));
+            case EventKind::append:
+                say(at, lane, (now.durable ? "[ " : ". ") + std::string(now.record() ? events::word(*now.record()) : ""));
+                for (const TimelineMark& mark : m_model.marks)
+                    if (mark.event == at && mark.kind == MarkKind::close) say(at, 0, mark.label.english());  // The first lane leaves room for it.
+                return;
             case EventKind::durable: return say(at, lane, "# " + std::string(now.record() ? events::word(*now.record()) : "") + " on disk");
             case EventKind::crash: return say(at, lane, std::string("X CRASH") + (now.fault != 0 ? " (FAULT)" : ""));
             case EventKind::sync: {

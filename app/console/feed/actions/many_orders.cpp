@@ -99,40 +99,59 @@ void ManyOrders::cancel() {
 
 void ManyOrders::start(const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups, const batch::Intent& intent) {
     if (m_state) return;
-    m_state = std::make_shared<State>();
-    m_results.clear();
-    m_all = 0;
-    m_leftOut = {};
+    std::vector<batch::Member> payments;
     for (const auto& group : groups)
-        if (group.order) m_all += group.payments.size();
+        if (group.order) payments.insert(payments.end(), group.payments.begin(), group.payments.end());
+    m_leftOut = {};
     for (const bool claimed : {true, false})  // claimed payments first, because their claimant can be contacted
         for (const auto& group : groups)
             if (!group.order && group.left != batch::Left::over && (group.left == batch::Left::claimed) == claimed)
                 for (const auto& [reason, count] : group.reasons) m_leftOut.add(reason, count);
-    m_look.start();
-    m_context.executor->addOrders(m_all);
-    const auto work = std::make_shared<const std::vector<batch::Group>>(std::move(groups));
     // Starts with the console's current node states. The run then queries the cluster.
-    auto call = [state = m_state, wanted, work, intent,
-                 view = m_context.feed->newest()](client::OperatorClient& client) -> base::Result<Results> {
+    auto work = [wanted, groups = std::move(groups), intent, view = m_context.feed->newest()](client::OperatorClient& client,
+                                                                                              State& state) {
         Results results;
         batch::Surroundings nodes(view);
-        for (const auto& group : *work) {
+        for (const auto& group : groups) {
             if (!group.order) continue;
             auto outcomes = batch::run(
-                client, nodes, wanted, group, intent, [&](std::size_t, const batch::Outcome&) { ++state->over; },
-                [&] { return !state->cancelled; });
+                client, nodes, wanted, group, intent, [&](std::size_t, const batch::Outcome&) { ++state.over; },
+                [&] { return !state.cancelled; });
             for (std::size_t i = 0; i < outcomes.size(); ++i) results.push_back({group.payments[i], std::move(outcomes[i])});
         }
         return results;
     };
-    m_context.executor->run(this, what, std::move(call), [this, work](const base::Result<Results>& answer) {
+    launch(what, std::move(payments), std::move(work));
+}
+
+void ManyOrders::start(const QString& what, const batch::ResolutionPlan& plan, const batch::Intent& intent) {
+    if (m_state) return;
+    std::vector<batch::Member> payments;
+    for (const batch::PlannedPayment& planned : plan.payments) payments.push_back(planned.payment);
+    m_leftOut = {};
+    launch(what, std::move(payments), [plan, intent](client::OperatorClient& client, State& state) {
+        auto outcomes = batch::run_resolution(
+            client, plan, intent, [&](std::size_t, const batch::Outcome&) { ++state.over; }, [&] { return !state.cancelled; });
+        Results results;
+        for (std::size_t i = 0; i < outcomes.size(); ++i) results.push_back({plan.payments[i].payment, std::move(outcomes[i])});
+        return results;
+    });
+}
+
+void ManyOrders::launch(const QString& what, std::vector<batch::Member> payments, Work work) {
+    m_state = std::make_shared<State>();
+    m_results.clear();
+    m_all = payments.size();
+    m_look.start();
+    m_context.executor->addOrders(m_all);
+    auto call = [state = m_state, work = std::make_shared<const Work>(std::move(work))](client::OperatorClient& client) {
+        return base::Result<Results>((*work)(client, *state));
+    };
+    m_context.executor->run(this, what, std::move(call), [this, payments = std::move(payments)](const base::Result<Results>& answer) {
         if (answer.ok())
             m_results = *answer;
         else  // there is no cluster to ask
-            for (const auto& group : *work)
-                for (const auto& payment : group.payments)
-                    if (group.order) m_results.push_back({payment, {batch::End::not_tried, answer.error().message}});
+            for (const auto& payment : payments) m_results.push_back({payment, {batch::End::not_tried, answer.error().message}});
         countDown(m_all);
         m_state.reset();
         m_look.stop();

@@ -5,12 +5,13 @@
 #include <QPointer>
 #include <QTimer>
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <unordered_map>
 #include <utility>
 #include <vector>
 
-#include "client/batch/run.h"
+#include "client/batch/resolution_run.h"
 #include "feed/stream/place.h"
 
 namespace indoubt::console::feed {
@@ -48,6 +49,7 @@ class ManyOrders : public QObject {
 
     // Runs the action of each group that has one. `what` is its label in the list of running calls.
     void start(const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups, const batch::Intent& intent);
+    void start(const QString& what, const batch::ResolutionPlan& plan, const batch::Intent& intent);  // a rollback, commit or closing
     void cancel();  // waits for the actions in progress and starts no more
     bool running() const { return m_state != nullptr; }
     std::size_t over() const { return m_state ? m_state->over.load() : m_results.size(); }
@@ -66,6 +68,8 @@ class ManyOrders : public QObject {
         std::atomic<std::size_t> over = 0;
         std::size_t counted = 0;  // how many of them have been reported to the executor
     };
+    using Work = std::function<Results(client::OperatorClient& client, State& state)>;
+    void launch(const QString& what, std::vector<batch::Member> payments, Work work);
     Context m_context;
     QPointer<Executor> m_executor;  // may be destroyed first
     QTimer m_look;

@@ -287,7 +287,8 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
     if (turnsAway && !besides && cause.payments.empty()) words.size = Causes::tr("new payments are rejected");
     else if (turnsAway) words.allSize = Causes::tr("%1; new payments are rejected", "how many payments wait").arg(words.size);
     if (words.allSize.isEmpty()) words.allSize = words.size;
-    if (cause.first_due_ns) words.due = Causes::tr("earliest due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
+    const bool awaitsClosing = cause.kind == Kind::heuristic && cause.held_minor.empty();
+    if (cause.first_due_ns && !awaitsClosing) words.due = Causes::tr("earliest due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
     // Its log entry says what the rule read when it began to ring. The rule's own row says what it reads now.
     const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(localized(cause.said), since);
     QString sentence = cause.kind == Kind::rule ? Causes::tr("%1: %2").arg(ruleTitle(cause.rule), read) : localized(view::text(view, cause));
@@ -369,7 +370,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.title = Causes::tr("Forced outcomes since %1").arg(since);
             words.setRemark({});
             words.detail.clear();  // each is looked at by itself
-            words.steps = settle(Causes::tr("Compare"));
+            words.steps = settle(Causes::tr("Review"));
             break;
         case Kind::damage:
             words.glyph = theme::Glyph::Damage;
@@ -378,7 +379,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.detail.clear();
             words.steps = settle(Causes::tr("Resolve"));
             if (const auto damaged = cause.payments.empty() ? nullptr : view.find(cause.payments.front()); damaged && damaged->forced_open() && !damaged->damage_open()) {
-                words.steps = settle(Causes::tr("Compare"));
+                words.steps = settle(Causes::tr("Review"));
             }
             break;
         case Kind::lost_records:

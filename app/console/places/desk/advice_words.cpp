@@ -36,6 +36,13 @@ using widgets::Markup;
 
 namespace {
 
+// A payment keeps its branches in the order of enrolment, which differs from that of the timeline's lanes.
+std::vector<view::Branch> inLaneOrder(const view::Transaction& t) {
+    std::vector<view::Branch> branches = t.branches;
+    std::ranges::sort(branches, {}, &view::Branch::node);
+    return branches;
+}
+
 AdviceAction deliver(const commit::Advice& advice, bool commits) {
     const int count = static_cast<int>(advice.to_tell.size());
     return {Act::Deliver, count == 1 ? tr("Deliver %1 to 1 branch").arg(commits ? tr("COMMIT") : tr("ROLLBACK")) : tr("Deliver %1 to %2 branches").arg(commits ? tr("COMMIT") : tr("ROLLBACK")).arg(count), advice.node};
@@ -80,17 +87,18 @@ void fillLost(AdviceWords& words, const view::View& view, const view::Transactio
 void fillApart(AdviceWords& words, const view::View& view, const view::Transaction& t) {
     words.glyph = theme::Glyph::Damage;
     words.title = tr("Conflicting forced outcomes");
-    for (const auto& branch : t.branches) {
+    for (const auto& branch : inLaneOrder(t)) {
         if (!t.payment || branch.heuristic == events::Heuristic::none) continue;
         const bool commits = branch.heuristic == events::Heuristic::commit;
         words.reason.add((commits ? tr("%1 has posted %2.") : tr("%1 has not posted %2.")).arg(nodeTitle(view, branch.node), feed::amountsText(events::stake_of(*t.payment, branch.node))));
     }
     words.settles = feed::ended(tr("an operator's decision, applied to every branch"));
-    words.rule = tr("Close the case with the result that the customers were told. The branches that contradict it are then compensated.");
+    words.rule = tr("Close the case with the result that the customers were told. Closing corrects the branches that contradict it.");
 }
 
 // "Mara Lindholm has 120.00 EUR too much."
-QString wrongAccounts(const view::View& view, const std::vector<events::Leg>& legs) {
+QString wrongAccounts(const view::View& view, std::vector<events::Leg> legs) {
+    std::ranges::stable_sort(legs, {}, &events::Leg::node);
     QStringList wrong;
     for (const auto& leg : legs) {
         const auto account = view.account(leg.node, leg.name());
@@ -129,7 +137,7 @@ void warnOfForced(AdviceWords& words, const view::Transaction& t, const commit::
     const auto forced = advice::forced_at_risk(t, advice);
     if (forced.empty()) return;
     if (advice.against.empty()) {  // else its reason says so
-        words.reason.add(tr("If the decision differs, the outcome forced at %1 is heuristic damage.").arg(namesOf(forced).join(tr(" and "))));
+        words.reason.add(tr("If the decision differs, the outcome forced at %1 is heuristic damage.").arg(joinedWithAnd(namesOf(forced))));
         words.reason += atStake(advice::at_stake(t, advice));
     }
     for (auto& action : words.actions) action.mayHarm = action.act == Act::Restart || action.act == Act::AskCoordinator;
@@ -169,16 +177,16 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
 Markup damageAhead(const view::View& view, const view::Transaction& t, const advice::ForcedAgainst& against) {
     const QString forced = against.proved == events::Outcome::commit ? tr("ROLLBACK") : tr("COMMIT");
     Markup text = tr("%1 was forced at %2, contradicting the decision. Heuristic damage is recorded when the decision is delivered "
-                     "there.").arg(forced, titlesOf(view, against.branches).join(tr(" and ")));
+                     "there.").arg(forced, joinedWithAnd(titlesOf(view, against.branches)));
     if (view::ended_externally(t)) text = tr("The heuristic outcome contradicts the decision. The damage is recorded when the decision is delivered.");
     text += atStake(against.stake);
-    return text.add(tr("It cannot be undone, but it can then be compensated."));
+    return text.add(tr("It cannot be undone, but closing the case then corrects the accounts."));
 }
 
 // "By Ana: customer waits, OPS-7.", of everybody who has forgotten or compensated a branch.
 QString orderedText(const view::Transaction& t, events::OrderKind order) {
     QStringList all;
-    for (const auto& branch : t.branches) {
+    for (const auto& branch : inLaneOrder(t)) {
         const auto& by = branch.closed_by;
         if (!by || by->action != events::word(order)) continue;
         const QString one = tr("By %1: %2.").arg(qs(by->actor), qs(by->reason.english() + (by->ticket.empty() ? "" : ", " + by->ticket)));
@@ -195,7 +203,7 @@ QString damageOnRecord(AdviceWords& words, const view::View& view, const view::T
                                            "elsewhere is unknown.") + orderedText(t, events::OrderKind::forget);
     text += wrongAccounts(view, view::owed(t));
     for (const auto node : view::correctable(view.shape(), t)) text += u' ' + feed::localized(view::correction_text(node));
-    for (const auto& branch : t.branches)
+    for (const auto& branch : inLaneOrder(t))
         if (view::damage_open(t, branch)) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(branch.node.name())), branch.node};
     const Text standing = advice::case_text(view, t);
     return text + u' ' + (standing.empty() ? tr("It cannot be undone. Compensate it to post the correcting entries.") : sentenceOf(standing)) + u' ' +
@@ -279,6 +287,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
     if (t.damage || !against.branches.empty())
         words.rule = tr("The decision and the forced outcome that contradicts it are both logged and final. The branches have different "
                         "outcomes.");
+    if (view::was_kept(t) ? !view::is_paid(t) : !commits) words.glyph = theme::Glyph::Aborted;
     if (view::was_kept(t)) {
         words.title = view::is_paid(t) ? tr("Closed as paid") : tr("Closed as unpaid");
         words.reason = tr("The forced outcome was kept at every bank, and the payment's state follows it.") + orderedText(t, events::OrderKind::forget);
@@ -296,13 +305,13 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         if (advice.ground == Ground::forced_for_good) {
             words.rule = tr("No decision exists other than the forced outcome. Closing the case removes it from the queues; it stays in the log.");
         } else if (view::ended_externally(t)) {
-            words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then close the case.") : QString());
-        } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then close the case.") : QString());
+            words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Close the case.") : QString());
+        } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Close the case.") : QString());
         else if (commits && !needsNoAction) words.reason = tr("Every branch has committed.");
         else words.reason = commits ? tr("Every branch has committed. This payment needs no action.") : tr("Nothing was posted, and no funds are on hold for this payment.");
         if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
-    for (const auto& branch : t.branches) {
+    for (const auto& branch : inLaneOrder(t)) {
         if (branch.heuristic == events::Heuristic::none || branch.phase == view::BranchPhase::forgotten || view::compensated(t, branch)) continue;
         const QString id = qs(branch.node.name());
         words.actions << AdviceAction{Act::Forget, (branch.ended_externally ? tr("Forget the branch at %1") : tr("Forget the forced branch at %1")).arg(id), branch.node,
@@ -336,13 +345,29 @@ void addExternal(AdviceWords& words, const view::View& view, const view::Transac
     if (const Text booking = view::booking_text(view, t); !booking.empty())
         words.reason.add(sentenceOf(booking)).add(tr("Check that service or database. The branch retries automatically."));
     Markup reported;
-    for (const auto& branch : t.branches) {
+    for (const auto& branch : inLaneOrder(t)) {
         if (branch.waiting && !branch.accounts_wait.empty()) reported.add(sentenceOf(view::accounts_wait_text(branch)));
         if (!branch.ended_externally) continue;
         reported.add((branch.heuristic == events::Heuristic::commit ? tr("The branch at %1 was committed outside Indoubt.")
                                                                     : tr("The branch at %1 was rolled back outside Indoubt.")).arg(nodeTitle(view, branch.node)));
     }
     if (!reported.isEmpty()) words.reason = reported.add(words.reason);
+}
+
+// The title and the main button must not name different steps. Heuristic damage keeps the title, because it matters more.
+void nameMainStep(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+    words.verdict = words.title;
+    if (words.actions.isEmpty() || words.glyph == theme::Glyph::Damage) return;
+    const AdviceAction& step = words.actions.front();
+    if (step.mayHarm || !step.whyNot.isEmpty() || (step.act != Act::Restart && step.act != Act::Deliver)) return;
+    const bool resumes = isSuspended(view, step.node);
+    if (step.act == Act::Deliver)
+        words.title = advice.verdict == Verdict::safe_to_commit ? tr("Deliver COMMIT") : tr("Deliver ROLLBACK");
+    else if (step.node == t.xid.coordinator)
+        words.title = resumes ? tr("Resume the coordinator") : tr("Restart the coordinator");
+    else
+        words.title = (resumes ? tr("Resume %1") : tr("Restart %1")).arg(nodeTitle(view, step.node));
+    if (advice.verdict != Verdict::undetermined) words.reason = Markup(feed::ended(words.verdict)).add(words.reason);
 }
 
 }  // namespace
@@ -363,7 +388,7 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
     std::uint32_t asks = 0;
     std::int64_t last = 0;
     QStringList who;
-    for (const auto& branch : t.branches) {
+    for (const auto& branch : inLaneOrder(t)) {
         if (!branch.in_doubt() || !advice::reached(view, branch.node)) continue;
         if (view::awaited_booking(view.node(branch.node), t, branch) != events::Outcome::none) {
             steps.append({tr("%1 retries the booking").arg(qs(branch.node.name())), {}});
@@ -427,13 +452,14 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
     if (const Text intent = advice::intent_text(view, t); !intent.empty()) words.reason.add(feed::localized(intent));
     if (!related.empty()) words.reason.add(others.unknown ? Markup(feed::localized(related)) : Markup::of(QStringLiteral("<b>%1</b>"), feed::localized(related)));
     if (t.label == events::FraudLabel::fraud) words.reason.add(tr("It is marked as fraud."));
+    nameMainStep(words, view, t, advice);
     return words;
 }
 
 AdviceWords wordsOfRequest(const view::View& view, const view::Transaction& request, const advice::OtherAttempts& others) {
     AdviceWords words;
     words.glyph = feed::statusGlyph(request);
-    words.title = statusTitle(request);
+    words.title = words.verdict = statusTitle(request);
     words.reason = feed::localized(advice::payment_advice(view, request, others));
     words.customer = feed::customerWords(view, request, others);
     return words;

@@ -24,7 +24,8 @@ struct AdviceAction {
 
 struct AdviceWords {
     theme::Glyph glyph = theme::Glyph::Undetermined;
-    QString title;      // "Undetermined"
+    QString verdict;    // "Outcome unknown"
+    QString title;      // the step of the main button if that restarts a node or delivers the decision; otherwise the verdict
     widgets::Markup reason;
     QString settles;    // "Would settle it: an answer from T, or a refusal at C."; may be empty
     QList<AdviceAction> actions;  // the first is the primary one

@@ -19,6 +19,7 @@
 #include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "places/desk/advice_words.h"
+#include "places/desk/bulk_dialog.h"
 #include "places/desk/due_field.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/aimed.h"
@@ -38,7 +39,7 @@ using widgets::Ink;
 namespace {
 
 // the width of the advice for one payment; in a narrower pane the advice goes below the rest
-constexpr int advice_beside = 259, beside_from = 740;
+constexpr int advice_beside = 280, beside_from = 740;
 constexpr int look_again_ms = 100;
 constexpr std::int64_t delivered_late_ns = 2'000'000'000;  // by then an action has taken effect, or is waiting for something else
 
@@ -150,7 +151,7 @@ QWidget* ManyPane::makeCase() {
 QWidget* ManyPane::makeAdvice() {
     auto* surface = new widgets::Surface(this);
     auto* outer = theme::tight<QVBoxLayout>(surface);
-    outer->addWidget(new widgets::PaneHead(tr("Advice"), surface));
+    outer->addWidget(new widgets::PaneHead(tr("Next step"), surface));
     auto* lines = new QVBoxLayout;
     lines->setContentsMargins(14, 16, 14, 16);
     lines->setSpacing(10);
@@ -188,6 +189,9 @@ QWidget* ManyPane::makeAdvice() {
     lines->addWidget(m_more);  // last, so that showing or hiding it moves no other button
     lines->addStretch();
     outer->addLayout(lines, 1);
+    m_force = new BulkForceBox(surface);
+    connect(m_force, &BulkForceBox::chosen, this, &ManyPane::previewResolution);
+    outer->addWidget(m_force);
     surface->setFixedWidth(advice_beside);
     return surface;
 }
@@ -198,6 +202,7 @@ void ManyPane::resizeEvent(QResizeEvent* event) {
     const auto wanted = beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
     if (m_halves->direction() == wanted) return;
     m_halves->setDirection(wanted);
+    m_force->setWide(!beside);
     m_halves->itemAt(1)->widget()->setVisible(beside);
     auto* advice = m_halves->itemAt(2)->widget();
     advice->setMinimumWidth(beside ? advice_beside : 0);
@@ -216,6 +221,7 @@ void ManyPane::setPayments(std::vector<base::Xid> payments, const QString& searc
     m_came.reset();
     m_order.clear();
     m_facts.reset();
+    m_applicable = {};
     m_search = search;
     std::exchange(m_reading, {}).request_stop();
     m_title->setText(feed::counted(m_payments->size(), tr("1 payment"), tr("%1 payments")));
@@ -236,6 +242,7 @@ void ManyPane::refresh() {
     if (m_context.feed->partly()) {  // an incomplete history proves nothing
         m_words->setText(m_context.feed->notKnown());
         m_verdicts->setRows({});
+        m_applicable = {};
         showActions({});
         if (m_not_delivered) m_reminderField.start();
         return showRun();
@@ -250,6 +257,7 @@ void ManyPane::refresh() {
         const auto evicted = std::make_shared<const feed::Awaited>(read ? std::move(read.value()) : feed::Awaited());
         Looked looked{feed::summaryOf(view, *payments, wanted, *evicted)};
         looked.evicted = evicted;
+        looked.applicable = BulkForceBox::applicableTo(view, *payments);
         looked.facts = facts || !client
                            ? facts
                            : std::make_shared<const SelectionFacts>(readSelectionFacts(*client, view, *evicted, *payments, search, stop));
@@ -327,6 +335,7 @@ void ManyPane::showSummary(const Looked& looked) {
                          ? money
                          : tr("%1, excluding %2 older", "amounts, payments").arg(money, feed::countText(older)));
     m_release->setVisible(looked.claimed);
+    m_applicable = looked.applicable;
     constexpr int margins = 20;
     const auto rows = readWhole(verdictRows(summary, older, facts), m_verdictTable->columnWidth(3) - margins);
     m_verdicts->setRows(rows);
@@ -354,7 +363,7 @@ void ManyPane::showSummary(const Looked& looked) {
         : over && looked.awaited ? tr("All have finished, but some have a reminder. Claim them, or add a note when they are dealt with.")
         : over && (others || m_moreWait > 0)  ? tr("All have finished. Other payments are still waiting.")
         : over                                ? tr("All have finished. No action is needed.")
-        : actions.isEmpty() && away.isEmpty() ? nothingLeftText(summary, m_came.get(), older)
+        : actions.isEmpty() && away.isEmpty() ? withoutSafeAction(summary, older)
         : actions.isEmpty()                   ? tr("Payments are waiting for a node. Next step: bring %1 back up.").arg(feed::listed(away))
         : left == 0 ? nextStepText(actions) + tr("All can be resolved safely, without forcing.") + byItselfText(actions, *m_context.session)
                     : nextStepText(actions) + someText(summary.ordered(), left) + byItselfText(actions, *m_context.session));
@@ -366,6 +375,17 @@ void ManyPane::showSummary(const Looked& looked) {
     m_asking->setBlockedWhy(stays                                              ? QString()
                             : summary.ordered() == 0 && summary.rest_is_over() ? tr("All have finished in the meantime.")
                                                                                : tr("This action no longer applies to any of them."));
+}
+
+QString ManyPane::withoutSafeAction(const batch::Summary& summary, std::size_t older) const {
+    if (BulkForceBox::offersClosing(m_applicable)) return tr("The forced payments have finished. Close their cases as paid or unpaid.");
+    const bool forced = std::ranges::any_of(*m_payments, [&view = m_context.feed->view()](const base::Xid& xid) {
+        const auto payment = view.find(xid);
+        return payment && payment->open() && payment->forced_open();
+    });
+    if (forced)
+        return tr("The forced payments can be closed once every bank has the decision. Until then, the customers must not pay again.");
+    return nothingLeftText(summary, m_came.get(), older);
 }
 
 // Reserve room for the longest text, so that the buttons below do not move.
@@ -484,6 +504,7 @@ QWidget* ManyPane::nextStep() const {
 QList<QWidget*> ManyPane::regions() const {
     QList<QWidget*> regions{m_verdictTable, m_resultTable};
     if (auto* step = nextStep()) regions.prepend(step);
+    if (auto* force = m_force->firstEnabled()) regions.append(force);
     return regions;
 }
 
@@ -501,6 +522,7 @@ void ManyPane::showRun() {
         if (busy || !off.isEmpty()) widgets::restFocus(button);
         button->setEnabled(!busy && off.isEmpty());
     }
+    m_force->offer(m_applicable, off.isEmpty() && busy ? tr("A bulk action is in progress.") : off);
     if (!busy) widgets::restFocus(m_stop);
     m_progress->setVisible(busy);
     m_stop->setVisible(busy);
@@ -520,7 +542,9 @@ void ManyPane::awaitNotification() {
     auto ordered = std::make_shared<Ordered>();
     feed::ManyOrders::Results came = m_orders.results();
     for (const auto& [payment, outcome] : came)
-        if (!m_remarked && outcome.end != batch::End::not_tried && outcome.end != batch::End::refused) ordered->insert(payment.xid);
+        if (!m_remarked && outcome.end != batch::End::not_tried && outcome.end != batch::End::refused &&
+            outcome.end != batch::End::skipped && outcome.end != batch::End::requested)
+            ordered->insert(payment.xid);
     m_not_delivered = std::move(ordered);
     m_deliveredBy = m_context.feed->liveHlc() + m_context.feed->lagNs() + delivered_late_ns;
     if (m_orderedFor == m_payments) {
@@ -682,13 +706,33 @@ void ManyPane::remark(client::Action action) {
            tr("Add note"), send);
 }
 
+void ManyPane::previewResolution(batch::Resolution resolution) {
+    emit ordering();
+    auto* dialog = new BulkDialog(m_context, *m_payments, resolution, this);
+    const auto run = [this, payments = m_payments](const batch::ResolutionPlan& plan, const QString& reason, const QString& ticket) {
+        if (busy()) return m_context.navigator->say(tr("Nothing was done: a bulk action is in progress."), true);
+        beginRun(payments, BulkDialog::actionName(plan.resolution));
+        if (plan.finished_before > 0) m_unaffected.add(msg("finished earlier"), plan.finished_before);
+        m_orders.start(m_ordered, plan, {m_context.session->actor(), reason.toStdString(), ticket.toStdString(), feed::newKey()});
+        showRun();
+    };
+    connect(dialog, &BulkDialog::confirmed, this, run);
+    dialog->open();
+}
+
+void ManyPane::beginRun(const Payments& payments, const QString& what) {
+    m_orderedFor = payments;
+    m_ordered = what;
+    m_unaffected = {};
+    m_remarked = m_firstOfTwo = m_secondInPlace = false;
+    m_stop->setEnabled(true);
+}
+
 void ManyPane::start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
                      const std::string& reason, std::int64_t reminderNs) {
     if (busy()) return;
-    m_orderedFor = payments;
-    m_ordered = what;
+    beginRun(payments, what);
     m_remarked = wanted.order && events::is_remark(*wanted.order);
-    m_unaffected = {};
     std::size_t rest = payments->size();
     for (const batch::Group& group : groups) {
         rest -= group.payments.size();
@@ -696,9 +740,7 @@ void ManyPane::start(const Payments& payments, const QString& what, const batch:
         for (const auto& [why, count] : group.reasons) m_unaffected.add(why, count);
     }
     if (rest > 0) m_unaffected.add(m_remarked ? msg("finished earlier") : msg("not covered by this action"), rest);
-    m_secondInPlace = false;
     m_firstOfTwo = !groups.empty() && groups.front().order && groups.front().order->order == client::Action::refuse;
-    m_stop->setEnabled(true);
     m_orders.start(what, wanted, std::move(groups), {wanted.actor, reason, {}, feed::newKey(), reminderNs});
     showRun();
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Shows a selection of payments. The header has their count and sum. The evidence groups them by verdict and says which are skipped and
-// why, above a list in which each can be opened. The advice has one button for each group that can safely be resolved. A running action
-// shows its progress, can be cancelled, and gives a result for each payment. Actions complete before their events reach the console, so
-// nothing is offered again until then.
+// why, above a list in which each can be opened. The advice has one button for each group that can safely be resolved, above those that
+// force or close. A running action shows its progress, can be cancelled, and gives a result for each payment. Actions complete before their
+// events reach the console, so nothing is offered again until then.
 #pragma once
 #include <QPointer>
 #include <QTimer>
@@ -12,6 +12,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "places/desk/bulk_force_box.h"
 #include "places/desk/many_words.h"
 #include "ui/widgets/fwd.h"
 
@@ -67,6 +68,7 @@ class ManyPane : public QWidget {
         std::shared_ptr<const SelectionFacts> facts = {};
         QString problem = {};     // why `evicted` could not be read
         bool unreported = false;  // the view does not yet reflect some of the actions just performed
+        BulkForceBox::Applicable applicable = {};
     };
     using Ordered = std::unordered_set<base::Xid, base::IdHash>;
     bool busy() const { return m_orders.running() || m_not_delivered; }
@@ -83,6 +85,7 @@ class ManyPane : public QWidget {
     const ManyAction* secondStep(const QList<ManyAction>& actions) const;
     void goOnInPlace(const QList<ManyAction>& actions);
     QString nextStepText(const QList<ManyAction>& actions) const;
+    QString withoutSafeAction(const batch::Summary& summary, std::size_t older) const;
     void giveWordsRoom();
     void showRun();
     void awaitNotification();
@@ -96,9 +99,11 @@ class ManyPane : public QWidget {
     void judgeAnew(const Payments& payments, const QString& words, const std::function<void(const ManyAction&)>& then);
     void orderAnew(const Payments& payments, const QString& words, const std::string& reason);
     void remark(client::Action action);
+    void previewResolution(batch::Resolution resolution);
     // `payments`: those that were shown when the button was pressed.
     void start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
                const std::string& reason, std::int64_t reminderNs = 0);
+    void beginRun(const Payments& payments, const QString& what);
     // The dialog first asks for a reason, which is logged. A remark may set a reminder time, as DueField reads it. Otherwise the time is 0.
     enum class Why { Order, Note, Release };
     widgets::DialogFrame* askWhy(Why why, const QString& title, const QString& words, const QString& act,
@@ -137,6 +142,8 @@ class ManyPane : public QWidget {
     QVBoxLayout* m_actions;
     QWidget* m_back;  // the buttons of offerBack()
     QProgressBar* m_progress;
+    BulkForceBox* m_force;
+    BulkForceBox::Applicable m_applicable = {};
 };
 
 }  // namespace indoubt::console::desk

@@ -187,7 +187,9 @@ QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrd
     if (committed > 0) text += u' ' + feed::counted(committed, tr("1 had already been paid."), tr("%1 had already been paid."));
     if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had already finished."), tr("%1 had already finished."));
     for (const auto& [end, sentence] : {std::pair{batch::End::in_part, tr("%1 partly done.")},
+                                        {batch::End::requested, tr("%1 awaiting approval.")},
                                         {batch::End::refused, tr("%1 rejected.")},
+                                        {batch::End::skipped, tr("%1 skipped.")},
                                         {batch::End::changed, tr("%1 skipped because the state changed.")},
                                         {batch::End::not_known, tr("%1 with an unknown result.")},
                                         {batch::End::not_tried, tr("%1 not attempted.")}})
@@ -268,11 +270,13 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
             const batch::Outcome& outcome = result->second->outcome;
             stands = {byItself(outcome) ? tr("already finished") : feed::localized(batch::label(outcome.end)),
                       isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
-            why.text = outcome.end == batch::End::done ? QString() : once(outcome.text);  // success needs no reason
+            why.text =
+                outcome.end == batch::End::done && !outcome.names_result ? QString() : once(outcome.text);  // success needs no reason
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;
             stands.text = titleOf(group);
-            const bool inEvidence = group.order && group.reasons.size() == 1;  // the table above gives the reason for all of them
+            // The table above gives the reason for all of them.
+            const bool inEvidence = (group.order || group.left == batch::Left::undetermined) && group.reasons.size() == 1;
             why.text = inEvidence ? QString() : once(group.reasons[place->second.member->reason].first);
         }
         rows.append({{{reference, widgets::Tone::Reference}, amount ? amountCell(*amount) : widgets::Cell{}, stands, why},

@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QPushButton>
 #include <algorithm>
+#include <array>
 
 #include "feed/actions/may_order.h"
 #include "feed/actions/reports.h"
@@ -41,6 +42,7 @@ void ManyPane::addCommands() {
             if (const QString one = none(); !one.isEmpty()) return one;
             if (const QString off = whyOff(); !off.isEmpty()) return feed::insideSentence(off);
             if (busy()) return tr("a bulk action is in progress");
+            if (!button->isEnabled()) return tr("it applies to none of the selected payments");
             return button->isHidden() ? tr("you have claimed none of them") : QString();
         };
         m_context.commands->add(
@@ -49,6 +51,8 @@ void ManyPane::addCommands() {
     press("many.claim", m_claim, QStringLiteral("Ctrl+Shift+K"));
     press("many.release", m_release, {});
     press("many.note", m_note, {});
+    const std::array resolving{"many.rollback", "many.commit", "many.closeUnpaid", "many.closePaid"};
+    for (std::size_t i = 0; i < resolving.size(); ++i) press(resolving.at(i), m_force->button(i), {});
     const auto copy = [this] {
         const std::size_t count = std::min(m_payments->size(), tickets_most);
         QStringList tickets;

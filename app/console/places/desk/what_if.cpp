@@ -164,7 +164,7 @@ QString consequenceText(const view::View& view, const view::Transaction& t, cons
                                                  "heuristic damage under your name")
                                             : tr("%1 committed against the decision: the legs balance, but %2 will be recorded as "
                                                  "heuristic damage under your name"))
-            .arg(titlesOf(view, against).join(tr(" and ")), againstBranches(against.size()));
+            .arg(joinedWithAnd(titlesOf(view, against)), againstBranches(against.size()));
     }
     // Groups the parties by whether they are credited or debited, so that each group takes one verb.
     enum { Credited, NotCredited, Debited, NotDebited };

@@ -2,6 +2,7 @@
 // Text that several parts of the Desk share.
 #pragma once
 #include <QCoreApplication>
+#include <algorithm>
 #include <vector>
 
 #include "base/text.h"
@@ -18,15 +19,23 @@ inline QString capitalized(const Text& message) {
 }
 inline QString sentenceOf(const Text& message) { return feed::ended(capitalized(message)); }
 
-inline QStringList namesOf(const std::vector<base::NodeId>& nodes) {
+// Both name the nodes in the order of the timeline's lanes.
+inline QStringList namesOf(std::vector<base::NodeId> nodes) {
+    std::ranges::sort(nodes);
     QStringList names;
     for (const auto node : nodes) names << feed::qs(node.name());
     return names;
 }
-inline QStringList titlesOf(const view::View& view, const std::vector<base::NodeId>& nodes) {
+inline QStringList titlesOf(const view::View& view, std::vector<base::NodeId> nodes) {
+    std::ranges::sort(nodes);
     QStringList titles;
     for (const auto node : nodes) titles << feed::nodeTitle(view, node);
     return titles;
+}
+
+inline QString joinedWithAnd(QStringList items) {  // "A, B and C"
+    const QString last = items.isEmpty() ? QString() : items.takeLast();
+    return items.isEmpty() ? last : feed::listed(items) + tr(" and ") + last;
 }
 
 // Falls back to the XID if the view does not have the payment.

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "events/compensation.h"
 #include "ui/theme/glyphs.h"
 
 namespace indoubt::console::timeline {
@@ -31,8 +32,16 @@ const events::Record* syncingRecord(const view::TimelineModel& model, int lane) 
     return record;
 }
 
+// The branch was compensated, or the case was closed with its forced outcome.
+bool isDamageResolved(const view::TimelineModel& model, const view::TimelineLane& lane) {
+    if (std::ranges::count(model.marks, view::MarkKind::close, &view::TimelineMark::kind) > 0) return true;
+    return std::ranges::any_of(model.events, [&](const events::Event& event) {
+        return event.node == lane.node && event.record() && events::compensates(*event.record());
+    });
+}
+
 LaneState branchState(const view::TimelineModel& model, const view::TimelineLane& lane, int index) {
-    if (lane.damage) return stateOfGlyph(Glyph::Damage);
+    if (lane.damage && !isDamageResolved(model, lane)) return stateOfGlyph(Glyph::Damage);
     if (inBand(model, index, view::BandKind::heuristic)) return stateOfGlyph(Glyph::Heuristic);
     const bool branch = lane.role != view::LaneRole::coordinator && lane.role != view::LaneRole::manager;
     if (branch && lane.outcome == events::Outcome::abort && lane.vote != events::Vote::no)

@@ -313,7 +313,7 @@ class Placer {
     double decidedX(int event) const {
         const int lane = s.events[static_cast<std::size_t>(event)].lane;
         for (const SceneSpan& span : s.spans)
-            if (span.kind == SceneSpan::Kind::Sync && span.lane == lane && span.from >= event && span.from <= event + 3)
+            if (span.kind == SceneSpan::Kind::Sync && !span.logsAction && span.lane == lane && span.from >= event && span.from <= event + 3)
                 return span.to >= 0 ? p.x(span.to) : p.x(span.from) + 40;
         return p.x(event);
     }

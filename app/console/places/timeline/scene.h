@@ -50,6 +50,7 @@ struct SceneSpan {
     int lane = 0;
     int from = 0, to = -1;
     QString text;  // amount of a lock, word of a heuristic, amount at stake
+    bool logsAction = false;  // a Sync that writes an operator action, and so never a decision
 };
 
 struct SceneMark {

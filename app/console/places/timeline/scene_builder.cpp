@@ -105,8 +105,10 @@ void addSpans(const view::TimelineModel& model, Scene& scene) {
         }
         if (write.append >= 0) {
             scene.marks.push_back({SceneMark::Kind::Syncing, write.append, {}});
+            const events::Record* record = model.events[static_cast<std::size_t>(write.append)].record();
+            const bool logsAction = record && record->kind == events::RecordKind::order;
             if (!write.lost || write.durable >= 0)
-                scene.spans.push_back({SceneSpan::Kind::Sync, write.lane, write.append, write.durable, {}});
+                scene.spans.push_back({SceneSpan::Kind::Sync, write.lane, write.append, write.durable, {}, logsAction});
         }
         if (write.durable >= 0) scene.marks.push_back({SceneMark::Kind::Durable, write.durable, {}});
         if (write.durable >= 0 && write.surplus) scene.marks.push_back({SceneMark::Kind::Note, write.durable, QLatin1Char('+') + feed::localized(write.label)});
@@ -179,6 +181,9 @@ void addMarks(const view::TimelineModel& model, Scene& scene) {
         switch (mark.kind) {
             case view::MarkKind::decide:
                 scene.marks.push_back({SceneMark::Kind::Decide, mark.event, laneId(mark.lane) + QLatin1Char(' ') + text});
+                break;
+            case view::MarkKind::close:  // Labels are placed in this order, and this one must find room.
+                scene.marks.insert(scene.marks.begin(), {SceneMark::Kind::Decide, mark.event, text});
                 break;
             case view::MarkKind::end:
                 scene.marks.push_back({SceneMark::Kind::End, mark.event, text});

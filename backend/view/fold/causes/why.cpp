@@ -68,7 +68,7 @@ bool owes_an_ack(const Branch& branch) { return branch.updater && !branch.acked 
 Text amounts(const events::Sums& sums) {
     std::vector<Text> all;
     for (const auto& [currency, minor] : sums) all.push_back(base::verbatim(base::text({minor, currency}, true)));
-    return chained(all);
+    return base::join_and(all);
 }
 
 // What keeps the outcome from a branch that is prepared.

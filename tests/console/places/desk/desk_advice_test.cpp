@@ -25,7 +25,8 @@ class DeskAdviceTest : public QObject {
         const DeskRead read(*made);
         QCOMPARE(read.advice().verdict, Verdict::undetermined);
         const auto words = read.words();
-        QCOMPARE(words.title, QStringLiteral("Outcome unknown"));
+        QCOMPARE(words.verdict, QStringLiteral("Outcome unknown"));
+        QCOMPARE(words.title, QStringLiteral("Restart the coordinator"));
         QVERIFY(words.reason.plain().contains(QStringLiteral("Elapsed time is not evidence.")));
         QCOMPARE(words.settles, QStringLiteral("a response from T."));
         QCOMPARE(words.actions.first().act, Act::Restart);
@@ -118,7 +119,8 @@ class DeskAdviceTest : public QObject {
         const DeskRead read(*made);
         QCOMPARE(read.advice().verdict, Verdict::safe_to_commit);
         const auto words = read.words();
-        QCOMPARE(words.title, QStringLiteral("Safe to commit"));
+        QCOMPARE(words.verdict, QStringLiteral("Safe to commit"));
+        QCOMPARE(words.title, QStringLiteral("Deliver COMMIT"));
         QVERIFY(words.reason.plain().contains(QStringLiteral("record %1").arg(read.payment->decision_lsn)));
         QCOMPARE(words.actions.first().act, Act::Deliver);
         QCOMPARE(words.actions.first().label, QStringLiteral("Deliver COMMIT to 3 branches"));
@@ -157,7 +159,7 @@ class DeskAdviceTest : public QObject {
         made->order("A", DeskCase::Order::ForceCommit);
         const DeskRead read(*made);
         const auto words = read.words();
-        QCOMPARE(words.title, QStringLiteral("Outcome unknown"));
+        QCOMPARE(words.verdict, QStringLiteral("Outcome unknown"));
         QVERIFY2(words.reason.plain().contains(QStringLiteral("the outcome forced at A would then cause heuristic damage")), qPrintable(words.reason.plain()));
         QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR at risk")), qPrintable(words.reason.plain()));
         QVERIFY(!has(words, Act::AskToRefuse) && !has(words, Act::AskCoordinator));
@@ -221,6 +223,7 @@ class DeskAdviceTest : public QObject {
         read.more(*made);
         QVERIFY(!read.payment->open());
         QCOMPARE(read.words().title, QStringLiteral("Failed"));
+        QCOMPARE(read.words().glyph, theme::Glyph::Aborted);
         const auto checked = read.checked(Action::retry);
         QVERIFY(checked.final && checked.good);
         QCOMPARE(checked.text, QStringLiteral("Verified: 3 of 3 branches rolled back, hold released, legs balanced."));

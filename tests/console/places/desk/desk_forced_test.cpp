@@ -143,7 +143,7 @@ class DeskForcedTest : public QObject {
         DeskRead read(*made);
         made->order("A", DeskCase::Order::ForceCommit);
         read.more(*made);
-        QCOMPARE(read.words().title, QStringLiteral("Safe to commit"));
+        QCOMPARE(read.words().verdict, QStringLiteral("Safe to commit"));
         QVERIFY(advice::forced_against(read.view, *read.payment).branches.empty());
     }
 
@@ -223,7 +223,7 @@ class DeskForcedTest : public QObject {
         read.more(*made);
         QVERIFY(read.payment->open());
         QVERIFY(!has(read.words(), Act::Compensate));
-        QCOMPARE(read.words().title, QStringLiteral("Safe to commit"));
+        QCOMPARE(read.words().verdict, QStringLiteral("Safe to commit"));
         QVERIFY2(read.words().customer.contains(QStringLiteral("have corrected it")), qPrintable(read.words().customer));
     }
 

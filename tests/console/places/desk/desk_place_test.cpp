@@ -290,7 +290,7 @@ class DeskPlaceTest : public QObject {
         place.resize(1368, 828);
         place.show();
         place.activate();
-        QCOMPARE(words(place, "adviceTitle"), QStringLiteral("Outcome unknown"));
+        QCOMPARE(words(place, "adviceTitle"), QStringLiteral("Restart the coordinator"));
         QVERIFY(words(place, "customerWords").contains(QStringLiteral("do not pay again")));
         QCOMPARE(part<widgets::DataTable>(place, "evidenceTable")->model()->rowCount(), 4);
         QCOMPARE(part<widgets::DataTable>(place, "whatIfTable")->model()->rowCount(), 4);
@@ -353,7 +353,7 @@ class DeskPlaceTest : public QObject {
         desk::AdvicePane pane(fed.context(), nullptr);
         pane.resize(260, 800);
         pane.show();
-        QCOMPARE(words(pane, "adviceTitle"), QStringLiteral("Safe to commit"));
+        QCOMPARE(words(pane, "adviceTitle"), QStringLiteral("Deliver COMMIT"));
         QVERIFY(!part<QPushButton>(pane, "forceLink")->isEnabled());
     }
 

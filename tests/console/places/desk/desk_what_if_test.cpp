@@ -124,11 +124,11 @@ class DeskWhatIfTest : public QObject {
         made->restart("T");
         made->passMs(3000);
         Weighed read(*made);
-        QVERIFY2(read.words().reason.plain().contains(QStringLiteral("close the case")), qPrintable(read.words().reason.plain()));
+        QVERIFY2(read.words().reason.plain().contains(QStringLiteral("Close the case")), qPrintable(read.words().reason.plain()));
         made->order("A", DeskCase::Order::Forget);
         read.more(*made);
         QVERIFY2(read.words().reason.plain().contains(QStringLiteral("no damage")), qPrintable(read.words().reason.plain()));
-        QVERIFY2(!read.words().reason.plain().contains(QStringLiteral("close the case")), qPrintable(read.words().reason.plain()));
+        QVERIFY2(!read.words().reason.plain().contains(QStringLiteral("Close the case")), qPrintable(read.words().reason.plain()));
     }
 
     // A pays 100 EUR to B, which pays 16,000 JPY to C for them.

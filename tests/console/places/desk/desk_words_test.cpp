@@ -44,13 +44,13 @@ class DeskReader {
             if (!good)
                 m_findings.add(kind, m_life + ", " + tx.xid.short_text() + " at " + std::to_string(m_hlc) + ": " + text.toStdString());
         };
-        const auto titled = [&](const char* title) { return words.title == QLatin1String(title); };
+        const auto titled = [&](const char* title) { return words.verdict == QLatin1String(title); };
         check(!words.title.isEmpty() && !words.reason.isEmpty() && !words.rule.isEmpty(), "nothing is said");
-        if (titled("Safe to commit") || titled("Commits with heuristic damage") || titled("Paid") || titled("Decided: COMMIT") ||
-            says("The decision is COMMIT."))
+        if (titled("Safe to commit") || words.title == u"Deliver COMMIT" || titled("Commits with heuristic damage") || titled("Paid") ||
+            titled("Decided: COMMIT") || says("The decision is COMMIT."))
             check(end != Outcome::abort, "it commits, and it aborts");
-        if (titled("Safe to roll back") || titled("Rolls back with heuristic damage") || titled("Failed") || titled("Decided: ABORT") ||
-            says("The decision is ABORT."))
+        if (titled("Safe to roll back") || words.title == u"Deliver ROLLBACK" || titled("Rolls back with heuristic damage") ||
+            titled("Failed") || titled("Decided: ABORT") || says("The decision is ABORT."))
             check(end != Outcome::commit, "it rolls back, and it commits");
         if (says("still collecting votes")) check(!decided(story), "votes are collected, and it is decided");
         if (says("has not voted:")) check(!m_truth.any(story.prepared, advice.node, m_hlc), "who has not voted has its YES on disk");

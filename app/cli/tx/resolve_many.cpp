@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/tx/resolve_many.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <map>
+
+#include "cli/common/completeness.h"
+#include "cli/common/confirm.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/payments/import_progress.h"
+#include "client/batch/resolution_run.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+base::Result<batch::ResolutionPlan> plan_for_filter(Context& context, client::OperatorClient& client, batch::Resolution resolution,
+                                                    const std::string& filter) {
+    const auto nodes = batch::Surroundings::read(client);
+    if (!nodes) return nodes.error();
+    ProgressLine line;
+    const auto progress = [&line](const char* stage) {
+        return [&line, stage](std::size_t count) {
+            if (line.is_old()) line.show(stage + count_text(count));
+            return true;
+        };
+    };
+    const auto selection = batch::summarize(client, *nodes, filter, {std::nullopt, context.actor}, progress("searching for payments: "));
+    if (!selection) return selection.error();
+    return batch::plan_resolution(client, resolution, *selection, progress("checking payments: "));
+}
+
+// "Roll back 12 payments, 1,440.00 EUR"
+std::string plan_intention(const batch::ResolutionPlan& plan) {
+    const batch::PlanTotal sent = plan.to_send();
+    const std::string payments = counted(sent.payments, "payment"), money = sent.money.empty() ? "" : ", " + amounts(sent.money);
+    if (plan.resolution.closes) return fmt::format("Close {} as {}{}", payments, plan.resolution.commit ? "paid" : "unpaid", money);
+    return fmt::format("{} {}{}", plan.resolution.commit ? "Commit" : "Roll back", payments, money);
+}
+
+std::string course_text(batch::Course course, bool needs_approval) {
+    return batch::label(course).english() + (needs_approval ? ", needs approval" : "");
+}
+
+void print_plan(const batch::ResolutionPlan& plan, bool lists_payments) {
+    if (plan.payments.empty() && plan.finished_before == 0)
+        return say("{}\n", plan.complete_until.exact() ? "No payment matches." : "No payment was found, but the search is incomplete.");
+    if (lists_payments && !plan.payments.empty()) {
+        Table payments({{"PAYMENT"}, {"REFERENCE", Align::left, 24}, {"AMOUNT", Align::right}, {"PLAN"}});
+        for (const batch::PlannedPayment& planned : plan.payments) {
+            const auto& amount = planned.payment.amount;
+            payments.row({planned.payment.xid.short_text(), planned.payment.reference,
+                          amount ? money(amount->minor, amount->currency) : "unknown",
+                          course_text(planned.course, planned.needs_approval)});
+        }
+        payments.print();
+        say("\n");
+    }
+    Table groups({{"PAYMENTS", Align::right}, {"AMOUNT", Align::right}, {"PLAN"}, {"REASON", Align::left, 0}});
+    for (const batch::PlanGroup& group : plan.groups())
+        groups.row({count_text(group.total.payments), group.total.money.empty() ? "-" : amounts(group.total.money),
+                    course_text(group.course, group.needs_approval), group.reason});
+    if (plan.finished_before > 0) groups.row({count_text(plan.finished_before), "-", "skipped", "already finished"});
+    groups.print();
+    if (const Text stake = plan.stake_text(); !stake.empty()) say("{}\n", stake);
+    if (const std::size_t count = plan.needing_approval(); count > 0)
+        say("Four-eyes approval applies to each payment, and will be requested for {}.\n", counted(count, "payment"));
+}
+
+Json plan_json(const batch::ResolutionPlan& plan) {
+    const auto payment_json = [](const batch::PlannedPayment& planned) {
+        const auto& amount = planned.payment.amount;
+        return Json{{"xid", planned.payment.xid.text()},
+                    {"reference", planned.payment.reference},
+                    {"amount_minor", amount ? Json(amount->minor) : Json()},
+                    {"currency", amount ? Json(amount->currency.code()) : Json()},
+                    {"plan", batch::word(planned.course)},
+                    {"reason", planned.reason},
+                    {"needs_approval", planned.needs_approval}};
+    };
+    return {{"payments", list_of(plan.payments, payment_json)},
+            {"over_before", plan.finished_before},
+            {"complete", plan.complete_until.exact()},
+            {"complete_until", to_json(plan.complete_until)},
+            {"worst_case", money_json(plan.total(batch::Course::forced).at_stake)},
+            {"corrected", money_json(plan.total(batch::Course::corrected).at_stake)},
+            {"kept", money_json(plan.total(batch::Course::kept).at_stake)}};
+}
+
+void print_outcome(const batch::Member& payment, const batch::Outcome& outcome) {
+    const std::string end = outcome.ended ? "already done" : batch::label(outcome.end).english();
+    say("{}  {}  {}{}{}\n", payment.xid.short_text(), payment.reference, end, outcome.text.empty() ? "" : ": ", outcome.text);
+    std::fflush(stdout);  // The lines must survive if the command is killed.
+}
+
+void print_outcome_counts(const Context& context, const batch::ResolutionPlan& plan, const std::vector<batch::Outcome>& outcomes) {
+    std::map<batch::End, std::size_t> counts{{batch::End::done, 0}};
+    std::size_t finished = plan.finished_before;
+    for (const batch::Outcome& outcome : outcomes) ++(outcome.ended ? finished : counts[outcome.end]);
+    std::vector<std::string> parts;
+    for (const auto& [end, count] : counts) parts.push_back(count_text(count) + " " + batch::label(end).english());
+    if (finished > 0) parts.push_back(count_text(finished) + " already finished");
+    say("{} selected: {}\n", counted(outcomes.size() + plan.finished_before, "payment"), join(parts, ", "));
+    if (counts.contains(batch::End::requested)) say("To list the requests: indoubtctl tx list --filter is:to-approve\n");
+    if (counts.contains(batch::End::not_tried) || counts.contains(batch::End::not_known))
+        context.message("To continue, repeat the command; no action is carried out twice.");
+}
+
+}  // namespace
+
+void resolve_many(Context& context, client::OperatorClient& client, batch::Resolution resolution, const ForMany& options, bool dry_run) {
+    const auto plan = plan_for_filter(context, client, resolution, options.filter);
+    if (!context.take(plan)) {
+        if (plan.error().code == base::ErrorCode::permission_denied) context.fail_expectation();
+        return;
+    }
+    if (!context.json) print_plan(*plan, dry_run || !options.yes);
+    warn_if_incomplete(context, plan->complete_until);
+    Json document{{"filter", options.filter}};
+    if (resolution.closes)
+        document["result"] = resolution.commit ? "paid" : "unpaid";
+    else
+        document["outcome"] = resolution.commit ? "commit" : "rollback";
+    document["preview"] = plan_json(*plan);
+    document["ordered"] = false;
+    if (plan->total(batch::Course::skipped).payments > 0) context.fail_expectation();
+    const std::size_t count = plan->to_send().payments;
+    if (dry_run || count == 0 || !confirmed(context, options.yes, plan_intention(*plan), std::to_string(count))) {
+        if (context.json) context.print(document);
+        return;
+    }
+
+    const batch::Intent intent{context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key};
+    const auto on_progress = [&](std::size_t index, const batch::Outcome& outcome) {
+        if (!context.json) print_outcome(plan->payments[index].payment, outcome);
+    };
+    stop_on_signal();
+    const auto outcomes = batch::run_resolution(client, *plan, intent, on_progress, [] { return stop_signal() == 0; });
+    context.ended_by = stop_signal();
+    if (!std::ranges::all_of(outcomes, [](const batch::Outcome& outcome) { return outcome.end == batch::End::done || outcome.ended; }))
+        context.fail_expectation();
+    if (!context.json) return print_outcome_counts(context, *plan, outcomes);
+    document["ordered"] = true;
+    document["idempotency_key"] = intent.key;
+    Json& results = document["results"] = Json::array();
+    for (std::size_t i = 0; i < outcomes.size(); ++i)
+        results.push_back({{"xid", plan->payments[i].payment.xid.text()},
+                           {"reference", plan->payments[i].payment.reference},
+                           {"result", batch::word(outcomes[i].end)},
+                           {"resolved", outcomes[i].end == batch::End::done || outcomes[i].ended},
+                           {"text", outcomes[i].text},
+                           {"error", outcomes[i].error ? error_json(*outcomes[i].error) : Json()}});
+    context.print(document);
+}
+
+}  // namespace indoubt::cli

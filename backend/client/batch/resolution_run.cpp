@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/batch/resolution_run.h"
+
+#include <algorithm>
+#include <atomic>
+#include <mutex>
+
+#include "base/reason_code.h"
+#include "client/api/operator_client.h"
+#include "client/api/payment_calls.h"
+#include "client/batch/side_by_side.h"
+
+namespace indoubt::batch {
+
+namespace {
+
+bool is_unanswered(const base::Error& error) {
+    return error.code == base::ErrorCode::unavailable || error.code == base::ErrorCode::deadline_exceeded;
+}
+
+Outcome outcome_without_action(const PlannedPayment& planned, End end) {
+    return {.end = end, .text = planned.reason, .ended = planned.course == Course::finished};
+}
+
+// Returns nothing if the payment may still be sent. Less risk than the preview showed is acceptable, but nothing else is.
+std::optional<Outcome> change_since_preview(const PlannedPayment& shown, const PlannedPayment& now) {
+    if (!is_sent(now.course)) return outcome_without_action(now, End::changed);
+    if (now.course != Course::safe && (now.course != shown.course || now.at_stake != shown.at_stake))
+        return Outcome{End::changed, msg("the evidence has changed since the preview; review this payment again")};
+    if (now.course != Course::safe && shown.needs_approval && !now.needs_approval)
+        return Outcome{End::changed, msg("approval is no longer required; review this payment again")};
+    return std::nullopt;
+}
+
+Outcome outcome_of_reply(const view::WholeOutcome& reply, Resolution resolution) {
+    if (!reply.refusal.empty()) return {End::in_part, msg("stopped because %1", reply.refusal)};
+    if (!reply.way.empty())
+        return {End::in_part, msg("the intent is logged, and the cluster completes it unless the evidence changes. %1", reply.way)};
+    Outcome done{.end = End::done, .text = {}, .names_result = true};
+    if (resolution.closes)
+        done.text = resolution.commit ? msg("closed as paid") : msg("closed as unpaid");
+    else if (std::ranges::count(reply.branches, view::BranchResult::Kind::forced, &view::BranchResult::kind) > 0)
+        done.text = msg("forced to %1", resolution.commit ? "COMMIT" : "ROLLBACK");
+    else
+        done.text = resolution.commit ? msg("committed without forcing") : msg("rolled back without forcing");
+    return done;
+}
+
+Outcome resolve_planned(client::OperatorClient& client, Resolution resolution, const PlannedPayment& shown, const Intent& intent) {
+    const auto check = [&] { return plan_payment(client, resolution, intent.actor, shown.payment); };
+    const auto now = check();
+    if (!now) return {.end = is_unanswered(now.error()) ? End::not_tried : End::refused, .text = now.error().message, .error = now.error()};
+    if (auto changed = change_since_preview(shown, *now)) return std::move(*changed);
+    // A key belongs to one request, and a repeated run may find that a payment no longer has to be forced.
+    const std::string key = intent.key + "/" + shown.payment.xid.text() + "/" + std::string(word(now->course));
+    const auto reply = client::resolve_whole(client, {.xid = shown.payment.xid,
+                                                      .commit = resolution.commit,
+                                                      .may_force = now->course == Course::forced,
+                                                      .actor = intent.actor,
+                                                      .reason = intent.reason,
+                                                      .ticket = intent.ticket,
+                                                      .idempotency_key = key,
+                                                      .closes = resolution.closes});
+    if (reply) return outcome_of_reply(*reply, resolution);
+    const base::Error& error = reply.error();
+    if (error.reason == base::ReasonCode::approval_pending) return {End::requested, msg("nothing changes until another user approves it")};
+    // The coordinator may have returned between the check and the action.
+    if (error.code == base::ErrorCode::failed_precondition)
+        if (const auto after = check(); after && !is_sent(after->course)) return outcome_without_action(*after, End::changed);
+    return {.end = is_unanswered(error) ? End::not_known : End::refused, .text = error.message, .error = error};
+}
+
+}  // namespace
+
+std::vector<Outcome> run_resolution(client::OperatorClient& client, const ResolutionPlan& plan, const Intent& intent,
+                                    const std::function<void(std::size_t index, const Outcome& outcome)>& on_progress,
+                                    const std::function<bool()>& go_on) {
+    std::vector<Outcome> outcomes(plan.payments.size());
+    std::atomic<std::size_t> next{0};
+    std::atomic<bool> cluster_gone{false};
+    std::mutex reporting;
+    side_by_side(outcomes.size(), [&] {
+        for (std::size_t i = next++; i < outcomes.size(); i = next++) {
+            const PlannedPayment& planned = plan.payments[i];
+            Outcome& outcome = outcomes[i];
+            if (!is_sent(planned.course))
+                outcome = outcome_without_action(planned, End::skipped);
+            else if (cluster_gone)
+                outcome.text = msg("the cluster is not responding");
+            else if (go_on())
+                outcome = resolve_planned(client, plan.resolution, planned, intent);
+            if (outcome.error && is_unanswered(*outcome.error) && !client.info()) cluster_gone = true;
+            const std::lock_guard lock(reporting);
+            on_progress(i, outcome);
+        }
+    });
+    return outcomes;
+}
+
+}  // namespace indoubt::batch
