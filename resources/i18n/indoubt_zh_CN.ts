@@ -2,6 +2,17 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>ActivityLines</name>
+    <message>
+        <source>no posting</source>
+        <translation>未入账</translation>
+    </message>
+    <message>
+        <source>reversal</source>
+        <translation>冲正</translation>
+    </message>
+</context>
+<context>
     <name>Audit</name>
     <message>
         <source>time</source>
@@ -467,10 +478,6 @@
         <translation>此操作不会强制结果。</translation>
     </message>
     <message>
-        <source>Compare</source>
-        <translation>核对</translation>
-    </message>
-    <message>
         <source>Heuristic damage since %1</source>
         <translation>自 %1 起存在启发式不一致</translation>
     </message>
@@ -630,6 +637,10 @@
         <source>Injected fault since %1</source>
         <translation>自 %1 起存在注入的故障</translation>
     </message>
+    <message>
+        <source>Review</source>
+        <translation>复核</translation>
+    </message>
 </context>
 <context>
     <name>CountRow</name>
@@ -684,12 +695,12 @@
 <context>
     <name>CustomerLinks</name>
     <message>
-        <source>Show the customer %1</source>
-        <translation>查看客户 %1</translation>
-    </message>
-    <message>
         <source>No matching account</source>
         <translation>没有匹配的账户</translation>
+    </message>
+    <message>
+        <source>Show the account of %1</source>
+        <translation>查看 %1 的账户</translation>
     </message>
 </context>
 <context>
@@ -1952,6 +1963,61 @@
         <source>Show near matches on the Desk</source>
         <translation>在处置台显示近似结果</translation>
     </message>
+    <message>
+        <source>Accounts</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Showing %1 of %2 accounts.</source>
+        <translation>显示 %1 个账户，共 %2 个。</translation>
+    </message>
+    <message>
+        <source>This may be another customer&apos;s payment. Press Enter twice to open it</source>
+        <translation>这可能是其他客户的支付。按两次 Enter 打开</translation>
+    </message>
+</context>
+<context>
+    <name>PartyWords</name>
+    <message>
+        <source>%1 reserved at %2</source>
+        <translation>%1 已在 %2 冻结</translation>
+    </message>
+    <message>
+        <source>%1 debited at %2</source>
+        <translation>%1 已在 %2 扣款</translation>
+    </message>
+    <message>
+        <source>%1 credited at %2</source>
+        <translation>%1 已在 %2 入账</translation>
+    </message>
+    <message>
+        <source>%1, state unknown at %2</source>
+        <translation>%1，在 %2 的状态未知</translation>
+    </message>
+    <message>
+        <source>%1 on hold at %2</source>
+        <translation>%1 冻结于 %2</translation>
+    </message>
+    <message>
+        <source>%1 not debited at %2</source>
+        <translation>%1 未在 %2 扣款</translation>
+    </message>
+    <message>
+        <source>%1 not credited at %2</source>
+        <translation>%1 未在 %2 入账</translation>
+    </message>
+    <message>
+        <source>%1 not yet debited at %2</source>
+        <translation>%1 尚未在 %2 扣款</translation>
+    </message>
+    <message>
+        <source>%1 not yet credited at %2</source>
+        <translation>%1 尚未在 %2 入账</translation>
+    </message>
+    <message>
+        <source>fee %1</source>
+        <translation>手续费 %1</translation>
+    </message>
 </context>
 <context>
     <name>PaymentFile</name>
@@ -3139,10 +3205,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>在 %2 强制的 %1 与决定相反。决定送达后将记录为启发式不一致。</translation>
     </message>
     <message>
-        <source>It cannot be undone, but it can then be compensated.</source>
-        <translation>该结果无法撤销，只能在送达后补偿。</translation>
-    </message>
-    <message>
         <source>A forced outcome contradicts the decision. %1 at risk.</source>
         <translation>强制结果与决定相反，风险金额 %1。</translation>
     </message>
@@ -3533,18 +3595,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>waiting</source>
         <translation>等待</translation>
-    </message>
-    <message>
-        <source>fee %1</source>
-        <translation>手续费 %1</translation>
-    </message>
-    <message>
-        <source>check %1</source>
-        <translation>核查 %1</translation>
-    </message>
-    <message>
-        <source>e2e %1</source>
-        <translation>端到端 %1</translation>
     </message>
     <message>
         <source>1 branch</source>
@@ -4003,10 +4053,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>XID</translation>
     </message>
     <message>
-        <source>XID %1</source>
-        <translation>XID %1</translation>
-    </message>
-    <message>
         <source>The heuristic outcome contradicts the decision. The damage is recorded when the decision is delivered.</source>
         <translation>启发式结果与决定相矛盾。决定送达后将记录启发式不一致。</translation>
     </message>
@@ -4095,10 +4141,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>追踪上下文</translation>
     </message>
     <message>
-        <source>Close the case with the result that the customers were told. The branches that contradict it are then compensated.</source>
-        <translation>请按已告知客户的结果结案。与之相反的分支随后将得到补偿。</translation>
-    </message>
-    <message>
         <source>Closed as paid</source>
         <translation>已按已支付结案</translation>
     </message>
@@ -4117,10 +4159,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No decision exists other than the forced outcome. Closing the case removes it from the queues; it stays in the log.</source>
         <translation>除强制结果外没有其他决定。结案后它将从队列中移除，但仍保留在日志中。</translation>
-    </message>
-    <message>
-        <source>Review it, then close the case.</source>
-        <translation>请在核对后结案。</translation>
     </message>
     <message>
         <source>Close as paid...</source>
@@ -4170,6 +4208,46 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 had already been paid.</source>
         <translation>%1 笔此前已支付。</translation>
     </message>
+    <message>
+        <source>Close the case with the result that the customers were told. Closing corrects the branches that contradict it.</source>
+        <translation>按已告知客户的结果结案。结案会更正与该结果不符的分支。</translation>
+    </message>
+    <message>
+        <source>It cannot be undone, but closing the case then corrects the accounts.</source>
+        <translation>此操作无法撤销，但之后结案会更正账户。</translation>
+    </message>
+    <message>
+        <source>Close the case.</source>
+        <translation>请结案。</translation>
+    </message>
+    <message>
+        <source>Deliver COMMIT</source>
+        <translation>送达 COMMIT</translation>
+    </message>
+    <message>
+        <source>Deliver ROLLBACK</source>
+        <translation>送达 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>Resume the coordinator</source>
+        <translation>恢复协调者</translation>
+    </message>
+    <message>
+        <source>Restart the coordinator</source>
+        <translation>重启协调者</translation>
+    </message>
+    <message>
+        <source>%1 awaiting approval.</source>
+        <translation>%1 笔等待审批。</translation>
+    </message>
+    <message>
+        <source>%1 skipped.</source>
+        <translation>%1 笔已跳过。</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>已开始</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -4201,10 +4279,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>建议</translation>
     </message>
     <message>
-        <source>NEXT</source>
-        <translation>后续</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
@@ -4219,10 +4293,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Less</source>
         <translation>收起</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>说明</translation>
     </message>
     <message>
         <source>Reading %1&apos;s log ...</source>
@@ -4281,10 +4351,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>结论说明</translation>
     </message>
     <message>
-        <source>CUSTOMER MESSAGE</source>
-        <translation>客户答复</translation>
-    </message>
-    <message>
         <source>Copy the customer message</source>
         <translation>复制客户答复</translation>
     </message>
@@ -4305,14 +4371,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>截至 %1。集群无响应，当前为只读。</translation>
     </message>
     <message>
-        <source>Select a payment to see its evidence, the safe actions and a suggested customer message.</source>
-        <translation>选择一笔支付，查看证据、安全的操作和建议的客户答复。</translation>
-    </message>
-    <message>
-        <source>MESSAGE AT THE TIME</source>
-        <translation>当时的客户答复</translation>
-    </message>
-    <message>
         <source>updated %1</source>
         <translation>更新于 %1</translation>
     </message>
@@ -4323,10 +4381,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Commit or roll back one branch without the coordinator&apos;s decision</source>
         <translation>不等待协调者的决定，直接提交或回滚一个分支</translation>
-    </message>
-    <message>
-        <source>Wait times, retries and traces are not evidence.</source>
-        <translation>等待时长、重试次数和跟踪数据不作为证据。</translation>
     </message>
     <message>
         <source>Show events</source>
@@ -4385,10 +4439,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>在所有银行提交...</translation>
     </message>
     <message>
-        <source>Force one branch...</source>
-        <translation>强制单个分支...</translation>
-    </message>
-    <message>
         <source>Roll back every branch, without forcing if there is a safe way</source>
         <translation>回滚所有分支；若有安全方式则不强制</translation>
     </message>
@@ -4427,6 +4477,78 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No reachable branch is in doubt</source>
         <translation>没有可达的存疑分支</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>AUTOMATIC</source>
+        <translation>自动进行</translation>
+    </message>
+    <message>
+        <source>Roll back...</source>
+        <translation>回滚...</translation>
+    </message>
+    <message>
+        <source>Commit...</source>
+        <translation>提交...</translation>
+    </message>
+    <message>
+        <source>At one bank only...</source>
+        <translation>仅在一家银行...</translation>
+    </message>
+    <message>
+        <source>Nothing copied: this payment has not been loaded yet.</source>
+        <translation>未复制：该支付尚未加载。</translation>
+    </message>
+    <message>
+        <source>Nothing copied: the message may no longer be true.</source>
+        <translation>未复制：这条消息可能已不再属实。</translation>
+    </message>
+    <message>
+        <source>Message at the time</source>
+        <translation>当时的消息</translation>
+    </message>
+    <message>
+        <source>Tell the customer</source>
+        <translation>告知客户</translation>
+    </message>
+    <message>
+        <source>Force the outcome</source>
+        <translation>强制结果</translation>
+    </message>
+    <message>
+        <source>Close the case</source>
+        <translation>结案</translation>
+    </message>
+    <message>
+        <source>Follow up</source>
+        <translation>后续操作</translation>
+    </message>
+    <message>
+        <source>Only if %1 cannot return. A wrong guess must be corrected later.</source>
+        <translation>仅在 %1 无法恢复时使用。判断错误须事后更正。</translation>
+    </message>
+    <message>
+        <source>Closing brings every bank to the same result.</source>
+        <translation>结案会使所有银行的结果一致。</translation>
+    </message>
+    <message>
+        <source>It cannot be closed yet. See the next step.</source>
+        <translation>暂时无法结案，请见下一步。</translation>
+    </message>
+    <message>
+        <source>There is nothing to force or refund.</source>
+        <translation>没有可强制或退款的内容。</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Each follow-up is a new payment.</source>
+        <translation>每个后续操作都是一笔新的支付。</translation>
     </message>
 </context>
 <context>
@@ -4477,125 +4599,232 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::desk::CaseDialog</name>
+    <name>indoubt::console::desk::BulkDialog</name>
     <message>
-        <source>Confirm amount (%1)</source>
-        <translation>确认金额（%1）</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::desk::CasePane</name>
-    <message>
-        <source>COMMIT</source>
-        <translation>COMMIT</translation>
+        <source>%1, if approved</source>
+        <translation>%1（需审批）</translation>
     </message>
     <message>
-        <source>No payment is selected.</source>
-        <translation>未选择支付。</translation>
+        <source>Commit 1 payment</source>
+        <translation>提交 1 笔支付</translation>
     </message>
     <message>
-        <source>Claim</source>
-        <translation>认领</translation>
+        <source>Commit %1 payments</source>
+        <translation>提交 %1 笔支付</translation>
     </message>
     <message>
-        <source>Note</source>
-        <translation>备注</translation>
+        <source>Roll back 1 payment</source>
+        <translation>回滚 1 笔支付</translation>
     </message>
     <message>
-        <source>Copy ticket text</source>
-        <translation>复制工单文本</translation>
+        <source>Roll back %1 payments</source>
+        <translation>回滚 %1 笔支付</translation>
     </message>
     <message>
-        <source>Ticket text copied.</source>
-        <translation>已复制工单文本。</translation>
+        <source>Close %1 as paid</source>
+        <translation>将 %1 笔按已支付结案</translation>
     </message>
     <message>
-        <source>node</source>
-        <translation>节点</translation>
+        <source>Close %1 as unpaid</source>
+        <translation>将 %1 笔按未支付结案</translation>
     </message>
     <message>
-        <source>record on disk</source>
-        <translation>落盘记录</translation>
+        <source>Close as paid</source>
+        <translation>按已支付结案</translation>
     </message>
     <message>
-        <source>Evidence per node</source>
-        <translation>各节点的证据</translation>
+        <source>Close as unpaid</source>
+        <translation>按未支付结案</translation>
     </message>
     <message>
-        <source>account</source>
-        <translation>账户</translation>
+        <source>Commit at all banks</source>
+        <translation>在所有银行提交</translation>
     </message>
     <message>
-        <source>leg</source>
-        <translation>分录</translation>
+        <source>Roll back at all banks</source>
+        <translation>在所有银行回滚</translation>
     </message>
     <message>
-        <source>this payment</source>
-        <translation>本笔支付</translation>
+        <source>Checking 1 payment...</source>
+        <translation>正在检查 1 笔支付...</translation>
     </message>
     <message>
-        <source>on hold</source>
-        <translation>冻结</translation>
+        <source>Checking %1 payments...</source>
+        <translation>正在检查 %1 笔支付...</translation>
     </message>
     <message>
-        <source>time</source>
-        <translation>时间</translation>
+        <source>Reason</source>
+        <translation>原因</translation>
     </message>
     <message>
-        <source>event</source>
-        <translation>事件</translation>
+        <source>Ticket</source>
+        <translation>工单</translation>
     </message>
     <message>
-        <source>Events of this payment</source>
-        <translation>这笔支付的事件</translation>
+        <source>Nothing is sent until you confirm.</source>
+        <translation>确认之前不会发送任何操作。</translation>
     </message>
     <message>
-        <source>Select one from the list, or press Ctrl+K and enter a reference, the last digits of an IBAN or an amount.</source>
-        <translation>请从列表中选择，或按 Ctrl+K 输入参考号、IBAN 末几位或金额。</translation>
+        <source>The preview failed, and nothing was changed.</source>
+        <translation>预览失败，未作任何更改。</translation>
     </message>
     <message>
-        <source>Add a note to this payment</source>
-        <translation>为这笔支付添加备注</translation>
+        <source>plan</source>
+        <translation>计划</translation>
     </message>
     <message>
-        <source>Report on this payment</source>
-        <translation>这笔支付的报告</translation>
+        <source>payments</source>
+        <translation>支付笔数</translation>
     </message>
     <message>
-        <source>Open a report on this payment to read, print or save</source>
-        <translation>打开这笔支付的报告，可阅读、打印或保存</translation>
+        <source>amount</source>
+        <translation>金额</translation>
     </message>
     <message>
-        <source>preview only</source>
-        <translation>不执行任何操作</translation>
+        <source>reason</source>
+        <translation>原因</translation>
     </message>
     <message>
-        <source>refresh</source>
-        <translation>刷新</translation>
+        <source>Payments by plan</source>
+        <translation>按计划分组的支付</translation>
     </message>
     <message>
-        <source>Refreshed: no change.</source>
-        <translation>已刷新：没有变化。</translation>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>reason for skipping</source>
+        <translation>跳过原因</translation>
+    </message>
+    <message>
+        <source>Selected payments</source>
+        <translation>所选支付</translation>
+    </message>
+    <message>
+        <source>Already finished.</source>
+        <translation>已结束。</translation>
     </message>
     <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>reminder: inform the customer</source>
-        <translation>提醒：告知客户</translation>
+        <source>This applies to %1 of the %2 selected payments. Each is checked again before it is sent, and is skipped if the plan no longer holds.</source>
+        <translation>此操作适用于所选 %2 笔支付中的 %1 笔。每笔在发送前都会再次检查，若计划不再成立则跳过。</translation>
     </message>
     <message>
-        <source>reminder due since %1</source>
-        <translation>提醒已于 %1 到期</translation>
+        <source>This action applies to none of the selected payments.</source>
+        <translation>此操作不适用于任何所选支付。</translation>
     </message>
     <message>
-        <source>reminder %1</source>
-        <translation>提醒 %1</translation>
+        <source>No balance changes.</source>
+        <translation>余额不变。</translation>
     </message>
     <message>
-        <source>%1 waiting</source>
-        <translation>%1 笔等待</translation>
+        <source>Nothing is forced, so no heuristic damage is possible.</source>
+        <translation>不强制任何结果，因此不会出现启发式不一致。</translation>
+    </message>
+    <message>
+        <source>1 payment requires four-eyes approval, so it is only requested.</source>
+        <translation>1 笔支付需要双人审批，因此只提交申请。</translation>
+    </message>
+    <message>
+        <source>%1 payments require four-eyes approval, so each is only requested.</source>
+        <translation>%1 笔支付需要双人审批，因此只逐笔提交申请。</translation>
+    </message>
+    <message>
+        <source>Approvers: %1.</source>
+        <translation>审批人：%1。</translation>
+    </message>
+    <message>
+        <source>Number of payments</source>
+        <translation>支付笔数</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::BulkForceBox</name>
+    <message>
+        <source>Force only if the coordinator cannot return. A preview shows the worst case first.</source>
+        <translation>仅在协调者无法恢复时才强制。预览会先显示最坏情况。</translation>
+    </message>
+    <message>
+        <source>Force or close</source>
+        <translation>强制或结案</translation>
+    </message>
+    <message>
+        <source>Roll back...</source>
+        <translation>回滚...</translation>
+    </message>
+    <message>
+        <source>Commit...</source>
+        <translation>提交...</translation>
+    </message>
+    <message>
+        <source>Close as unpaid...</source>
+        <translation>按未支付结案...</translation>
+    </message>
+    <message>
+        <source>Close as paid...</source>
+        <translation>按已支付结案...</translation>
+    </message>
+    <message>
+        <source>Roll back the selected payments...</source>
+        <translation>回滚所选支付...</translation>
+    </message>
+    <message>
+        <source>Commit the selected payments...</source>
+        <translation>提交所选支付...</translation>
+    </message>
+    <message>
+        <source>Close the selected payments as unpaid...</source>
+        <translation>将所选支付按未支付结案...</translation>
+    </message>
+    <message>
+        <source>Close the selected payments as paid...</source>
+        <translation>将所选支付按已支付结案...</translation>
+    </message>
+    <message>
+        <source>None of these payments can be rolled back.</source>
+        <translation>这些支付都无法回滚。</translation>
+    </message>
+    <message>
+        <source>None of these payments can be committed.</source>
+        <translation>这些支付都无法提交。</translation>
+    </message>
+    <message>
+        <source>No case can be closed as unpaid. Closing needs a forced outcome and a known decision.</source>
+        <translation>没有可按未支付结案的支付。结案需要有强制结果且决定已知。</translation>
+    </message>
+    <message>
+        <source>No case can be closed as paid. Closing needs a forced outcome and a known decision.</source>
+        <translation>没有可按已支付结案的支付。结案需要有强制结果且决定已知。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::CaseControls</name>
+    <message>
+        <source>Claim</source>
+        <translation>认领</translation>
+    </message>
+    <message>
+        <source>Add note...</source>
+        <translation>添加备注...</translation>
+    </message>
+    <message>
+        <source>Add a note to this payment</source>
+        <translation>为这笔支付添加备注</translation>
+    </message>
+    <message>
+        <source>Add a permanent note to this payment&apos;s history</source>
+        <translation>在这笔支付的历史中添加一条永久备注</translation>
+    </message>
+    <message>
+        <source>outside Indoubt: %1</source>
+        <translation>Indoubt 之外：%1</translation>
+    </message>
+    <message>
+        <source>forced: %1</source>
+        <translation>已强制：%1</translation>
     </message>
     <message>
         <source>blocks 1 payment</source>
@@ -4606,6 +4835,46 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>阻塞 %1 笔支付</translation>
     </message>
     <message>
+        <source>due %1</source>
+        <translation>到期 %1</translation>
+    </message>
+    <message>
+        <source>reminder: inform the customer</source>
+        <translation>提醒：告知客户</translation>
+    </message>
+    <message>
+        <source>reminder when finished</source>
+        <translation>结束后提醒</translation>
+    </message>
+    <message>
+        <source>reminder due since %1</source>
+        <translation>提醒已于 %1 到期</translation>
+    </message>
+    <message>
+        <source>reminder %1</source>
+        <translation>提醒 %1</translation>
+    </message>
+    <message>
+        <source>claimed by you</source>
+        <translation>由您认领</translation>
+    </message>
+    <message>
+        <source>released by %1</source>
+        <translation>由 %1 取消认领</translation>
+    </message>
+    <message>
+        <source>claimed by %1</source>
+        <translation>由 %1 认领</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>取消认领</translation>
+    </message>
+    <message>
+        <source>Take over</source>
+        <translation>接手</translation>
+    </message>
+    <message>
         <source>Show other users that you are no longer working on this payment</source>
         <translation>向其他用户表明您不再处理这笔支付</translation>
     </message>
@@ -4614,109 +4883,36 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>向其他用户表明您正在处理这笔支付</translation>
     </message>
     <message>
+        <source>Claim this payment</source>
+        <translation>认领这笔支付</translation>
+    </message>
+    <message>
+        <source>Release this payment</source>
+        <translation>取消认领这笔支付</translation>
+    </message>
+    <message>
         <source>Take over this payment</source>
         <translation>接管这笔支付</translation>
     </message>
     <message>
-        <source>Read the current state of this payment again</source>
-        <translation>重新读取这笔支付的当前状态</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Add a permanent note to this payment&apos;s history</source>
-        <translation>在这笔支付的历史中添加一条永久备注</translation>
-    </message>
-    <message>
-        <source>Action to preview</source>
-        <translation>要预览的操作</translation>
-    </message>
-    <message>
-        <source>if %1 decided ABORT</source>
-        <translation>如果 %1 决定 ABORT</translation>
-    </message>
-    <message>
-        <source>The preview is incomplete: some accounts of this payment are unknown.</source>
-        <translation>预览不完整：这笔支付的部分账户未知。</translation>
-    </message>
-    <message>
-        <source>The payment cannot commit: one of its accounts is in a different currency.</source>
-        <translation>支付无法提交：其中一个账户的币种不同。</translation>
-    </message>
-    <message>
-        <source>The outcome is known. These are the balances once every branch has applied it.</source>
-        <translation>结果已确定。以上是所有分支执行后的余额。</translation>
-    </message>
-    <message>
-        <source>The branches stay consistent in either case.</source>
-        <translation>无论哪种情况，各分支都保持一致。</translation>
-    </message>
-    <message>
-        <source>Waiting is safe: the branches stay consistent whatever %1 decided.</source>
-        <translation>等待是安全的：无论 %1 如何决定，各分支都保持一致。</translation>
-    </message>
-    <message>
-        <source>Waiting adds no risk. If %1 decided %2, the outcome already forced contradicts it.</source>
-        <translation>等待不会增加风险。如果 %1 决定了 %2，已强制的结果将与之相反。</translation>
-    </message>
-    <message>
-        <source>ABORT</source>
-        <translation>ABORT</translation>
-    </message>
-    <message>
-        <source>If %1 decided ABORT, %2.</source>
-        <translation>如果 %1 决定了 ABORT，%2。</translation>
-    </message>
-    <message>
-        <source>from durable records</source>
-        <translation>基于已落盘的记录</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>meaning</source>
-        <translation>含义</translation>
-    </message>
-    <message>
-        <source>as of</source>
-        <translation>截至</translation>
-    </message>
-    <message>
-        <source>Legs of this payment</source>
-        <translation>这笔支付的分录</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>value</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>Operator actions on this payment</source>
-        <translation>对这笔支付的操作</translation>
-    </message>
-    <message>
-        <source>user</source>
-        <translation>用户</translation>
-    </message>
-    <message>
-        <source>action</source>
-        <comment>an operator&apos;s</comment>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Payment details</source>
-        <translation>支付详情</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>刷新</translation>
+        <source>no payment is selected</source>
+        <translation>未选择支付</translation>
     </message>
     <message>
         <source>it is unclaimed</source>
         <translation>尚未认领</translation>
+    </message>
+    <message>
+        <source>you have claimed it</source>
+        <translation>您已认领</translation>
+    </message>
+    <message>
+        <source>%1 has claimed it</source>
+        <translation>%1 已认领</translation>
     </message>
     <message>
         <source>shown in its history</source>
@@ -4743,220 +4939,30 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>备注已添加到“历史”。</translation>
     </message>
     <message>
-        <source>References of this payment</source>
-        <translation>这笔支付的参考信息</translation>
-    </message>
-    <message>
-        <source>reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>证据</translation>
-    </message>
-    <message>
-        <source>Money</source>
-        <translation>资金</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>References</source>
-        <translation>参考信息</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <comment>a balance</comment>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>Balances after each decision</source>
-        <translation>各种决定之后的余额</translation>
-    </message>
-    <message>
-        <source>What if</source>
-        <translation>结果预览</translation>
-    </message>
-    <message>
-        <source>Events %1</source>
-        <translation>事件 %1</translation>
-    </message>
-    <message>
-        <source>History %1</source>
-        <translation>历史 %1</translation>
-    </message>
-    <message>
-        <source>forced: %1</source>
-        <translation>已强制：%1</translation>
-    </message>
-    <message>
-        <source>due %1</source>
-        <translation>到期 %1</translation>
-    </message>
-    <message>
-        <source>%1 on hold</source>
-        <translation>冻结 %1</translation>
-    </message>
-    <message>
-        <source>claimed by you</source>
-        <translation>由您认领</translation>
-    </message>
-    <message>
-        <source>claimed by %1</source>
-        <translation>由 %1 认领</translation>
-    </message>
-    <message>
-        <source>Claim this payment</source>
-        <translation>认领这笔支付</translation>
-    </message>
-    <message>
         <source>Not recorded. %1</source>
         <translation>未记录。%1</translation>
     </message>
+</context>
+<context>
+    <name>indoubt::console::desk::CaseDialog</name>
     <message>
-        <source>Wait for %1</source>
-        <translation>等待 %1</translation>
-    </message>
-    <message>
-        <source>ROLLBACK at %1</source>
-        <translation>在 %1 回滚</translation>
-    </message>
-    <message>
-        <source>COMMIT at %1</source>
-        <translation>在 %1 提交</translation>
-    </message>
-    <message>
-        <source>then</source>
-        <translation>当时</translation>
-    </message>
-    <message>
-        <source>after COMMIT</source>
-        <translation>COMMIT 之后</translation>
-    </message>
-    <message>
-        <source>if %1 decided COMMIT</source>
-        <translation>如果 %1 决定 COMMIT</translation>
-    </message>
-    <message>
-        <source>after ROLLBACK</source>
-        <translation>ROLLBACK 之后</translation>
-    </message>
-    <message>
-        <source>If %1 decided COMMIT, %2.</source>
-        <translation>如果 %1 决定了 COMMIT，%2。</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>released by %1</source>
-        <translation>由 %1 取消认领</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>取消认领</translation>
-    </message>
-    <message>
-        <source>Take over</source>
-        <translation>接管</translation>
-    </message>
-    <message>
-        <source>Release this payment</source>
-        <translation>取消认领这笔支付</translation>
-    </message>
-    <message>
-        <source>Report</source>
-        <translation>报告</translation>
-    </message>
-    <message>
-        <source>no payment is selected</source>
-        <translation>未选择支付</translation>
-    </message>
-    <message>
-        <source>you have claimed it</source>
-        <translation>您已认领</translation>
-    </message>
-    <message>
-        <source>%1 has claimed it</source>
-        <translation>%1 已认领</translation>
-    </message>
-    <message>
-        <source>posted balance</source>
-        <translation>已入账余额</translation>
-    </message>
-    <message>
-        <source>XID %1</source>
-        <translation>XID %1</translation>
-    </message>
-    <message>
-        <source>posted balance, %1</source>
-        <translation>已入账余额（%1）</translation>
-    </message>
-    <message>
-        <source>posted</source>
-        <translation>已入账</translation>
-    </message>
-    <message>
-        <source>reminder when finished</source>
-        <translation>结束后提醒</translation>
-    </message>
-    <message>
-        <source>details</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>outside Indoubt: %1</source>
-        <translation>Indoubt 之外：%1</translation>
-    </message>
-    <message>
-        <source>Refreshed: the status is now %1.</source>
-        <translation>已刷新：当前状态为%1。</translation>
+        <source>Confirm amount (%1)</source>
+        <translation>确认金额（%1）</translation>
     </message>
 </context>
 <context>
-    <name>indoubt::console::desk::CausesBox</name>
+    <name>indoubt::console::desk::CauseRows</name>
     <message>
-        <source>other payments are waiting</source>
-        <translation>其他支付正在等待</translation>
-    </message>
-    <message>
-        <source>no payments waiting</source>
-        <translation>没有支付在等待</translation>
-    </message>
-    <message>
-        <source>See the cause below.</source>
-        <translation>原因见下方。</translation>
-    </message>
-    <message>
-        <source>No action is needed.</source>
-        <translation>无需操作。</translation>
-    </message>
-    <message>
-        <source>Resolved</source>
-        <translation>已消除</translation>
-    </message>
-    <message>
-        <source>As of %1 nothing was stuck.</source>
-        <translation>截至 %1 没有滞留的支付。</translation>
-    </message>
-    <message>
-        <source>Nothing was stuck.</source>
-        <translation>当时没有滞留的支付。</translation>
-    </message>
-    <message>
-        <source>Nothing is stuck.</source>
-        <translation>没有滞留的支付。</translation>
+        <source>%1 causes...</source>
+        <translation>%1 个原因…</translation>
     </message>
     <message>
         <source>%1 more causes...</source>
         <translation>另有 %1 个原因…</translation>
+    </message>
+    <message>
+        <source>Resolved</source>
+        <translation>已解决</translation>
     </message>
     <message>
         <source>Causes: choose one to select its payments</source>
@@ -4974,22 +4980,6 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1: %2</source>
         <comment>a cause, and how much waits for it</comment>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>No common cause.</source>
-        <translation>没有共同原因。</translation>
-    </message>
-    <message>
-        <source>Longest wait for a decision: %1.</source>
-        <translation>等待决定的最长时间：%1。</translation>
-    </message>
-    <message>
-        <source>No bank was waiting for a decision.</source>
-        <translation>当时没有银行在等待决定。</translation>
-    </message>
-    <message>
-        <source>No bank is waiting for a decision.</source>
-        <translation>没有银行在等待决定。</translation>
     </message>
 </context>
 <context>
@@ -5110,14 +5100,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>按到期时间排序</translation>
     </message>
     <message>
-        <source>History of this payment</source>
-        <translation>此支付的历史</translation>
-    </message>
-    <message>
-        <source>operator actions and notes</source>
-        <translation>操作和备注</translation>
-    </message>
-    <message>
         <source>Back to the %1 selected payments</source>
         <translation>返回已选的 %1 笔支付</translation>
     </message>
@@ -5128,10 +5110,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 has finished: %2.</source>
         <translation>%1 已结束：%2。</translation>
-    </message>
-    <message>
-        <source>no payment is selected</source>
-        <translation>未选择支付</translation>
     </message>
     <message>
         <source>%1 payments</source>
@@ -5539,6 +5517,45 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::desk::HistoryPane</name>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>what happened</source>
+        <translation>经过</translation>
+    </message>
+    <message>
+        <source>who</source>
+        <translation>操作方</translation>
+    </message>
+    <message>
+        <source>counterparty</source>
+        <translation>对方</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>History of this payment</source>
+        <translation>此支付的历史</translation>
+    </message>
+    <message>
+        <source>Debtor&apos;s recent payments</source>
+        <translation>付款方近期的支付</translation>
+    </message>
+    <message>
+        <source>Other attempts and related payments have not been read yet.</source>
+        <translation>尚未读取其他尝试和相关支付。</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::desk::InformedBox</name>
     <message>
         <source>Mark customer informed</source>
@@ -5633,10 +5650,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Results</source>
         <translation>结果</translation>
-    </message>
-    <message>
-        <source>Advice</source>
-        <translation>建议</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -5867,6 +5880,34 @@ All views will show that point in time. The history starts at %1.</source>
         <source>After this vote, the payments can only be aborted. It cannot be undone. Nothing is forced and no money moves.</source>
         <translation>投票后，这些支付只能中止。此操作无法撤销。不会强制任何结果，也不会转移资金。</translation>
     </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>The forced payments have finished. Close their cases as paid or unpaid.</source>
+        <translation>被强制的支付已结束。请按已支付或未支付结案。</translation>
+    </message>
+    <message>
+        <source>The forced payments can be closed once every bank has the decision. Until then, the customers must not pay again.</source>
+        <translation>所有银行收到决定后，才能对被强制的支付结案。在此之前，客户不得再次支付。</translation>
+    </message>
+    <message>
+        <source>A bulk action is in progress.</source>
+        <translation>批量操作正在进行。</translation>
+    </message>
+    <message>
+        <source>Nothing was done: a bulk action is in progress.</source>
+        <translation>未执行任何操作：批量操作正在进行。</translation>
+    </message>
+    <message>
+        <source>it applies to none of the selected payments</source>
+        <translation>不适用于任何所选支付</translation>
+    </message>
+    <message>
+        <source>the timeline is pinned to another payment</source>
+        <translation>时间线固定在另一笔支付上</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::NoteDialog</name>
@@ -6015,6 +6056,172 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::desk::PaymentPage</name>
+    <message>
+        <source>No payment is selected.</source>
+        <translation>未选择支付。</translation>
+    </message>
+    <message>
+        <source>Select one from the list, or press Ctrl+K and enter a reference, the last digits of an IBAN or an amount.</source>
+        <translation>请从列表中选择，或按 Ctrl+K 输入参考号、IBAN 末几位或金额。</translation>
+    </message>
+    <message>
+        <source>no payment is selected</source>
+        <translation>未选择支付</translation>
+    </message>
+    <message>
+        <source>History of this payment</source>
+        <translation>此支付的历史</translation>
+    </message>
+    <message>
+        <source>operator actions and notes</source>
+        <translation>操作和备注</translation>
+    </message>
+    <message>
+        <source>Copy the customer message</source>
+        <translation>复制客户答复</translation>
+    </message>
+    <message>
+        <source>Capture this payment</source>
+        <translation>对此支付请款</translation>
+    </message>
+    <message>
+        <source>Capture part of this payment</source>
+        <translation>对此支付部分请款</translation>
+    </message>
+    <message>
+        <source>Release this authorisation</source>
+        <translation>解除此预授权</translation>
+    </message>
+    <message>
+        <source>Refund this payment</source>
+        <translation>对此支付退款</translation>
+    </message>
+    <message>
+        <source>Return this payment</source>
+        <translation>对此支付退汇</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::PaymentTabs</name>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>证据</translation>
+    </message>
+    <message>
+        <source>Balances</source>
+        <translation>余额</translation>
+    </message>
+    <message>
+        <source>References</source>
+        <translation>参考信息</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>Payment details</source>
+        <translation>支付详情</translation>
+    </message>
+    <message>
+        <source>Evidence per node</source>
+        <translation>各节点的证据</translation>
+    </message>
+    <message>
+        <source>node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>record on disk</source>
+        <translation>落盘记录</translation>
+    </message>
+    <message>
+        <source>meaning</source>
+        <translation>含义</translation>
+    </message>
+    <message>
+        <source>as of</source>
+        <translation>截至</translation>
+    </message>
+    <message>
+        <source>References of this payment</source>
+        <translation>这笔支付的参考信息</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Legs of this payment</source>
+        <translation>这笔支付的分录</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>leg</source>
+        <translation>分录</translation>
+    </message>
+    <message>
+        <source>this payment</source>
+        <translation>本笔支付</translation>
+    </message>
+    <message>
+        <source>posted</source>
+        <translation>已入账</translation>
+    </message>
+    <message>
+        <source>on hold</source>
+        <translation>冻结</translation>
+    </message>
+    <message>
+        <source>%1 events</source>
+        <translation>%1 个事件</translation>
+    </message>
+    <message>
+        <source>Show all %1 protocol events</source>
+        <translation>显示全部 %1 个协议事件</translation>
+    </message>
+    <message>
+        <source>Read the current state of this payment again</source>
+        <translation>重新读取这笔支付的当前状态</translation>
+    </message>
+    <message>
+        <source>refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Refreshed: no change.</source>
+        <translation>已刷新：没有变化。</translation>
+    </message>
+    <message>
+        <source>Refreshed: the status is now %1.</source>
+        <translation>已刷新：当前状态为%1。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::desk::QueueModel</name>
     <message>
         <source>due</source>
@@ -6061,37 +6268,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>滞留</translation>
     </message>
     <message>
-        <source>by cause</source>
-        <translation>按原因</translation>
-    </message>
-    <message>
-        <source>decided, not delivered</source>
-        <translation>已决定，未送达</translation>
-    </message>
-    <message>
-        <source>watched by me</source>
-        <translation>我关注的</translation>
-    </message>
-    <message>
-        <source>reference, party, amount, is:stuck</source>
-        <translation>参考号、收付款方、金额、is:stuck</translation>
-    </message>
-    <message>
         <source>Every decision has been delivered.</source>
         <translation>所有决定均已送达。</translation>
     </message>
     <message>
         <source>No forced outcome contradicts a decision.</source>
         <translation>没有与决定相反的强制结果。</translation>
-    </message>
-    <message>
-        <source>in any state</source>
-        <translation>任意状态</translation>
-    </message>
-    <message>
-        <source>All</source>
-        <comment>payments of the queue, or that match</comment>
-        <translation>全部</translation>
     </message>
     <message>
         <source>All</source>
@@ -6111,20 +6293,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有滞留的支付</translation>
     </message>
     <message>
-        <source>as of %1</source>
-        <translation>截至 %1</translation>
-    </message>
-    <message>
-        <source>The other queues are empty...</source>
-        <translation>其他队列为空……</translation>
-    </message>
-    <message>
         <source>Other queues...</source>
         <translation>其他队列……</translation>
-    </message>
-    <message>
-        <source>1 other queue has payments...</source>
-        <translation>另有 1 个队列中有支付……</translation>
     </message>
     <message>
         <source>Search payments</source>
@@ -6137,30 +6307,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Select all payments in the list, including those not loaded yet. Shift-click or Ctrl-click to select some</source>
         <translation>选择列表中的全部支付，包括尚未加载的。按住 Shift 或 Ctrl 单击可选择部分支付</translation>
-    </message>
-    <message>
-        <source>awaiting approval</source>
-        <translation>待审批</translation>
-    </message>
-    <message>
-        <source>reminders due</source>
-        <translation>提醒到期</translation>
-    </message>
-    <message>
-        <source>waiting for a lock</source>
-        <translation>等待锁</translation>
-    </message>
-    <message>
-        <source>heuristic outcome</source>
-        <translation>启发式结果</translation>
-    </message>
-    <message>
-        <source>heuristic damage</source>
-        <translation>启发式不一致</translation>
-    </message>
-    <message>
-        <source>overdue</source>
-        <translation>已逾期</translation>
     </message>
     <message>
         <source>Payments in the queue</source>
@@ -6177,10 +6323,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Results</source>
         <translation>搜索结果</translation>
-    </message>
-    <message>
-        <source>Showing %1 of %2. &quot;All&quot; selects every match.</source>
-        <translation>显示 %1 笔，共 %2 笔。“全部”会选中所有匹配项。</translation>
     </message>
     <message>
         <source>No payments are waiting on this cause any more.</source>
@@ -6247,10 +6389,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 笔有待核对的强制结果。</translation>
     </message>
     <message>
-        <source>%1 other queues have payments...</source>
-        <translation>另有 %1 个队列中有支付……</translation>
-    </message>
-    <message>
         <source>Queues: choose one to list its payments</source>
         <translation>队列：选择一个以列出其中的支付</translation>
     </message>
@@ -6268,24 +6406,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>正在搜索…</translation>
     </message>
     <message>
-        <source>held for review</source>
-        <translation>待审核</translation>
-    </message>
-    <message>
         <source>No payments are held for review.</source>
         <translation>没有待审核的支付。</translation>
     </message>
     <message>
-        <source>stuck in all</source>
-        <translation>滞留总数</translation>
-    </message>
-    <message>
         <source>No payment is stuck.</source>
         <translation>没有滞留的支付。</translation>
-    </message>
-    <message>
-        <source>no exact result</source>
-        <translation>没有精确结果</translation>
     </message>
     <message>
         <source>Near matches</source>
@@ -6294,6 +6420,74 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Check the name and the amount with the customer.</source>
         <translation>请与客户核对姓名和金额。</translation>
+    </message>
+    <message>
+        <source>Name, amount or reference</source>
+        <translation>姓名、金额或参考号</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>全选</translation>
+    </message>
+    <message>
+        <source>1 payment</source>
+        <translation>1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments</source>
+        <translation>%1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 as of %2</source>
+        <translation>%1（截至 %2）</translation>
+    </message>
+    <message>
+        <source>near matches are not exported; correct the search first</source>
+        <translation>近似结果不会导出；请先修正搜索条件</translation>
+    </message>
+    <message>
+        <source>Export all matching payments as CSV</source>
+        <translation>将所有匹配的支付导出为 CSV</translation>
+    </message>
+    <message>
+        <source>Showing %1 of %2. &quot;Select all&quot; includes the others.</source>
+        <translation>显示 %1 笔，共 %2 笔。“全选”包含其余各笔。</translation>
+    </message>
+    <message>
+        <source>Decided, not delivered</source>
+        <translation>已决定，未送达</translation>
+    </message>
+    <message>
+        <source>Waiting for a lock</source>
+        <translation>等待锁</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>已逾期</translation>
+    </message>
+    <message>
+        <source>Awaiting approval</source>
+        <translation>待审批</translation>
+    </message>
+    <message>
+        <source>Held for review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>Forced, to review</source>
+        <translation>已强制处理，待核对</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>启发式不一致</translation>
+    </message>
+    <message>
+        <source>Reminders due</source>
+        <translation>提醒到期</translation>
+    </message>
+    <message>
+        <source>Watched by me</source>
+        <translation>我关注的</translation>
     </message>
 </context>
 <context>
@@ -6435,46 +6629,14 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::desk::StoryPane</name>
+    <name>indoubt::console::desk::SearchSummary</name>
     <message>
-        <source>time</source>
-        <translation>时间</translation>
+        <source>Open the account %1 at %2</source>
+        <translation>打开 %2 的账户 %1</translation>
     </message>
     <message>
-        <source>step</source>
-        <translation>步骤</translation>
-    </message>
-    <message>
-        <source>details</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>counterparty</source>
-        <translation>对方</translation>
-    </message>
-    <message>
-        <source>amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>Debtor&apos;s recent payments</source>
-        <translation>付款方近期的支付</translation>
-    </message>
-    <message>
-        <source>loading...</source>
-        <translation>正在加载...</translation>
-    </message>
-    <message>
-        <source>click a step to open it</source>
-        <translation>点击某一步可打开</translation>
-    </message>
-    <message>
-        <source>Steps of this payment</source>
-        <translation>这笔支付的各个步骤</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>经过</translation>
+        <source>Showing %1 of %2 accounts.</source>
+        <translation>显示 %1 个账户，共 %2 个。</translation>
     </message>
 </context>
 <context>
@@ -6502,6 +6664,118 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>amount</source>
         <translation>金额</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::WhatIfPane</name>
+    <message>
+        <source>posted balance</source>
+        <translation>已入账余额</translation>
+    </message>
+    <message>
+        <source>posted balance, %1</source>
+        <translation>已入账余额（%1）</translation>
+    </message>
+    <message>
+        <source>then</source>
+        <translation>当时</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <comment>a balance</comment>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>after COMMIT</source>
+        <translation>COMMIT 之后</translation>
+    </message>
+    <message>
+        <source>if %1 decided COMMIT</source>
+        <translation>如果 %1 决定 COMMIT</translation>
+    </message>
+    <message>
+        <source>after ROLLBACK</source>
+        <translation>ROLLBACK 之后</translation>
+    </message>
+    <message>
+        <source>if %1 decided ABORT</source>
+        <translation>如果 %1 决定 ABORT</translation>
+    </message>
+    <message>
+        <source>The preview is incomplete: some accounts of this payment are unknown.</source>
+        <translation>预览不完整：这笔支付的部分账户未知。</translation>
+    </message>
+    <message>
+        <source>The payment cannot commit: one of its accounts is in a different currency.</source>
+        <translation>支付无法提交：其中一个账户的币种不同。</translation>
+    </message>
+    <message>
+        <source>The outcome is known. These are the balances once every branch has applied it.</source>
+        <translation>结果已确定。以上是所有分支执行后的余额。</translation>
+    </message>
+    <message>
+        <source>The branches stay consistent in either case.</source>
+        <translation>无论哪种情况，各分支都保持一致。</translation>
+    </message>
+    <message>
+        <source>Waiting is safe: the branches stay consistent whatever %1 decided.</source>
+        <translation>等待是安全的：无论 %1 如何决定，各分支都保持一致。</translation>
+    </message>
+    <message>
+        <source>Waiting adds no risk. If %1 decided %2, the outcome already forced contradicts it.</source>
+        <translation>等待不会增加风险。如果 %1 决定了 %2，已强制的结果将与之相反。</translation>
+    </message>
+    <message>
+        <source>COMMIT</source>
+        <translation>COMMIT</translation>
+    </message>
+    <message>
+        <source>ABORT</source>
+        <translation>ABORT</translation>
+    </message>
+    <message>
+        <source>If %1 decided COMMIT, %2.</source>
+        <translation>如果 %1 决定了 COMMIT，%2。</translation>
+    </message>
+    <message>
+        <source>If %1 decided ABORT, %2.</source>
+        <translation>如果 %1 决定了 ABORT，%2。</translation>
+    </message>
+    <message>
+        <source>What if</source>
+        <translation>结果预览</translation>
+    </message>
+    <message>
+        <source>Wait</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>回滚</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Balances after each decision</source>
+        <translation>各种决定之后的余额</translation>
+    </message>
+    <message>
+        <source>Action to preview</source>
+        <translation>要预览的操作</translation>
+    </message>
+    <message>
+        <source>Bank at which the outcome would be forced</source>
+        <translation>要强制结果的银行</translation>
+    </message>
+    <message>
+        <source>preview only</source>
+        <translation>不执行任何操作</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>在 %1</translation>
     </message>
 </context>
 <context>
@@ -6948,6 +7222,30 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The cluster is slow to answer.</source>
         <translation>集群响应缓慢。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::feed::PaymentSearch</name>
+    <message>
+        <source>&quot;%1&quot;</source>
+        <comment>a typed word</comment>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>Ignored: %1.</source>
+        <translation>已忽略：%1。</translation>
+    </message>
+    <message>
+        <source>Approximate: %1.</source>
+        <translation>近似匹配：%1。</translation>
+    </message>
+    <message>
+        <source>No exact match.</source>
+        <translation>没有完全匹配的结果。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; means %2 to %3.</source>
+        <translation>“%1”指 %2 至 %3。</translation>
     </message>
 </context>
 <context>
@@ -8861,10 +9159,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>用作筛选：%1</translation>
     </message>
     <message>
-        <source>Show the payment&apos;s timeline</source>
-        <translation>显示该支付的时间线</translation>
-    </message>
-    <message>
         <source>Only this payment</source>
         <translation>仅此支付</translation>
     </message>
@@ -8955,6 +9249,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Only the listed events are included. To export all matches, restore the default order.</source>
         <translation>仅包含已列出的事件。要导出所有匹配项，请恢复默认排序。</translation>
+    </message>
+    <message>
+        <source>Open the payment</source>
+        <translation>打开支付</translation>
     </message>
 </context>
 <context>
@@ -9272,10 +9570,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>账户已销户</translation>
     </message>
     <message>
-        <source>Freeze the account or change its limits</source>
-        <translation>停用账户或更改其限额</translation>
-    </message>
-    <message>
         <source>An internal account cannot be closed</source>
         <translation>内部账户不能销户</translation>
     </message>
@@ -9290,6 +9584,61 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Close account...</source>
         <translation>销户...</translation>
+    </message>
+    <message>
+        <source>Freeze...</source>
+        <translation>停用...</translation>
+    </message>
+    <message>
+        <source>Unfreeze...</source>
+        <translation>恢复...</translation>
+    </message>
+    <message>
+        <source>An internal account cannot be frozen</source>
+        <translation>内部账户不能停用</translation>
+    </message>
+    <message>
+        <source>Allow payments from and to the account again</source>
+        <translation>重新允许该账户收付款</translation>
+    </message>
+    <message>
+        <source>Stop all payments from and to the account</source>
+        <translation>停止该账户的所有收付款</translation>
+    </message>
+    <message>
+        <source>Change the limits and aliases, or allow only credits</source>
+        <translation>更改限额和别名，或设为只收不付</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::AccountPage</name>
+    <message>
+        <source>No account is selected.</source>
+        <translation>未选择账户。</translation>
+    </message>
+    <message>
+        <source>Select an account in the list, or click a name above a payment.</source>
+        <translation>请在列表中选择账户，或点击支付上方的名称。</translation>
+    </message>
+    <message>
+        <source>%1 is reserved for card payments, and was already deducted from the balance.</source>
+        <translation>%1 已因银行卡预授权而冻结，并已从余额中扣除。</translation>
+    </message>
+    <message>
+        <source>The balance is kept outside Indoubt.</source>
+        <translation>余额保存在 Indoubt 之外。</translation>
+    </message>
+    <message>
+        <source>The balance is unknown.</source>
+        <translation>余额未知。</translation>
+    </message>
+    <message>
+        <source>Balance %1, on hold %2</source>
+        <translation>余额 %1，冻结 %2</translation>
+    </message>
+    <message>
+        <source>%1, available %2</source>
+        <translation>%1，可用 %2</translation>
     </message>
 </context>
 <context>
@@ -9337,6 +9686,73 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>changed</source>
         <translation>变动时间</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::ActivityPane</name>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>counterparty</source>
+        <translation>对方</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>balance</source>
+        <translation>余额</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>明细</translation>
+    </message>
+    <message>
+        <source>Account activity</source>
+        <translation>账户明细</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>opening</source>
+        <translation>期初</translation>
+    </message>
+    <message>
+        <source>at opening</source>
+        <translation>开户时</translation>
+    </message>
+    <message>
+        <source>1 posting</source>
+        <translation>1 笔入账</translation>
+    </message>
+    <message>
+        <source>%1 postings</source>
+        <translation>%1 笔入账</translation>
+    </message>
+    <message>
+        <source>latest %1 postings</source>
+        <translation>最近 %1 笔入账</translation>
+    </message>
+    <message>
+        <source>loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>statuses of the latest %1 payments</source>
+        <translation>仅显示最近 %1 笔支付的状态</translation>
     </message>
 </context>
 <context>
@@ -9537,14 +9953,14 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::money::CustomerPage</name>
+    <name>indoubt::console::money::CommitmentsPane</name>
     <message>
-        <source>No customer is selected.</source>
-        <translation>未选择客户。</translation>
+        <source>loading...</source>
+        <translation>正在加载...</translation>
     </message>
     <message>
-        <source>Click a name above a payment, right-click a payment in a list, or double-click an account.</source>
-        <translation>请点击支付上方的姓名、右键点击列表中的支付，或双击账户。</translation>
+        <source>search the Desk for more</source>
+        <translation>更多记录请在处置台搜索</translation>
     </message>
     <message>
         <source>reference</source>
@@ -9559,36 +9975,44 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>金额</translation>
     </message>
     <message>
-        <source>state</source>
+        <source>status</source>
         <translation>状态</translation>
-    </message>
-    <message>
-        <source>Recent payments</source>
-        <translation>最近的支付</translation>
-    </message>
-    <message>
-        <source>time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Waiting payments and standing orders</source>
-        <translation>等待中的支付和定期支付</translation>
-    </message>
-    <message>
-        <source>due</source>
-        <translation>到期</translation>
     </message>
     <message>
         <source>Holds</source>
         <translation>冻结</translation>
     </message>
     <message>
+        <source>No money is on hold or reserved.</source>
+        <translation>没有冻结或预授权的资金。</translation>
+    </message>
+    <message>
+        <source>until</source>
+        <translation>截至</translation>
+    </message>
+    <message>
         <source>duration</source>
         <translation>耗时</translation>
     </message>
     <message>
+        <source>Scheduled</source>
+        <translation>预约支付</translation>
+    </message>
+    <message>
+        <source>No payment is scheduled or held for review.</source>
+        <translation>没有预约或待审核的支付。</translation>
+    </message>
+    <message>
+        <source>due</source>
+        <translation>到期</translation>
+    </message>
+    <message>
         <source>Loans</source>
         <translation>贷款</translation>
+    </message>
+    <message>
+        <source>The account has no loans.</source>
+        <translation>该账户没有贷款。</translation>
     </message>
     <message>
         <source>loan</source>
@@ -9599,40 +10023,63 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未还本金</translation>
     </message>
     <message>
-        <source>none</source>
-        <translation>无</translation>
+        <source>Holds, scheduled payments or loans</source>
+        <translation>冻结、预约支付或贷款</translation>
     </message>
     <message>
-        <source>The balance is kept outside Indoubt.</source>
-        <translation>余额保存在 Indoubt 之外。</translation>
+        <source>the payment is decided</source>
+        <translation>支付作出决定时</translation>
     </message>
     <message>
-        <source>The balance is unknown.</source>
-        <translation>余额未知。</translation>
-    </message>
-    <message>
-        <source>Balance %1, on hold %2</source>
-        <translation>余额 %1，冻结 %2</translation>
-    </message>
-    <message>
-        <source>%1, available %2</source>
-        <translation>%1，可用 %2</translation>
+        <source>captured or released</source>
+        <translation>请款或撤销时</translation>
     </message>
     <message>
         <source>may be incomplete</source>
         <translation>可能不完整</translation>
     </message>
     <message>
-        <source>loading...</source>
-        <translation>正在加载...</translation>
-    </message>
-    <message>
-        <source>search the Desk for more</source>
-        <translation>更多记录请在处置台搜索</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::FreezeAccountDialog</name>
+    <message>
+        <source>Unfreeze the account of %1</source>
+        <translation>恢复 %1 的账户</translation>
+    </message>
+    <message>
+        <source>Freeze the account of %1</source>
+        <translation>停用 %1 的账户</translation>
+    </message>
+    <message>
+        <source>The account will be able to send and receive payments again.</source>
+        <translation>该账户将可以重新付款和收款。</translation>
+    </message>
+    <message>
+        <source>The account will neither send nor receive payments until it is unfrozen. Payments with money on hold will still finish.</source>
+        <translation>恢复之前，该账户既不能付款也不能收款。已冻结资金的支付仍会继续完成。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Unfreeze account</source>
+        <translation>恢复账户</translation>
+    </message>
+    <message>
+        <source>Freeze account</source>
+        <translation>停用账户</translation>
     </message>
 </context>
 <context>
@@ -9713,36 +10160,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>冻结与锁</translation>
     </message>
     <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>balance</source>
-        <translation>余额</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Account history</source>
-        <translation>账户历史</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>1 posting</source>
-        <translation>1 笔入账</translation>
-    </message>
-    <message>
-        <source>%1 postings</source>
-        <translation>%1 笔入账</translation>
-    </message>
-    <message>
-        <source>latest %1 postings</source>
-        <translation>最近 %1 笔入账</translation>
     </message>
     <message>
         <source>Names and accounts are shown in full for %1.</source>
@@ -9821,18 +10240,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>冻结或锁等待</translation>
     </message>
     <message>
-        <source>counterparty</source>
-        <translation>对方</translation>
-    </message>
-    <message>
-        <source>selected account</source>
-        <translation>所选账户</translation>
-    </message>
-    <message>
-        <source>time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>%1 more</source>
         <translation>另外 %1 笔</translation>
     </message>
@@ -9906,22 +10313,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1；已暂停重新排序</translation>
     </message>
     <message>
-        <source>No account is selected.</source>
-        <translation>未选择账户。</translation>
-    </message>
-    <message>
-        <source>Select an account to see its postings and running balance.</source>
-        <translation>选择账户以查看其入账记录和余额变化。</translation>
-    </message>
-    <message>
-        <source>opening</source>
-        <translation>期初</translation>
-    </message>
-    <message>
-        <source>at opening</source>
-        <translation>开户时</translation>
-    </message>
-    <message>
         <source>Positions</source>
         <translation>头寸</translation>
     </message>
@@ -9982,18 +10373,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>检查 %1 的存储...</translation>
     </message>
     <message>
-        <source>Customer</source>
-        <translation>客户</translation>
-    </message>
-    <message>
-        <source>Customer overview</source>
-        <translation>客户概览</translation>
-    </message>
-    <message>
-        <source>for the selected account</source>
-        <translation>针对所选账户</translation>
-    </message>
-    <message>
         <source>Show the payer</source>
         <translation>查看付款方</translation>
     </message>
@@ -10004,6 +10383,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>no payment with such an account is selected</source>
         <translation>未选择含该账户的支付</translation>
+    </message>
+    <message>
+        <source>Totals and locks</source>
+        <translation>合计与锁</translation>
+    </message>
+    <message>
+        <source>Money, Totals and locks</source>
+        <translation>资金，合计与锁</translation>
+    </message>
+    <message>
+        <source>Show the selected account</source>
+        <translation>查看所选账户</translation>
     </message>
 </context>
 <context>
@@ -10900,10 +11291,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>各银行都将收到款项。存在缺口的银行须向基金偿还。</translation>
     </message>
     <message>
-        <source>The payment of %1 is not decided yet. See the Timeline for its state.</source>
-        <translation>%1 的支付尚未决定，可在时间线中查看其状态。</translation>
-    </message>
-    <message>
         <source>No money was moved: %1</source>
         <translation>未划转资金：%1</translation>
     </message>
@@ -10962,6 +11349,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>With this shortfall, the settlement will fail and no money will move.</source>
         <translation>存在此缺口时，结算将失败，资金不会转移。</translation>
+    </message>
+    <message>
+        <source>The payment of %1 is not decided yet. Open it on the Desk to see its state.</source>
+        <translation>%1 的支付尚未决定。请在处置台打开它以查看状态。</translation>
     </message>
 </context>
 <context>
@@ -15492,14 +15883,6 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Not available: %1.</source>
         <translation>不可用：%1。</translation>
     </message>
-    <message>
-        <source>The tour is paused.</source>
-        <translation>导览已暂停。</translation>
-    </message>
-    <message>
-        <source>Resume the tour</source>
-        <translation>继续导览</translation>
-    </message>
 </context>
 <context>
     <name>indoubt::console::teaching::FigureView</name>
@@ -15973,10 +16356,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>实付 %1</translation>
     </message>
     <message>
-        <source>%1 on hold</source>
-        <translation>冻结 %1</translation>
-    </message>
-    <message>
         <source>net paid 0</source>
         <translation>实付 0</translation>
     </message>
@@ -16003,6 +16382,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1...</source>
         <translation>%1...</translation>
+    </message>
+    <message>
+        <source>%1 reserved</source>
+        <translation>已冻结 %1</translation>
     </message>
 </context>
 <context>
@@ -16053,16 +16436,28 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::timeline::PaymentHead</name>
     <message>
-        <source>No payment selected</source>
-        <translation>未选择支付</translation>
+        <source>Report</source>
+        <translation>报告</translation>
     </message>
     <message>
-        <source>triggered ×%1</source>
-        <translation>已触发 %1 次</translation>
+        <source>Report on this payment</source>
+        <translation>这笔支付的报告</translation>
     </message>
     <message>
-        <source>XID </source>
-        <translation>XID </translation>
+        <source>Open a report on this payment to read, print or save</source>
+        <translation>打开这笔支付的报告，可阅读、打印或保存</translation>
+    </message>
+    <message>
+        <source>Copy ticket text</source>
+        <translation>复制工单文本</translation>
+    </message>
+    <message>
+        <source>Ticket text copied.</source>
+        <translation>已复制工单文本。</translation>
+    </message>
+    <message>
+        <source>No account was found for this party.</source>
+        <translation>找不到该方的账户。</translation>
     </message>
 </context>
 <context>
@@ -16087,24 +16482,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>导出时间线</translation>
     </message>
     <message>
-        <source>Payment report</source>
-        <translation>支付报告</translation>
-    </message>
-    <message>
-        <source>Open a report on this payment to print, save or share</source>
-        <translation>打开该支付的报告，可打印、保存或分享</translation>
-    </message>
-    <message>
         <source>Pin this payment</source>
         <translation>固定此支付</translation>
     </message>
     <message>
         <source>Open in a new window</source>
         <translation>在新窗口中打开</translation>
-    </message>
-    <message>
-        <source>Customer message</source>
-        <translation>客户答复</translation>
     </message>
     <message>
         <source>No payment is selected.</source>
@@ -16135,30 +16518,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>查看该支付的不变量检查</translation>
     </message>
     <message>
-        <source>Copy the customer message</source>
-        <translation>复制客户答复</translation>
-    </message>
-    <message>
-        <source>Capture this payment</source>
-        <translation>对此支付请款</translation>
-    </message>
-    <message>
-        <source>Capture part of this payment</source>
-        <translation>对此支付部分请款</translation>
-    </message>
-    <message>
-        <source>Release this authorisation</source>
-        <translation>解除此预授权</translation>
-    </message>
-    <message>
-        <source>Refund this payment</source>
-        <translation>对此支付退款</translation>
-    </message>
-    <message>
-        <source>Return this payment</source>
-        <translation>对此支付退汇</translation>
-    </message>
-    <message>
         <source>Pin or unpin this payment in the timeline</source>
         <translation>在时间线中固定或取消固定此支付</translation>
     </message>
@@ -16177,14 +16536,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Unpin this payment</source>
         <translation>取消固定此支付</translation>
-    </message>
-    <message>
-        <source>History is read-only</source>
-        <translation>历史视图为只读</translation>
-    </message>
-    <message>
-        <source>Nothing copied: this payment has not been loaded yet.</source>
-        <translation>未复制：该支付尚未加载。</translation>
     </message>
     <message>
         <source>Not started at this point in time</source>
@@ -16207,14 +16558,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 字节</translation>
     </message>
     <message>
-        <source>Report</source>
-        <translation>报告</translation>
-    </message>
-    <message>
-        <source>Copied: &quot;%1&quot;</source>
-        <translation>已复制：“%1”</translation>
-    </message>
-    <message>
         <source>Filter this payment&apos;s events</source>
         <translation>筛选此支付的事件</translation>
     </message>
@@ -16230,17 +16573,17 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Follow</source>
         <translation>跟随</translation>
     </message>
+    <message>
+        <source>triggered ×%1</source>
+        <translation>已触发 %1 次</translation>
+    </message>
+    <message>
+        <source>No payment selected</source>
+        <translation>未选择支付</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::timeline::TimelinePanel</name>
-    <message>
-        <source>Resume</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Replay</source>
-        <translation>重放</translation>
-    </message>
     <message>
         <source>Timeline axis</source>
         <translation>时间线坐标轴</translation>
@@ -16256,10 +16599,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Replay this payment slowly</source>
         <translation>慢速重放此支付</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -16278,52 +16617,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>时钟</translation>
     </message>
     <message>
-        <source>zoom</source>
-        <translation>缩放</translation>
-    </message>
-    <message>
-        <source>pan</source>
-        <translation>平移</translation>
-    </message>
-    <message>
-        <source>fit</source>
-        <translation>全览</translation>
-    </message>
-    <message>
-        <source>event</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Replay the events one at a time. F8 pauses or resumes; End returns to live.</source>
-        <translation>逐个重放事件。按 F8 暂停或继续，按 End 返回实时。</translation>
-    </message>
-    <message>
-        <source>Zoom</source>
-        <translation>缩放</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>全览</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>导出</translation>
-    </message>
-    <message>
         <source>Export the timeline</source>
         <translation>导出时间线</translation>
     </message>
     <message>
         <source>Save as SVG, PNG, PDF or CSV...</source>
         <translation>另存为 SVG、PNG、PDF 或 CSV……</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
-        <source>Zoom in on the selected event</source>
-        <translation>以所选事件为中心放大</translation>
     </message>
     <message>
         <source>Zoom to fit</source>
@@ -16346,10 +16645,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>时间线图例</translation>
     </message>
     <message>
-        <source>Show as a table</source>
-        <translation>以表格显示</translation>
-    </message>
-    <message>
         <source>This payment had not started at this point in time. Step forward, or press End to return to live.</source>
         <translation>该支付在此时间点尚未开始。可前进一个事件，或按 End 返回实时。</translation>
     </message>
@@ -16364,10 +16659,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 events</source>
         <translation>%1 个事件</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
     </message>
     <message>
         <source>%1, from node logs (no messages, crashes or faults)</source>
@@ -16422,11 +16713,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已保存 %1</translation>
     </message>
     <message>
-        <source>axis</source>
-        <comment>what the key changes</comment>
-        <translation>坐标轴</translation>
-    </message>
-    <message>
         <source>   XID %1</source>
         <translation>   XID %1</translation>
     </message>
@@ -16445,6 +16731,42 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1, and earlier crashes and faults are not shown</source>
         <translation>%1，更早的崩溃和故障不显示</translation>
+    </message>
+    <message>
+        <source>Replay, zoom and export</source>
+        <translation>回放、缩放和导出</translation>
+    </message>
+    <message>
+        <source>Collapse</source>
+        <translation>收起</translation>
+    </message>
+    <message>
+        <source>Expand</source>
+        <translation>展开</translation>
+    </message>
+    <message>
+        <source>Show the history and the next step (Ctrl+2)</source>
+        <translation>显示历史和下一步（Ctrl+2）</translation>
+    </message>
+    <message>
+        <source>Show all events in the full window (Ctrl+3)</source>
+        <translation>在整个窗口中显示全部事件（Ctrl+3）</translation>
+    </message>
+    <message>
+        <source>Stop the replay</source>
+        <translation>停止回放</translation>
+    </message>
+    <message>
+        <source>Resume the replay</source>
+        <translation>继续回放</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大界面</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小界面</translation>
     </message>
 </context>
 <context>
@@ -17642,12 +17964,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>跟随最早的进行中支付，若没有则跟随最新的支付。选择某笔支付后停止跟随。</translation>
     </message>
     <message>
-        <source>Open %1 in the Timeline</source>
-        <translation>在时间线中打开 %1</translation>
-    </message>
-    <message>
         <source>Following</source>
         <translation>跟随中</translation>
+    </message>
+    <message>
+        <source>Open %1</source>
+        <translation>打开 %1</translation>
     </message>
 </context>
 <context>
@@ -17787,14 +18109,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Open in the Log</source>
         <translation>在日志中打开</translation>
-    </message>
-    <message>
-        <source>Open in the Timeline</source>
-        <translation>在时间线中打开</translation>
-    </message>
-    <message>
-        <source>Open on the Desk</source>
-        <translation>在处置台中打开</translation>
     </message>
     <message>
         <source>Apply as filter: %1</source>
@@ -17991,6 +18305,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Ctrl+N creates a payment and Ctrl+O imports a file. For test load, choose a rate of traffic above the map.</source>
         <translation>Ctrl+N 创建支付，Ctrl+O 导入文件。如需测试负载，请在集群图上方选择流量速率。</translation>
+    </message>
+    <message>
+        <source>Open the payment</source>
+        <translation>打开支付</translation>
     </message>
 </context>
 <context>
@@ -18831,8 +19149,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>无结果</translation>
     </message>
     <message>
-        <source>reference, IBAN tail, amount, XID, command</source>
-        <translation>参考号、IBAN 末几位、金额、XID、命令</translation>
+        <source>Name, amount, reference, account or command</source>
+        <translation>姓名、金额、参考号、账户或命令</translation>
     </message>
 </context>
 <context>
@@ -19053,8 +19371,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>Ctrl K</translation>
     </message>
     <message>
-        <source>reference, IBAN tail, amount, XID, command</source>
-        <translation>参考号、IBAN 末几位、金额、XID、命令</translation>
+        <source>Find a payment, account or command</source>
+        <translation>查找支付、账户或命令</translation>
     </message>
 </context>
 <context>

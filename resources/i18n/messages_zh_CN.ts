@@ -1804,16 +1804,24 @@
         <translation>重试送达</translation>
     </message>
     <message>
-        <source>compare with the coordinator's decision, then close the case</source>
-        <translation>与协调者的决定核对，然后结案</translation>
+        <source>close each case once its decision is known</source>
+        <translation>决定已知后逐笔结案</translation>
     </message>
     <message>
-        <source>compensate once the branch has received the decision</source>
-        <translation>待分支收到决定后补偿</translation>
+        <source>close each case</source>
+        <translation>逐笔结案</translation>
     </message>
     <message>
-        <source>compensate</source>
-        <translation>补偿</translation>
+        <source>correct the data, then forget the branch</source>
+        <translation>更正数据，然后清除该分支</translation>
+    </message>
+    <message>
+        <source>close each case once the branch has received the decision</source>
+        <translation>分支收到决定后逐笔结案</translation>
+    </message>
+    <message>
+        <source>close each case as paid or unpaid</source>
+        <translation>逐笔按已支付或未支付结案</translation>
     </message>
     <message>
         <source>resolve each payment on the Desk</source>
@@ -1864,6 +1872,110 @@
         <translation>%1 投票超时后，这些支付将自动结束。</translation>
     </message>
     <message>
+        <source>claimed by %1</source>
+        <translation>已由 %1 认领</translation>
+    </message>
+    <message>
+        <source>a request from %1 is awaiting approval</source>
+        <translation>%1 的申请正在等待审批</translation>
+    </message>
+    <message>
+        <source>no response from %1</source>
+        <translation>%1 无响应</translation>
+    </message>
+    <message>
+        <source>its amount is unknown, so the worst case cannot be shown</source>
+        <translation>其金额未知，因此无法显示最坏情况</translation>
+    </message>
+    <message>
+        <source>safe</source>
+        <translation>安全</translation>
+    </message>
+    <message>
+        <source>corrected</source>
+        <translation>已更正</translation>
+    </message>
+    <message>
+        <source>kept as forced</source>
+        <translation>保留强制结果</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>already done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Worst case, if every unknown decision is %1: heuristic damage of %2.</source>
+        <translation>最坏情况（所有未知的决定均为 %1）：启发式不一致 %2。</translation>
+    </message>
+    <message>
+        <source>Correcting entries of %1 will be booked.</source>
+        <translation>将记入 %1 的更正分录。</translation>
+    </message>
+    <message>
+        <source>%1 will stay paid without a decision to commit.</source>
+        <translation>%1 将在没有提交决定的情况下保持已支付。</translation>
+    </message>
+    <message>
+        <source>%1 will stay unpaid without a decision to abort.</source>
+        <translation>%1 将在没有中止决定的情况下保持未支付。</translation>
+    </message>
+    <message>
+        <source>already finished with the result %1</source>
+        <translation>已结束，结果为%1</translation>
+    </message>
+    <message>
+        <source>the preview was cancelled</source>
+        <translation>预览已取消</translation>
+    </message>
+    <message>
+        <source>the evidence has changed since the preview; review this payment again</source>
+        <translation>预览之后证据已变化；请重新复核这笔支付</translation>
+    </message>
+    <message>
+        <source>approval is no longer required; review this payment again</source>
+        <translation>已不再需要审批；请重新复核这笔支付</translation>
+    </message>
+    <message>
+        <source>stopped because %1</source>
+        <translation>已停止，因为%1</translation>
+    </message>
+    <message>
+        <source>the intent is logged, and the cluster completes it unless the evidence changes. %1</source>
+        <translation>意图已记入日志，只要证据不变，集群就会完成它。%1</translation>
+    </message>
+    <message>
+        <source>closed as paid</source>
+        <translation>已按已支付结案</translation>
+    </message>
+    <message>
+        <source>closed as unpaid</source>
+        <translation>已按未支付结案</translation>
+    </message>
+    <message>
+        <source>forced to %1</source>
+        <translation>已强制 %1</translation>
+    </message>
+    <message>
+        <source>committed without forcing</source>
+        <translation>已提交，未强制</translation>
+    </message>
+    <message>
+        <source>rolled back without forcing</source>
+        <translation>已回滚，未强制</translation>
+    </message>
+    <message>
+        <source>nothing changes until another user approves it</source>
+        <translation>在另一位用户批准之前不会有任何更改</translation>
+    </message>
+    <message>
+        <source>the cluster is not responding</source>
+        <translation>集群无响应</translation>
+    </message>
+    <message>
         <source>%1; %2 acted first: %3</source>
         <translation>%1；%2 已先行操作：%3</translation>
     </message>
@@ -1900,6 +2012,10 @@
         <translation>状态已变化</translation>
     </message>
     <message>
+        <source>awaiting approval</source>
+        <translation>等待审批</translation>
+    </message>
+    <message>
         <source>already committed</source>
         <translation>已提交，无需操作</translation>
     </message>
@@ -1924,16 +2040,16 @@
         <translation>已由您认领</translation>
     </message>
     <message>
-        <source>claimed by %1</source>
-        <translation>已由 %1 认领</translation>
-    </message>
-    <message>
         <source>a branch was ended outside Indoubt: review this payment individually</source>
         <translation>有分支在 Indoubt 之外被结束：请单独核查这笔支付</translation>
     </message>
     <message>
-        <source>a branch was forced: review this payment individually</source>
-        <translation>有分支被强制了结果：请单独处理这笔支付</translation>
+        <source>a branch was forced, and the payment has not finished</source>
+        <translation>有分支被强制，且支付尚未结束</translation>
+    </message>
+    <message>
+        <source>a branch was forced, and the case has yet to be closed</source>
+        <translation>有分支被强制，尚待结案</translation>
     </message>
     <message>
         <source>external accounts have not confirmed the outcome; the branch retries automatically</source>
@@ -3460,14 +3576,6 @@
         <translation>发起支付</translation>
     </message>
     <message>
-        <source>voted YES</source>
-        <translation>投 YES</translation>
-    </message>
-    <message>
-        <source>decided %1</source>
-        <translation>决定 %1</translation>
-    </message>
-    <message>
         <source>Evidence</source>
         <translation>证据</translation>
     </message>
@@ -3538,6 +3646,14 @@
     <message>
         <source>no posting</source>
         <translation>无需入账</translation>
+    </message>
+    <message>
+        <source>voted YES</source>
+        <translation>投 YES</translation>
+    </message>
+    <message>
+        <source>decided %1</source>
+        <translation>决定 %1</translation>
     </message>
     <message>
         <source>submitted</source>
@@ -5078,10 +5194,6 @@
     <message>
         <source>the coordinator has sent PRE-COMMIT and can no longer abort unilaterally: the termination protocol may already be committing</source>
         <translation>协调者已发送 PRE-COMMIT，不能再单方面中止：终止协议可能已在提交</translation>
-    </message>
-    <message>
-        <source>no response from %1</source>
-        <translation>%1 无响应</translation>
     </message>
     <message>
         <source>%1 leads the termination protocol: %2 is reported down</source>
@@ -7822,6 +7934,10 @@
     <message>
         <source>deliver ABORT</source>
         <translation>送达 ABORT</translation>
+    </message>
+    <message>
+        <source>compensate</source>
+        <translation>补偿</translation>
     </message>
     <message>
         <source>Solved</source>
@@ -10856,10 +10972,6 @@
         <translation>更正</translation>
     </message>
     <message>
-        <source>corrected</source>
-        <translation>已更正</translation>
-    </message>
-    <message>
         <source>Clearing window</source>
         <translation>清算场次</translation>
     </message>
@@ -11890,10 +12002,6 @@
     <message>
         <source>%1; %2 delivered the decision %3 before you</source>
         <translation>%1；%2 已比您早 %3送达决定</translation>
-    </message>
-    <message>
-        <source>already done</source>
-        <translation>已完成</translation>
     </message>
     <message>
         <source>%1; the last action on it was "%2" by %3</source>
@@ -15740,8 +15848,8 @@
         <translation>余额不变。保留强制回滚，该支付计为未支付。</translation>
     </message>
     <message>
-        <source>Nothing is compensated, because the forced outcome agrees with the decision.</source>
-        <translation>强制结果与决定一致，因此无需补偿。</translation>
+        <source>No balance changes, because the forced outcome agrees with the decision.</source>
+        <translation>余额不变，因为强制结果与决定一致。</translation>
     </message>
     <message>
         <source>The missing legs are booked, and the payment counts as paid.</source>
@@ -15882,6 +15990,14 @@
     <message>
         <source>We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.</source>
         <translation>目前尚无法确定另一次支付是否成功：在我们确认之前，请勿重复支付。</translation>
+    </message>
+    <message>
+        <source>The reservation lasts until the merchant charges or releases it.</source>
+        <translation>款项将冻结至商户扣款或撤销预授权为止。</translation>
+    </message>
+    <message>
+        <source>The reservation lasts until %1 at %2 UTC at the latest.</source>
+        <translation>款项最迟冻结至 %1 %2（UTC）。</translation>
     </message>
     <message>
         <source>Your payment was successful.</source>
@@ -16364,10 +16480,6 @@
         <translation>未发生资金变动，也不会再尝试。</translation>
     </message>
     <message>
-        <source>forced to %1</source>
-        <translation>已强制 %1</translation>
-    </message>
-    <message>
         <source>waiting for its external accounts</source>
         <translation>正在等待其外部账户</translation>
     </message>
@@ -16426,10 +16538,6 @@
     <message>
         <source>approved</source>
         <translation>已批准</translation>
-    </message>
-    <message>
-        <source>awaiting approval</source>
-        <translation>等待审批</translation>
     </message>
     <message>
         <source>no effect</source>
@@ -17520,14 +17628,6 @@
         <translation>强制结果曾与决定不一致，现已补偿</translation>
     </message>
     <message>
-        <source>closed as paid</source>
-        <translation>已按已支付结案</translation>
-    </message>
-    <message>
-        <source>closed as unpaid</source>
-        <translation>已按未支付结案</translation>
-    </message>
-    <message>
         <source>a branch was ended outside Indoubt, against the decision</source>
         <translation>有分支在 Indoubt 之外被结束，且与决定不一致</translation>
     </message>
@@ -18054,6 +18154,14 @@
     <message>
         <source>lost</source>
         <translation>已丢失</translation>
+    </message>
+    <message>
+        <source>closed as paid by %1</source>
+        <translation>由 %1 按已支付结案</translation>
+    </message>
+    <message>
+        <source>closed as unpaid by %1</source>
+        <translation>由 %1 按未支付结案</translation>
     </message>
     <message>
         <source>%1 crashes</source>

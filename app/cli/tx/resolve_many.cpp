@@ -31,7 +31,7 @@ base::Result<batch::ResolutionPlan> plan_for_filter(Context& context, client::Op
     };
     const auto selection = batch::summarize(client, *nodes, filter, {std::nullopt, context.actor}, progress("searching for payments: "));
     if (!selection) return selection.error();
-    return batch::plan_resolution(client, resolution, *selection, progress("checking payments: "));
+    return batch::plan_resolution(client, resolution, *selection, filter, progress("checking payments: "));
 }
 
 // "Roll back 12 payments, 1,440.00 EUR"
@@ -64,7 +64,9 @@ void print_plan(const batch::ResolutionPlan& plan, bool lists_payments) {
     for (const batch::PlanGroup& group : plan.groups())
         groups.row({count_text(group.total.payments), group.total.money.empty() ? "-" : amounts(group.total.money),
                     course_text(group.course, group.needs_approval), group.reason});
-    if (plan.finished_before > 0) groups.row({count_text(plan.finished_before), "-", "skipped", "already finished"});
+    if (plan.finished_otherwise > 0) groups.row({count_text(plan.finished_otherwise), "-", "skipped", "finished with another result"});
+    if (const std::size_t done = plan.finished_before - plan.finished_otherwise; done > 0)
+        groups.row({count_text(done), "-", "already done", "finished with this result"});
     groups.print();
     if (const Text stake = plan.stake_text(); !stake.empty()) say("{}\n", stake);
     if (const std::size_t count = plan.needing_approval(); count > 0)
@@ -84,6 +86,7 @@ Json plan_json(const batch::ResolutionPlan& plan) {
     };
     return {{"payments", list_of(plan.payments, payment_json)},
             {"over_before", plan.finished_before},
+            {"over_with_another_result", plan.finished_otherwise},
             {"complete", plan.complete_until.exact()},
             {"complete_until", to_json(plan.complete_until)},
             {"worst_case", money_json(plan.total(batch::Course::forced).at_stake)},
@@ -99,11 +102,12 @@ void print_outcome(const batch::Member& payment, const batch::Outcome& outcome) 
 
 void print_outcome_counts(const Context& context, const batch::ResolutionPlan& plan, const std::vector<batch::Outcome>& outcomes) {
     std::map<batch::End, std::size_t> counts{{batch::End::done, 0}};
-    std::size_t finished = plan.finished_before;
+    std::size_t finished = plan.finished_before - plan.finished_otherwise;
     for (const batch::Outcome& outcome : outcomes) ++(outcome.ended ? finished : counts[outcome.end]);
     std::vector<std::string> parts;
     for (const auto& [end, count] : counts) parts.push_back(count_text(count) + " " + batch::label(end).english());
-    if (finished > 0) parts.push_back(count_text(finished) + " already finished");
+    if (finished > 0) parts.push_back(count_text(finished) + " already done");
+    if (plan.finished_otherwise > 0) parts.push_back(count_text(plan.finished_otherwise) + " finished with another result");
     say("{} selected: {}\n", counted(outcomes.size() + plan.finished_before, "payment"), join(parts, ", "));
     if (counts.contains(batch::End::requested)) say("To list the requests: indoubtctl tx list --filter is:to-approve\n");
     if (counts.contains(batch::End::not_tried) || counts.contains(batch::End::not_known))
@@ -127,7 +131,7 @@ void resolve_many(Context& context, client::OperatorClient& client, batch::Resol
         document["outcome"] = resolution.commit ? "commit" : "rollback";
     document["preview"] = plan_json(*plan);
     document["ordered"] = false;
-    if (plan->total(batch::Course::skipped).payments > 0) context.fail_expectation();
+    if (plan->total(batch::Course::skipped).payments > 0 || plan->finished_otherwise > 0) context.fail_expectation();
     const std::size_t count = plan->to_send().payments;
     if (dry_run || count == 0 || !confirmed(context, options.yes, plan_intention(*plan), std::to_string(count))) {
         if (context.json) context.print(document);

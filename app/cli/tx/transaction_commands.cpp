@@ -325,6 +325,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     if (action == client::Action::forget && request.branch) {
         const auto before = client->show(*xid);
         if (options.dry_run && !context.take(before)) return;
+        if (options.dry_run && (view::is_xa(*xid) || !(*before)->branch(*request.branch))) return context.fail(base::failed_precondition("there is no preview, because this is an XA transaction or has no such branch"));
         if (before) warning = forget_warning(**before, *request.branch);
         if (options.dry_run && context.json) return context.print({{"xid", xid->text()}, {"warning", nullable(warning)}});
         if (options.dry_run) return say("{}\nNothing was forgotten.\n", warning.empty() ? "This branch has no known heuristic damage to compensate." : warning);

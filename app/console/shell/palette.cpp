@@ -66,6 +66,8 @@ QList<widgets::PaletteItem> PaymentProvider::results() const {
     if (!m_found.notice().isEmpty()) items << paletteRemark(m_found.notice());
     else if (m_found.searching()) items << paletteRemark(Palette::tr("Searching..."));
     else if (std::ssize(results) > shown_most) items << paletteRemark(Palette::tr("More than %1 results. Keep typing to narrow the search").arg(shown_most));
+    if (!items.isEmpty() && items.front().uncertain && !m_found.searching() && !m_found.near())
+        items << paletteRemark(Palette::tr("This may be another customer's payment. Press Enter twice to open it"));
     if (const QString words = m_found.explanation(); !words.isEmpty()) items.prepend(paletteRemark(words));
     return items;
 }

@@ -13,6 +13,7 @@
 #include "client/batch/side_by_side.h"
 #include "view/fold/node_names.h"
 #include "view/fold/outcomes/booked_result.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::batch {
 
@@ -23,8 +24,7 @@ using BankState = view::BranchResult::Kind;
 bool already_has_result(const view::Transaction& payment, const view::WholeOutcome& preview, Resolution resolution) {
     const bool everywhere = std::ranges::all_of(
         preview.branches, [](const view::BranchResult& bank) { return bank.kind == BankState::done || bank.kind == BankState::forced; });
-    if (resolution.closes) return everywhere && !payment.open() && !payment.forced_open();
-    return everywhere && (!payment.open() || payment.forced_open());
+    return everywhere && !resolution.closes && payment.forced_open();
 }
 
 // Why a bulk action leaves a payment to be handled individually, although the service might accept the action. Empty if it does not.
@@ -130,6 +130,11 @@ base::Result<PlannedPayment> plan_payment(client::OperatorClient& client, Resolu
     const auto shown = client.show(payment.xid);
     if (!shown) return failed(shown.error());
     const view::Transaction& now = **shown;
+    if (!now.open() && !now.forced_open()) {
+        const bool as_requested = resolution.commit ? view::ended_paid(now) : view::ended_unpaid(now);
+        return PlannedPayment{payment, as_requested ? Course::finished : Course::skipped,
+                              msg("already finished with the result %1", base::term(view::word(view::result_of(now))))};
+    }
     if (!preview->refusal.empty())
         return PlannedPayment{payment, already_has_result(now, *preview, resolution) ? Course::finished : Course::skipped,
                               preview->refusal};
@@ -151,12 +156,8 @@ base::Result<PlannedPayment> plan_payment(client::OperatorClient& client, Resolu
 base::Result<ResolutionPlan> plan_resolution(client::OperatorClient& client, Resolution resolution, const Summary& selection,
                                              const PlanProgress& go_on) {
     ResolutionPlan plan{resolution, {}, selection.over_before, selection.complete_until};
-    for (const Group& group : selection.groups()) {
-        if (group.left == Left::over)
-            plan.finished_before += group.payments.size();
-        else
-            for (const Member& member : group.payments) plan.payments.push_back({member});
-    }
+    for (const Group& group : selection.groups())
+        for (const Member& member : group.payments) plan.payments.push_back({member});
     std::atomic<std::size_t> next{0};
     std::mutex mutex;
     std::optional<base::Error> failure;  // guarded by `mutex`, like `checked`
@@ -176,6 +177,17 @@ base::Result<ResolutionPlan> plan_resolution(client::OperatorClient& client, Res
         return std::tie(one.course, one.needs_approval, one.payment.xid) < std::tie(other.course, other.needs_approval, other.payment.xid);
     });
     return plan;
+}
+
+base::Result<ResolutionPlan> plan_resolution(client::OperatorClient& client, Resolution resolution, const Summary& selection,
+                                             const std::string& filter, const PlanProgress& go_on) {
+    auto plan = plan_resolution(client, resolution, selection, go_on);
+    if (!plan || plan->finished_before == 0) return plan;
+    const auto otherwise = count_finished(client, filter, selection.wanted().actor, resolution.commit ? "-result:paid" : "-result:unpaid");
+    if (!otherwise) return otherwise.error();
+    ResolutionPlan counted = std::move(plan).value();
+    counted.finished_otherwise = std::min(*otherwise, counted.finished_before);
+    return counted;
 }
 
 }  // namespace indoubt::batch

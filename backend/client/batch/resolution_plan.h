@@ -56,6 +56,7 @@ struct ResolutionPlan {
     std::vector<PlannedPayment> payments = {};  // ordered by course
     std::size_t finished_before = 0;            // Further selected payments had finished, and are not listed.
     view::CompleteUntil complete_until = {};    // of the search, if a filter selected the payments
+    std::size_t finished_otherwise = 0;         // Of `finished_before`, these have another result than the requested one.
 
     std::vector<PlanGroup> groups() const;
     PlanTotal total(Course course) const;
@@ -73,5 +74,9 @@ base::Result<PlannedPayment> plan_payment(client::OperatorClient& client, Resolu
 using PlanProgress = std::function<bool(std::size_t checked)>;
 base::Result<ResolutionPlan> plan_resolution(client::OperatorClient& client, Resolution resolution, const Summary& selection,
                                              const PlanProgress& go_on);
+
+// The same for all payments that match a filter. Those that have finished are counted, and not listed.
+base::Result<ResolutionPlan> plan_resolution(client::OperatorClient& client, Resolution resolution, const Summary& selection,
+                                             const std::string& filter, const PlanProgress& go_on);
 
 }  // namespace indoubt::batch

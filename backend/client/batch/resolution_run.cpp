@@ -33,7 +33,9 @@ std::optional<Outcome> change_since_preview(const PlannedPayment& shown, const P
 }
 
 Outcome outcome_of_reply(const view::WholeOutcome& reply, Resolution resolution) {
-    if (!reply.refusal.empty()) return {End::in_part, msg("stopped because %1", reply.refusal)};
+    const auto reached = [](const view::BranchResult& bank) { return bank.kind != view::BranchResult::Kind::pending; };
+    if (!reply.refusal.empty())
+        return {std::ranges::any_of(reply.branches, reached) ? End::in_part : End::changed, msg("stopped because %1", reply.refusal)};
     if (!reply.way.empty())
         return {End::in_part, msg("the intent is logged, and the cluster completes it unless the evidence changes. %1", reply.way)};
     Outcome done{.end = End::done, .text = {}, .names_result = true};

@@ -192,4 +192,17 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
     return summary;
 }
 
+base::Result<std::size_t> count_finished(client::OperatorClient& client, const std::string& filter, const std::string& actor,
+                                         const std::string& condition) {
+    client::PageRequest request;
+    request.actor = actor;
+    request.filter = "(" + view::filter_naming(filter, actor) + ") and not (" + still_open + " or " + forced + ") and " + condition;
+    request.limit = 1;
+    request.wanted = client::PageRequest::Wanted::total;
+    const auto total = client.page(request);
+    if (!total) return total.error();
+    if (!total->matched) return base::unavailable(msg("the finished payments could not be counted"));
+    return static_cast<std::size_t>(*total->matched);
+}
+
 }  // namespace indoubt::batch

@@ -91,4 +91,8 @@ class Summary {
 base::Result<Summary> summarize(client::OperatorClient& client, const view::View& nodes, const std::string& filter, Wanted wanted,
                                 const std::function<bool(std::size_t found)>& found);
 
+// Counts the payments that match the filter and `condition`, and that are neither open nor await the closing of their case.
+base::Result<std::size_t> count_finished(client::OperatorClient& client, const std::string& filter, const std::string& actor,
+                                         const std::string& condition);
+
 }  // namespace indoubt::batch

@@ -173,7 +173,9 @@ std::string TypedSearch::filter(const std::vector<std::string>& accounts) const 
         for (const TypedWord& word : words) all += word.term + ' ';
         if (Filter::parse(all, Scope::payments)) others += " or (" + all + ')';
     }
-    for (const std::string& account : accounts) others += " or " + quoted_text(account);
+    // As free text, an account number would also match references, amounts and the ends of other accounts.
+    for (const std::string& account : accounts)
+        others += " or (account:" + quoted_text(account + '*') + " account:" + quoted_text('*' + account) + ')';
     const std::string any = '(' + text + ')' + others;
     return !others.empty() && Filter::parse(any, Scope::payments) ? any : text;
 }

@@ -113,12 +113,12 @@ class FeedInvariantsTest : public QObject {
         const feed::Context context = around.context();
         feed::ClusterInvariants all(context);
         timeline::PaymentHead head(context, nullptr);
-        auto* badge = new feed::InvariantsBadge(context, &all, &head);
-        head.addChip(badge);
+        const auto* badge = head.findChild<feed::InvariantsBadge*>();
         head.show();
         around.feed->inject(life.trace);
         QTRY_VERIFY_WITH_TIMEOUT(all.verdict().broken(), 10000);
         head.setPayment(around.feed->view().find(all.verdict().brokenAt));
+        QTRY_VERIFY(badge->isVisible());
         const auto* state = head.findChild<widgets::StateChip*>();
         bool seen = false;
         for (int width = 480; width <= 1400; width += 20) {

@@ -104,7 +104,7 @@ class FeedReadingTest : public QObject {
         QCOMPARE(watch.findChild<console::widgets::AlertBar*>()->glyph(), console::theme::Glyph::Undetermined);
         QCOMPARE(watch.findChild<console::watch::CausesPane*>()->causes(), 0);  // a partial history would look like an incident
         const auto advises = [&] {
-            const auto labels = desk.findChild<console::desk::AdvicePane*>()->findChildren<QLabel*>();
+            const auto labels = desk.findChild<QWidget*>(QStringLiteral("paymentPage"))->findChildren<QLabel*>();
             return std::none_of(labels.begin(), labels.end(), [&](const QLabel* label) {
                 return label->isVisible() && label->text() == QStringLiteral("Loading events...");
             });

@@ -81,7 +81,7 @@ class BusinessPicturesTest : public QObject {
         const auto authorised = console.client().submit(payment, std::nullopt, client::Wait::applied);
         QVERIFY(paid(authorised));
         QTRY_VERIFY(console.feed().newest().find(authorised->xid));
-        console.context().navigator->openPayment(QStringLiteral("timeline"), authorised->xid);
+        console.context().navigator->openPayment(QStringLiteral("desk"), authorised->xid);
 
         const auto go_on = [&](const char* type, const char* amount) {
             if (!console.press(QStringLiteral("follow.") + QLatin1String(type))) return false;

@@ -135,6 +135,18 @@ class OneSearchTest : public QObject {
         QCOMPARE(s.opened.size(), onDesk ? 0 : 1);
     }
 
+    void enter_after_the_answer_opens_no_longer_reference() {
+        pay("INV-2041-1A9", "Hugo Schmit");
+        Searches s(m_script, true);
+        QCOMPARE(s.find("INV-2041"), QStringList{"INV-2041-1A9"});
+        s.palette.open("INV-2041");
+        QTRY_VERIFY(!s.payments.searching() && s.palette.rows() > 0);
+        QTest::keyClick(s.palette.findChild<QLineEdit*>(), Qt::Key_Return);
+        QVERIFY(s.opened.isEmpty());
+        QTest::keyClick(s.palette.findChild<QLineEdit*>(), Qt::Key_Return);
+        QCOMPARE(s.opened.size(), 1);
+    }
+
     // The model: the whole reference at any age; then, of the 100 newest matches, a whole last part or word; then the rest, newest first.
     void random_histories_are_ranked_as_the_model_says_data() {
         QTest::addColumn<unsigned>("seed");
@@ -216,6 +228,12 @@ class OneSearchTest : public QObject {
         const view::AccountRow account = s.parts.feed.view().accounts().front();
         const QString holder = QString::fromStdString(account.holder);
         const QSignalSpy commands(&s.parts.navigator, &console::feed::Navigator::commandRequested);
+        const auto filter = view::Filter::parse(view::TypedSearch("Nobody", 0, nullptr).filter({"1001"}));
+        for (const auto& [reference, payer, found] : {std::tuple{"A", "1001", true}, {"INV-1001", "7", false}, {"B", "21001", false}}) {
+            view::Transaction row;
+            row.payment = m_script.payment(reference, 100'100, 60, payer);
+            QVERIFY2(filter && filter->matches(row, {}) == found, reference);  // A holder's account number selects only that account.
+        }
         QCOMPARE(s.find(holder), QStringList{"INV-1"});
         QCOMPARE(s.accounts.search(holder).value(0).text, holder);
         auto* row = s.desk.findChild<QAbstractButton*>("deskAccount.0");
@@ -227,6 +245,8 @@ class OneSearchTest : public QObject {
         s.enter(false, QString::fromStdString(account.account));
         QTRY_COMPARE(commands.size(), 2);
         QCOMPARE(commands.back().front().toString(), QString("money.customer"));
+        s.enter(true, QString::fromStdString(account.account));
+        QTRY_COMPARE(commands.size(), 3);
         QCOMPARE(s.opened.size(), 1);
     }
 };

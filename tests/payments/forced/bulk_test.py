@@ -69,7 +69,7 @@ class Cluster(Bank):
         """Kills indoubtctl after its first completed payment. A slow disk keeps the others from finishing first."""
         self("fault", "add", "slow disk 150ms at B")
         with self.begin([self.ctl_program, *arguments]) as command:
-            assert any(b"  done: " in line for line in command.stdout)
+            assert any(b"done: forced" in line or b"done: closed" in line for line in command.stdout)
             other = self.begin([self.ctl_program, *meanwhile]) if meanwhile else None
             command.kill()
         if other:
@@ -116,6 +116,18 @@ def a_killed_run_ends_with_the_books_of_single_actions(bank):
         equal(*({key: (row["result"], row["state"]) for key, row in cluster.rows().items()} for cluster in (twin, bank)))
 
 
+def a_payment_that_finished_otherwise_fails_the_run(bank):
+    bank.crash_coordinator({"ORDER-1": (10, "EUR")}, {"ORDER-2": (20, "EUR")})
+    bank("node", "restart", "T")
+    bank.await_decisions()
+    rollback = "--rollback", *REASON, "--yes"
+    preview = bank("tx", "resolve", "--filter", "ORDER-", *rollback, codes=(1,))["preview"]
+    equal((preview["over_before"], preview["over_with_another_result"]), (2, 1))
+    equal(bank("tx", "resolve", "--filter", "ORDER-1", *rollback)["preview"]["over_with_another_result"], 0)
+    bank("tx", "close", "--filter", "ORDER-1", "--as", "paid", *REASON, "--yes", codes=(1,))
+    bank.expect_paid(["ORDER-2"])
+
+
 def a_repeated_run_finishes_the_rest(bank):
     bank.crash_coordinator({f"P{number:02}": (number + 1, "EUR") for number in range(18)})
     commit = "tx", "resolve", *EVERY, "--commit", *REASON, "--yes"
@@ -153,7 +165,7 @@ def the_preview_groups_payments_and_approval_applies_to_each(bank):
     bank("--as", "ben", "tx", "approve", "LARGE")
     bank("node", "restart", "T")
     bank.await_decisions()
-    causes = bank("alerts", codes=(0, 1))["causes"]
+    causes = bank("alerts", codes=(0, 1))["alerts"]
     equal({cause["next_step"]["text"] for cause in causes if cause["kind"] == "heuristic"}, {"close each case"})
     results = by_reference(bank("tx", "close", *EVERY, "--as", "unpaid", *REASON, "--yes", codes=(1,))["results"], "result")
     equal(results, {"SMALL": "done", "YEN": "done", "DINAR": "done", "LARGE": "awaiting approval"})
@@ -199,12 +211,14 @@ def the_evidence_stays_true_after_closing(bank):
     matches("(?s)decides ABORT.*closed as paid by ana", bank.ctl("tx", "timeline", "KEPT", codes=(0, 1)))
     forget = "tx", "forget", "FORGOTTEN", "--branch", "A"
     matches("by 2.00 EUR.*makes compensation impossible.*--as unpaid", bank(*forget, "--dry-run")["warning"])
+    matches("no preview", bank.error("tx", "forget", "FORGOTTEN", "--branch", "C", "--dry-run"))
     matches("makes compensation impossible", eventually(lambda: bank.run(*forget, codes=(2,))).messages)
     matches("makes compensation impossible", bank.run(*forget, *REASON).messages)
 
 
 if __name__ == "__main__":
-    CASES = [a_killed_run_ends_with_the_books_of_single_actions, a_repeated_run_finishes_the_rest, the_preview_groups_payments_and_approval_applies_to_each,
+    CASES = [a_killed_run_ends_with_the_books_of_single_actions, a_repeated_run_finishes_the_rest, a_payment_that_finished_otherwise_fails_the_run,
+             the_preview_groups_payments_and_approval_applies_to_each,
              each_payment_is_checked_again_after_the_preview, the_evidence_stays_true_after_closing]
     ARGUMENTS = argument_parser(__doc__, CASES).parse_args()
     run_each(ARGUMENTS.only or CASES, lambda: Cluster(ARGUMENTS.bin))

@@ -127,7 +127,7 @@ view::TransactionPtr PaymentSearch::find(const base::Xid& xid) const {
 
 bool PaymentSearch::firstIsCertain() const {
     using Named = view::Closeness::Named;
-    if (searching() || near() || m_matches.size() == 0) return false;
+    if (searching() || near() || m_matches.size() == 0 || (m_order && m_matches.size() > 1)) return false;
     const auto first = m_ranked.empty() ? m_matches.at(0) : m_ranked.front();
     if (!first || !first->payment) return false;
     const view::Closeness closeness = m_ranking.closeness(*first);

@@ -286,8 +286,7 @@ void AdvicePane::refresh() {
     const auto& view = m_context.feed->view();
     const bool reading = m_context.feed->partly();  // half of what happened proves nothing
     const auto transaction = reading ? nullptr : feed::selectedRow(m_context);
-    m_nothing->setText(reading ? m_context.feed->notKnown() : tr("Select a payment to see its evidence, the safe actions and a "
-                                                                 "suggested customer message."));
+    m_nothing->setText(m_context.feed->notKnown());
     m_nothing->setVisible(!transaction);
     m_case->setVisible(transaction != nullptr);
     setAccessibleDescription(transaction ? feed::referenceText(*transaction) : QString());
@@ -365,7 +364,7 @@ void AdvicePane::showForcing(const view::Transaction& transaction, commit::Verdi
     const QString words = forces ? (whyNot.isEmpty() ? tr("Only if %1 cannot return. A wrong guess must be corrected later.").arg(qs(transaction.xid.coordinator.name())) : feed::ended(whyNot))
                           : closes                   ? tr("Closing brings every bank to the same result.")
                           : transaction.forced_open() ? tr("It cannot be closed yet. See the next step.")
-                          : view::is_paid(transaction) ? tr("A refund or a return is a new payment.") : tr("There is nothing to force or refund.");
+                          : view::is_paid(transaction) ? tr("Each follow-up is a new payment.") : tr("There is nothing to force or refund.");
     if (m_forceWhy->text() != words) m_forceWhy->setText(words);
     m_forceWhy->setVisible(!words.isEmpty());
 }
@@ -459,8 +458,9 @@ void AdvicePane::fillActions(const AdviceWords& words, const QString& off) {
         button->setObjectName(QStringLiteral("act.%1").arg(int(action.act)) + (action.act == Act::Forget ? QStringLiteral(".") + qs(action.node.name()) : QString()));
         if (action.act == Act::None) button->setObjectName(QStringLiteral("actOver"));
         button->setProperty("node", qs(action.node.name()));  // what may be done at several
-        button->setEnabled(action.act != Act::None && (off.isEmpty() || action.act == Act::ShowRecord) && action.whyNot.isEmpty() && !(action.act == Act::TellMe && m_watching));
-        button->setToolTip(action.whyNot.isEmpty() && action.act != Act::ShowRecord ? off : action.whyNot);
+        const QString barred = action.act == Act::ShowRecord ? QString() : action.act == Act::Restart ? whyOff() : off;  // A restart has its own permission.
+        button->setEnabled(action.act != Act::None && barred.isEmpty() && action.whyNot.isEmpty() && !(action.act == Act::TellMe && m_watching));
+        button->setToolTip(action.whyNot.isEmpty() ? barred : action.whyNot);
         if (action.act == Act::TellMe && m_watching) button->setText(tr("You will be notified"));
         connect(button, &QPushButton::clicked, this, [this, action] { act(action); });
         (closesCase(action) ? m_closing : m_actions)->addWidget(button);

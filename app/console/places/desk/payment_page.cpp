@@ -23,10 +23,7 @@ namespace indoubt::console::desk {
 PaymentPage::PaymentPage(const feed::Context& context, QWidget* parent)
     : Surface(parent), m_context(context), m_head(new timeline::PaymentHead(context, this)), m_controls(new CaseControls(context, m_head)) {
     setObjectName(QStringLiteral("paymentPage"));
-    auto* nothing = new widgets::EmptyState(this);
-    nothing->setText(tr("No payment is selected."), tr("Select one from the list, or press Ctrl+K and enter a reference, the last "
-                                                       "digits of an IBAN or an amount."));
-    m_nothing = nothing;
+    m_nothing = new widgets::EmptyState(this);
     m_body = new QWidget(this);
     QWidget* middle = makeMiddle();
     m_advice = new AdvicePane(context, m_body);
@@ -81,6 +78,11 @@ void PaymentPage::showPayment() {
     // The view may have evicted the payment, or hold only its late events. The service then sends all of its events.
     const base::Xid missing = payment && payment->whole_payment ? base::Xid() : xid;
     if (std::exchange(m_requested, missing) != missing) m_context.feed->wantTrace(missing);
+    if (m_context.feed->partly())
+        m_nothing->setText(m_context.feed->notKnown(), {});
+    else
+        m_nothing->setText(tr("No payment is selected."),
+                           tr("Select one from the list, or press Ctrl+K and enter a reference, the last digits of an IBAN or an amount."));
     m_nothing->setVisible(!payment);
     m_body->setVisible(payment != nullptr);
     if (!payment) return;

@@ -3,6 +3,7 @@
 // selected payment. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
+#include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::timeline {
@@ -34,7 +35,8 @@ class PaymentPage : public widgets::Surface {
     base::Xid m_requested;  // Its events were requested, because the view lacks them.
     timeline::PaymentHead* m_head;
     CaseControls* m_controls;
-    QWidget *m_nothing = nullptr, *m_body = nullptr;
+    widgets::EmptyState* m_nothing = nullptr;
+    QWidget* m_body = nullptr;
     timeline::FollowUps* m_followUps = nullptr;
     timeline::TimelinePanel* m_timeline = nullptr;
     PaymentTabs* m_tabs = nullptr;

@@ -389,6 +389,7 @@ void QueuesPane::openFirst() {
     const feed::PaymentSearch& found = m_model->found();
     if (!m_enterWaits || found.searching()) return;
     m_enterWaits = false;
+    if (const view::FoundAccounts& accounts = found.accounts(); accounts.by_number) return feed::openCustomer(m_context, accounts.rows.front().node, accounts.rows.front().account);
     if (m_many.empty() && !m_model->near() && found.firstIsCertain()) m_context.navigator->openPayment(QStringLiteral("desk"), found.results().front());
 }
 

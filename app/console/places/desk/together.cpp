@@ -10,6 +10,7 @@
 #include "feed/actions/reports.h"
 #include "feed/text/wording.h"
 #include "places/desk/many_pane.h"
+#include "places/timeline/timeline_pane.h"
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::desk {
@@ -33,7 +34,14 @@ bool areTogether(const feed::Context& context) {
     return tickets && tickets->whyNot().isEmpty();
 }
 
-QString whyNotOne(const feed::Context& context) { return areTogether(context) ? ManyPane::tr("several payments are selected") : QString(); }
+QString whyNotOne(const feed::Context& context) {
+    if (areTogether(context)) return ManyPane::tr("several payments are selected");
+    const QWidget* front = QApplication::activeWindow();
+    const auto* expanded = front ? front->findChild<timeline::TimelinePane*>() : nullptr;
+    const base::Xid& selected = context.selection->xid();
+    const bool showsOther = expanded && expanded->isVisible() && !selected.empty() && expanded->panel()->xid() != selected;
+    return showsOther ? ManyPane::tr("the timeline is pinned to another payment") : QString();
+}
 
 void ManyPane::addCommands() {
     const auto none = [this] { return isInFront(this) ? QString() : tr("only one payment is selected"); };

@@ -18,7 +18,7 @@ namespace indoubt::console::desk {
 using feed::qs;
 
 namespace {
-enum WhatIfChoice : std::uint8_t { Waits, RollsBack, Commits };
+enum WhatIfChoice { Waits, RollsBack, Commits };
 }
 
 QList<widgets::CellRow> withoutBanks(QList<widgets::CellRow> rows, bool narrow) {

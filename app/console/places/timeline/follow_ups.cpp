@@ -192,7 +192,7 @@ QString FollowUps::leftText() const {
                   : toContinue(m_chain, m_xid, "return") ? tr("%1 returnable")
                                                          : tr("net paid %1"))
                      .arg(amount(paid));
-    if (reserved != 0) parts << tr("%1 on hold").arg(amount(reserved));
+    if (reserved != 0) parts << tr("%1 reserved").arg(amount(reserved));
     return parts.isEmpty() ? tr("net paid 0") : parts.join(QStringLiteral(" · "));
 }
 

@@ -11,7 +11,7 @@
 #include "payments/types/words.h"
 #include "places/timeline/follow_dialog.h"
 #include "view/advice/evidence.h"
-#include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/result.h"
 
 namespace indoubt::console::timeline {
@@ -29,7 +29,7 @@ QString bookingText(const view::View& view, const view::Transaction& payment, fe
     if (std::ranges::count_if(payment.payment->legs, sameAccount) != 1) return {};
     const view::Branch* branch = payment.branch(leg->node);
     const auto words = [&] {
-        if (branch && view::posted(*branch)) {
+        if (branch && view::is_booked(payment, *branch)) {
             if (payment.payment->type == "card-authorise") return PartyWords::tr("%1 reserved at %2");
             return pays ? PartyWords::tr("%1 debited at %2") : PartyWords::tr("%1 credited at %2");
         }
@@ -46,7 +46,7 @@ QString bookingText(const view::View& view, const view::Transaction& payment, fe
 
 bool passedOver(const view::Transaction& payment, const events::Leg& leg) {
     const view::Branch* branch = payment.branch(leg.node);
-    if (branch && view::posted(*branch)) return false;
+    if (branch && view::is_booked(payment, *branch)) return false;
     const bool over = branch && (branch->vote == events::Vote::no || branch->phase == view::BranchPhase::aborted ||
                                  branch->phase == view::BranchPhase::forgotten);
     return over || !view::may_have_paid(payment);

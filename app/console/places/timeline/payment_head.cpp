@@ -4,6 +4,7 @@
 #include <QBoxLayout>
 #include <QEvent>
 #include <QPushButton>
+#include <algorithm>
 
 #include "feed/actions/customer_links.h"
 #include "feed/actions/reports.h"
@@ -104,8 +105,7 @@ QBoxLayout* PaymentHead::makeParties() {
     m_payee = add("casePayee", theme::TextRole::Body, widgets::Ink::Text);
     m_credit = add("caseCredit", theme::TextRole::Small, widgets::Ink::Muted);
     m_rest = add("caseRest", theme::TextRole::Small, widgets::Ink::Muted);
-    m_rest->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    line->setStretchFactor(m_rest, 1);
+    line->addStretch();
     m_xid = add("caseXid", theme::TextRole::Mono, widgets::Ink::Muted);
     for (QWidget* name : {m_payer, m_payee}) {
         name->setMaximumWidth(name_width_max);
@@ -172,6 +172,13 @@ void PaymentHead::showParties() {
 void PaymentHead::placeChips() {
     m_badge->setVisible(m_payment && m_badge->known() && (m_showsChecks || m_badge->isBroken()));
     int room = width() - 2 * head_margin;
+    // The XID and then the fees give way to the parties. Both are also in the tabs.
+    int spare = room - 4 * head_gap;
+    for (const QWidget* part : {m_payer, m_debit, m_payee, m_credit})
+        spare -= std::min(part->sizeHint().width(), part->maximumWidth()) + head_gap;
+    m_rest->setVisible(spare >= std::min(m_rest->sizeHint().width(), name_width_max / 2));
+    m_rest->setMaximumWidth(std::max(spare, 0));
+    m_xid->setVisible(spare >= m_rest->sizeHint().width() + m_xid->sizeHint().width() + head_gap);
     for (const QWidget* part : std::initializer_list<const QWidget*>{m_reference, m_amount, m_state, m_buttons})
         if (!part->isHidden()) room -= part->sizeHint().width() + head_gap + 4;
     int beside = 1;

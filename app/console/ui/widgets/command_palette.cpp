@@ -277,8 +277,10 @@ void CommandPalette::enter() {
     const PaletteModel::Row* row = m_list->currentIndex().isValid() ? &m_model->rows[m_list->currentIndex().row()] : nullptr;
     const bool named = row != nullptr && row->provider != nullptr && !row->provider->ranked() && wanted.size() >= leastOfWord(wanted) &&
                        placeOfName(wanted, row->item) == 3;
-    const bool early = std::exchange(m_enterWaits, !m_moved && !named && std::ranges::any_of(m_providers, &PaletteProvider::searching));
-    if (!m_enterWaits && !(early && row != nullptr && row->item.uncertain)) take();
+    m_enterWaits = !m_moved && !named && std::ranges::any_of(m_providers, &PaletteProvider::searching);
+    if (m_enterWaits) return;
+    // An uncertain entry must be chosen, with the arrows or a second Enter.
+    if (row == nullptr || !row->item.uncertain || std::exchange(m_moved, true)) take();
 }
 
 void CommandPalette::take() {
@@ -297,6 +299,7 @@ void CommandPalette::dismiss() {
     m_returnFocus = nullptr;
     hide();
     if (back != nullptr) back->setFocus(Qt::PopupFocusReason);
+    else if (QWidget* next = window()->focusWidget()) next->clearFocus();  // Qt has passed the focus on, perhaps to a button that acts.
     emit closed();
 }
 

@@ -161,6 +161,20 @@ class PaymentPageTest : public QObject {
         QCOMPARE(m_console->context().selection->xid(), xid);
     }
 
+    void commands_do_not_act_behind_a_pinned_timeline() {
+        const auto pay = [&](const char* key) {
+            return m_console->client().submit(tests::story_payment(key), std::nullopt, client::Wait::applied).value().xid;
+        };
+        const base::Xid pinned = pay("INV-1"), other = pay("INV-2");
+        m_console->context().navigator->openPayment("timeline", pinned);
+        QVERIFY(m_console->context().commands->run("timeline.pin"));
+        m_console->go(3);
+        const auto whyNot = [&] { return m_console->context().commands->find("timeline.continue.return")->whyNot(); };
+        QCOMPARE(whyNot(), QString());
+        m_console->context().selection->selectPayment(other);
+        QVERIFY(whyNot().contains("pinned"));
+    }
+
     // Version 0.5.0 had a Timeline place, and wider queues.
     void the_settings_and_shortcuts_of_0_5_0_still_work() {
         using console::shell::LayoutKeeper;
