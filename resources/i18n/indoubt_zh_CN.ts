@@ -3389,10 +3389,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有决定</translation>
     </message>
     <message>
-        <source>END</source>
-        <translation>END</translation>
-    </message>
-    <message>
         <source>may have decided</source>
         <translation>可能已作决定</translation>
     </message>
@@ -3439,10 +3435,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>finished</source>
         <translation>已结束</translation>
-    </message>
-    <message>
-        <source>decision delivered</source>
-        <translation>决定已送达</translation>
     </message>
     <message>
         <source>outcome unknown</source>
@@ -3878,7 +3870,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Needs review</source>
-        <translation>需单独处理</translation>
+        <translation>需复核</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -4247,6 +4239,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>started</source>
         <translation>已开始</translation>
+    </message>
+    <message>
+        <source>keeps no decision</source>
+        <translation>未保留决定</translation>
     </message>
 </context>
 <context>
@@ -4654,7 +4650,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Reason</source>
-        <translation>原因</translation>
+        <translation>理由</translation>
     </message>
     <message>
         <source>Ticket</source>
@@ -4872,7 +4868,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Take over</source>
-        <translation>接手</translation>
+        <translation>接管</translation>
     </message>
     <message>
         <source>Show other users that you are no longer working on this payment</source>
@@ -9640,6 +9636,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1, available %2</source>
         <translation>%1，可用 %2</translation>
     </message>
+    <message>
+        <source>Frozen. %1</source>
+        <translation>账户已冻结。%1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::AccountsModel</name>
@@ -9992,7 +9992,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>duration</source>
-        <translation>耗时</translation>
+        <translation>时长</translation>
     </message>
     <message>
         <source>Scheduled</source>
@@ -10058,12 +10058,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>该账户将可以重新付款和收款。</translation>
     </message>
     <message>
-        <source>The account will neither send nor receive payments until it is unfrozen. Payments with money on hold will still finish.</source>
-        <translation>恢复之前，该账户既不能付款也不能收款。已冻结资金的支付仍会继续完成。</translation>
-    </message>
-    <message>
         <source>Reason</source>
-        <translation>原因</translation>
+        <translation>理由</translation>
     </message>
     <message>
         <source>Ticket</source>
@@ -10080,6 +10076,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Freeze account</source>
         <translation>停用账户</translation>
+    </message>
+    <message>
+        <source>The account will neither send nor receive payments until it is unfrozen. Payments in progress will still finish, but later card captures may fail.</source>
+        <translation>解冻之前，该账户既不能付款也不能收款。进行中的支付仍会完成，但之后的银行卡请款可能失败。</translation>
     </message>
 </context>
 <context>

@@ -1892,12 +1892,16 @@
         <translation>安全</translation>
     </message>
     <message>
-        <source>corrected</source>
-        <translation>已更正</translation>
+        <source>to be forced</source>
+        <translation>将强制</translation>
     </message>
     <message>
-        <source>kept as forced</source>
-        <translation>保留强制结果</translation>
+        <source>to be corrected</source>
+        <translation>将更正</translation>
+    </message>
+    <message>
+        <source>to be kept</source>
+        <translation>将保留</translation>
     </message>
     <message>
         <source>skipped</source>
@@ -2050,6 +2054,14 @@
     <message>
         <source>a branch was forced, and the case has yet to be closed</source>
         <translation>有分支被强制，尚待结案</translation>
+    </message>
+    <message>
+        <source>forced against the decision, %1</source>
+        <translation>强制结果与决定 %1 相悖</translation>
+    </message>
+    <message>
+        <source>forced in line with the decision, %1</source>
+        <translation>强制结果与决定 %1 一致</translation>
     </message>
     <message>
         <source>external accounts have not confirmed the outcome; the branch retries automatically</source>
@@ -10972,6 +10984,10 @@
         <translation>更正</translation>
     </message>
     <message>
+        <source>corrected</source>
+        <translation>已更正</translation>
+    </message>
+    <message>
         <source>Clearing window</source>
         <translation>清算场次</translation>
     </message>
@@ -16136,6 +16152,10 @@
         <translation>这笔支付有部分入账因我方原因有误。在我们确认已更正之前，请勿重复支付。</translation>
     </message>
     <message>
+        <source>We processed this payment incorrectly and have corrected it.</source>
+        <translation>我们对这笔支付的处理有误，现已更正。</translation>
+    </message>
+    <message>
         <source>We posted part of this payment incorrectly and have corrected it.</source>
         <translation>这笔支付有部分入账因我方原因有误，现已更正。</translation>
     </message>
@@ -16438,10 +16458,6 @@
     <message>
         <source>incident began</source>
         <translation>事故开始</translation>
-    </message>
-    <message>
-        <source>%1 (in the course of the incident)</source>
-        <translation>%1（整个事故期间）</translation>
     </message>
     <message>
         <source>similar payment</source>

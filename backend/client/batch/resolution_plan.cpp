@@ -65,8 +65,8 @@ std::string_view word(Course course) {
 }
 
 Text label(Course course) {
-    constexpr std::array labels{translatable("safe"),           translatable("forced"),  translatable("corrected"),
-                                translatable("kept as forced"), translatable("skipped"), translatable("already done")};
+    constexpr std::array labels{translatable("safe"),       translatable("to be forced"), translatable("to be corrected"),
+                                translatable("to be kept"), translatable("skipped"),      translatable("already done")};
     return base::term(labels.at(static_cast<std::size_t>(course)));
 }
 

@@ -94,7 +94,9 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
         return leave(std::move(judged), Left::other,
                      view::ended_externally(payment) ? msg("a branch was ended outside Indoubt: review this payment individually")
                      : payment.open()                ? msg("a branch was forced, and the payment has not finished")
-                                                     : msg("a branch was forced, and the case has yet to be closed"));
+                     : payment.decision == events::Outcome::none ? msg("a branch was forced, and the case has yet to be closed")
+                     : payment.damage_open()                     ? msg("forced against the decision, %1", events::word(payment.decision))
+                                             : msg("forced in line with the decision, %1", events::word(payment.decision)));
     if (view::only_awaits_booking(nodes, payment))
         return leave(std::move(judged), Left::out_of_reach,
                      msg("external accounts have not confirmed the outcome; the branch retries automatically"));

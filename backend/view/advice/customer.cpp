@@ -339,7 +339,9 @@ static Sentences words_on_state(const view::View& view, const view::Transaction&
             return {msg("We posted part of this payment incorrectly. Please do not pay again until we confirm that it is corrected.")};
         // Correcting one booking does not end the payment: other branches may still need the outcome.
         Sentences words = by_verdict(verdict, view, t, attempts);
-        words.insert(words.begin(), msg("We posted part of this payment incorrectly and have corrected it."));
+        const bool whole = std::ranges::all_of(t.branches, [](const view::Branch& branch) { return branch.damage || !branch.updater; });
+        words.insert(words.begin(), whole ? msg("We processed this payment incorrectly and have corrected it.")
+                                          : msg("We posted part of this payment incorrectly and have corrected it."));
         return words;
     }
     if (!wrong || verdict == commit::Verdict::undetermined || verdict == commit::Verdict::safe_once_fenced)

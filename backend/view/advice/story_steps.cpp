@@ -122,9 +122,7 @@ std::vector<StoryStep> steps_of(const view::PaymentStory& story) {
         steps.push_back({Kind::attempt, row.begun_hlc, msg("attempt %1", number), attempt_result(row, story.now_hlc), row.xid});
     }
     add_action_steps(story.actions, steps);
-    if (!story.incident.empty())
-        steps.push_back(
-            {Kind::incident, story.incident_hlc, msg("incident began"), msg("%1 (in the course of the incident)", story.incident)});
+    if (!story.incident.empty()) steps.push_back({Kind::incident, story.incident_hlc, msg("incident began"), story.incident});
     for (const view::Transaction& row : story.follow_ups)
         steps.push_back({Kind::follow_up, row.begun_hlc, types::title(row.payment->type), amount_and_status(row), row.xid});
     for (const view::Transaction& row : story.similar)

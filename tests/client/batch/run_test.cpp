@@ -377,8 +377,7 @@ class RunTest : public QObject {
         QCOMPARE(summary.payments(), 1u);
         QCOMPARE(summary.ordered(), 0u);
         QVERIFY(!summary.rest_is_over());
-        QCOMPARE(QString::fromStdString(summary.groups().front().reasons.front().first),
-                 QString("a branch was forced, and the case has yet to be closed"));
+        QCOMPARE(QString::fromStdString(summary.groups().front().reasons.front().first), QString("forced against the decision, COMMIT"));
     }
 
     void a_cancelled_run_lists_untried_payments_and_can_be_resumed() {

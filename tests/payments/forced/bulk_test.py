@@ -97,7 +97,7 @@ def a_killed_run_ends_with_the_books_of_single_actions(bank):
     # Some of the complete ones are kept. All others, including any that the decision overtook at one bank, are reversed.
     kept = [key for key in forced if len(forced[key]) == 2][:1]
     bank("tx", "close", "--filter", " or ".join(kept), "--as", "paid", *REASON, "--yes")
-    close = "tx", "close", *EVERY, "--as", "unpaid", *REASON, "--yes"
+    close = "tx", "close", "--filter", "is:uncompared,uncorrected", "--as", "unpaid", *REASON, "--yes"
     bank.kill_halfway(*close)
     eventually(lambda: bank(*close) and equal(bank("tx", "list", "--filter", "is:uncompared,uncorrected")["transactions"], []))
     bank.expect_paid([*kept, *committed])

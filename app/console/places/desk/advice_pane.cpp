@@ -126,6 +126,8 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
         refresh();
         m_scroll->verticalScrollBar()->setValue(0);
     });
+    for (auto* label : findChildren<QLabel*>())
+        if (label->wordWrap()) label->setMinimumWidth(1);  // Otherwise its height would be that for the width of its longest word.
     addCommands();
     refresh();
 }
@@ -325,7 +327,7 @@ void AdvicePane::refresh() {
     m_glyph->setGlyph(words.glyph);
     put(m_title, words.title);
     const auto mark = [](TextLabel* label, const Markup& text) {
-        label->setMarkup(text);
+        label->setMarkup(text.breakable());
         label->setVisible(!text.isEmpty());
     };
     mark(m_reason, words.reason);

@@ -64,9 +64,9 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
             means = tr("may decide either way");
             break;
         case commit::Fact::nothing:
-            says = {tr("finished"), Tone::Text, Glyph::Check};
-            record = tr("END");
-            means = tr("decision delivered");
+            says = t.open() ? Cell{tr("no decision"), Tone::Text, Glyph::Dot} : Cell{tr("finished"), Tone::Text, Glyph::Check};
+            record = tr("none");
+            means = tr("keeps no decision");
             break;
         default:
             says = within ? Cell{tr("outcome unknown"), Tone::Text, Glyph::Undetermined} : Cell{tr("not responding"), Tone::Text, Glyph::Crash};
@@ -88,7 +88,8 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
         case commit::Fact::forced_commit:
         case commit::Fact::forced_rollback: {
             const bool commits = branch.heuristic == Heuristic::commit;
-            says = {branch.damage ? tr("heuristic damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, branch.damage ? Glyph::Damage : Glyph::Heuristic};
+            const bool damaged = branch.damage && !view::was_kept(t);
+            says = {damaged ? tr("heuristic damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, damaged ? Glyph::Damage : Glyph::Heuristic};
             if (branch.ended_externally && !branch.damage) says.text = tr("ended externally");
             record = recordText(tr("HEURISTIC"), branch.decided_lsn);
             means = branch.damage || against ? feed::localized(base::term(view::meaning::contradicts)) : branch.phase == BranchPhase::forgotten ? feed::localized(base::term(view::meaning::forgotten)) : feed::localized(base::term(view::meaning::no_evidence));

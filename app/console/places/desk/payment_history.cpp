@@ -109,6 +109,11 @@ Entries actionEntries(const std::vector<events::Event>& events, const feed::Sess
         if (unanswered && order->facts.kind == events::NoteKind::expiry && order->facts.expiry.asked_hlc == request->asked_hlc) continue;
         addOrJoin(entries, actionEntry(event, *order, session));
     }
+    // The steps at single banks repeat the reason of the action for all banks that precedes them.
+    for (std::size_t i = entries.size(); i-- > 1;)
+        if (!entries[i].at.empty() && entries[i].who == entries[i - 1].who && entries[i - 1].at.empty() &&
+            entries[i - 1].detail.startsWith(entries[i].detail.section(QStringLiteral(" ("), 0, 0)))
+            entries[i].detail.clear();
     if (unanswered && !request->changed.empty())
         entries.push_back({request->changed_hlc, theme::Glyph::Clock, tr("request expired"), feed::localized(request->changed),
                            feed::qs(request->asked_by)});

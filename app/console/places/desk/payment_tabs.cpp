@@ -2,6 +2,7 @@
 #include "places/desk/payment_tabs.h"
 
 #include <QCheckBox>
+#include <QCoreApplication>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -59,6 +60,7 @@ PaymentTabs::PaymentTabs(const feed::Context& context, QWidget* parent)
                              {"read", tr("as of"), 72, Qt::AlignRight}},
                             this);
     m_evidence->setItemDelegateForColumn(m_evidence->columnOf("node"), new widgets::PlateDelegate(m_evidence));
+    new widgets::WrappingDelegate(m_evidence, {m_evidence->columnOf("means")});
     m_evidence->setStretchMinimum(172);
     m_evidence->setGivingWay({m_evidence->columnOf("read"), m_evidence->columnOf("means"), m_evidence->columnOf("title")});
     m_references = cellsTable("caseReferencesTable", tr("References of this payment"),
@@ -134,6 +136,12 @@ void PaymentTabs::refresh() {
     m_legs->setFixedHeight(theme::grid::tableHead + m_legs->model()->rowCount() * theme::grid::row + 1);
     m_whatIf->showFor(m_payment);
     m_waiting->showFor(*m_payment, now);
+    if (tab != Balances) return;
+    // A deferred layout would show the preview's text over its last row for a moment.
+    for (const QWidget* part : std::initializer_list<QWidget*>{m_whatIf->body(), m_whatIf, m_waiting, m_legs->parentWidget()})
+        part->layout()->activate();
+    QEvent request(QEvent::LayoutRequest);
+    QCoreApplication::sendEvent(m_stack->currentWidget(), &request);
 }
 
 void PaymentTabs::readAgain() {

@@ -374,7 +374,7 @@ void QueuesPane::chooseFound() {
 // Else the payment of another customer would stand open beside it, with what to tell them.
 void QueuesPane::openOnly() {
     if (!m_opensOnly || !isVisible() || !m_model->query() || !m_model->query()->answered()) return;
-    if (m_many.empty() && !m_context.selection->xid().empty() && !m_model->found().find(m_context.selection->xid())) {
+    if (m_many.empty() && !m_context.selection->xid().empty() && (m_model->near() || !m_model->found().find(m_context.selection->xid()))) {
         m_context.selection->clear();
         m_opensOnly = true;  // clearing is not a choice by the user
     }

@@ -196,8 +196,8 @@ FreezeAccountDialog::FreezeAccountDialog(const feed::Context& context, const vie
     setMinimumWidth(640);
     const bool frozen = row.state == AccountState::frozen;
     addWords(frozen ? tr("The account will be able to send and receive payments again.")
-                    : tr("The account will neither send nor receive payments until it is unfrozen. Payments with money on hold will still "
-                         "finish."));
+                    : tr("The account will neither send nor receive payments until it is unfrozen. Payments in progress will still "
+                         "finish, but later card captures may fail."));
     beginRow();
     QLineEdit* reason = addField(tr("Reason"));
     reason->setObjectName(QStringLiteral("account.reason"));

@@ -103,6 +103,7 @@ void AccountPage::showBalance() {
                                                                           : tr("The balance is unknown."));
     const auto amount = [&](std::int64_t minor) { return feed::amountText(minor, row->currency); };
     const QString balance = tr("Balance %1, on hold %2").arg(amount(row->posted_minor), amount(row->held_minor));
+    if (row->state == events::AccountState::frozen) return m_balance->setText(tr("Frozen. %1").arg(balance));
     m_balance->setText(events::has_floor(row->kind) ? tr("%1, available %2").arg(balance, amount(row->available_minor())) : balance);
 }
 

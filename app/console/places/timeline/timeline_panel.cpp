@@ -171,13 +171,13 @@ void TimelinePanel::openMenu(QWidget* below) {
     menu->setObjectName(QStringLiteral("timelineMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     feed::Feed* feed = m_context.feed;
-    if (feed->plays()) menu->addAction(tr("Stop the replay") + QStringLiteral("\tEnd"), feed, &feed::Feed::setLive);
-    else if (!xid().empty() && feed->held() == xid()) menu->addAction(tr("Resume the replay") + QStringLiteral("\tF8"), feed, &feed::Feed::togglePause);
+    if (feed->plays()) menu->addAction(widgets::buttonText(tr("Stop the replay")) + QStringLiteral("\tEnd"), feed, &feed::Feed::setLive);
+    else if (!xid().empty() && feed->held() == xid()) menu->addAction(widgets::buttonText(tr("Resume the replay")) + QStringLiteral("\tF8"), feed, &feed::Feed::togglePause);
     else menu->addAction(tr("Replay this payment slowly"), feed, [feed, xid = xid()] { feed->play(xid); });
     menu->addSeparator();
-    menu->addAction(tr("Zoom in") + QStringLiteral("\tw"), m_canvas, [this] { m_canvas->zoomBy(1.5); });
-    menu->addAction(tr("Zoom out") + QStringLiteral("\ts"), m_canvas, [this] { m_canvas->zoomBy(1 / 1.5); });
-    menu->addAction(tr("Zoom to fit") + QStringLiteral("\tf"), m_canvas, &TimelineCanvas::fit);
+    menu->addAction(widgets::buttonText(tr("Zoom in")) + QStringLiteral("\tw"), m_canvas, [this] { m_canvas->zoomBy(1.5); });
+    menu->addAction(widgets::buttonText(tr("Zoom out")) + QStringLiteral("\ts"), m_canvas, [this] { m_canvas->zoomBy(1 / 1.5); });
+    menu->addAction(widgets::buttonText(tr("Zoom to fit")) + QStringLiteral("\tf"), m_canvas, &TimelineCanvas::fit);
     menu->addSeparator();
     menu->addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
     menu->addAction(tr("Copy image"), this, &TimelinePanel::copyPicture);

@@ -51,6 +51,13 @@ Markup& Markup::add(const Markup& sentence) {
     return *this += sentence;
 }
 
+Markup Markup::breakable() const {
+    static const QRegularExpression longWord(QStringLiteral("([A-Za-z0-9_]{16})(?=[A-Za-z0-9_]{4})(?![^<]*>)"));  // outside of tags
+    Markup broken = *this;
+    broken.m_html.replace(longWord, QStringLiteral("\\1") + QChar(0x200B));
+    return broken;
+}
+
 QString Markup::plain() const { return QTextDocumentFragment::fromHtml(m_html).toPlainText(); }
 
 QString buttonText(const QString& typed) {

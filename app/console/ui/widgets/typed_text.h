@@ -31,7 +31,8 @@ class Markup {
     Markup& add(const Markup& sentence);  // appends, separated by a space
     bool isEmpty() const { return m_html.isEmpty(); }
     const QString& html() const { return m_html; }
-    QString plain() const;  // the text without markup
+    Markup breakable() const;  // A line may then break inside a long key or reference, which a label would cut off.
+    QString plain() const;     // the text without markup
     friend bool operator==(const Markup&, const Markup&) = default;
 
   private:

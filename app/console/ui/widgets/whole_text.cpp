@@ -5,7 +5,7 @@ namespace indoubt::console::widgets {
 
 namespace {
 
-constexpr int longestWord = 32;  // characters after which a line may break
+constexpr int longestWord = 24;  // characters after which a line may break
 
 QString breakable(const QString& typed) {
     QString text;

@@ -100,6 +100,7 @@ class PaymentPageTest : public QObject {
         const base::Xid xid = stuck(payment);
         m_console->context().navigator->openPayment("desk", xid);
         const QStringList parts{"copyCustomer", "customerWords", "rollBackLink", "commitLink", "forceLink", "claim", "report"};
+        QTRY_VERIFY(m_console->text("customerWords").contains("another payment"));
         QTRY_COMPARE(outOfView(parts), QString());
         const auto rollBack = [&] { return m_console->find<QWidget>("rollBackLink")->mapTo(&m_console->window(), QPoint()); };
         const QPoint before = rollBack();
@@ -107,6 +108,7 @@ class PaymentPageTest : public QObject {
         QTRY_VERIFY(history().last().contains("WWWW"));
         QTRY_COMPARE(outOfView(parts), QString());
         QCOMPARE(rollBack(), before);
+        QTRY_COMPARE(tests::spoiltTexts(*m_console->find<QWidget>("advicePane")).join('\n'), QString());
         m_console->shoot("payment-page-long");
         m_console->window().resize(1024, 640);
         QTRY_COMPARE(outOfView({"copyCustomer", "rollBackLink", "commitLink", "forceLink", "claim", "report"}), QString());
