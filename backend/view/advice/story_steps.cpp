@@ -122,7 +122,11 @@ std::vector<StoryStep> steps_of(const view::PaymentStory& story) {
         steps.push_back({Kind::attempt, row.begun_hlc, msg("attempt %1", number), attempt_result(row, story.now_hlc), row.xid});
     }
     add_action_steps(story.actions, steps);
-    if (!story.incident.empty()) steps.push_back({Kind::incident, story.incident_hlc, msg("incident began"), story.incident});
+    // An incident is dated from the first payment that it caught, so it would stand just before that payment's submission.
+    const std::int64_t submitted = view::submitted_hlc(*story.payment);
+    const bool with_payment = story.incident_hlc < submitted && submitted - story.incident_hlc < 1'000'000'000;
+    if (!story.incident.empty())
+        steps.push_back({Kind::incident, with_payment ? submitted : story.incident_hlc, msg("incident began"), story.incident});
     for (const view::Transaction& row : story.follow_ups)
         steps.push_back({Kind::follow_up, row.begun_hlc, types::title(row.payment->type), amount_and_status(row), row.xid});
     for (const view::Transaction& row : story.similar)

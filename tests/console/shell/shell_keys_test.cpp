@@ -345,7 +345,7 @@ class ShellKeysTest : public QObject {
         QCOMPARE(focused(), QStringLiteral("manyAct.0"));
         QStringList passed = round_by_tab();
         passed.removeIf([pane](const QString& name) { return name.isEmpty() || !pane->findChild<QWidget*>(name); });
-        QCOMPARE(passed, (QStringList{"manyRelease", "manyClaim", "manyNote", "manyVerdicts", "manyResults", "manyAct.0", "manyCommit"}));
+        QCOMPARE(passed, (QStringList{"manyCommit", "manyRelease", "manyClaim", "manyNote", "manyVerdicts", "manyResults", "manyAct.0"}));
         QStringList unseen;
         for (const QString& name : std::as_const(passed)) {
             auto* widget = pane->findChild<QWidget*>(name);

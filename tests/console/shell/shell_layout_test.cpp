@@ -185,7 +185,7 @@ class ShellLayoutTest : public QObject {
             auto window = open(data);
             QTRY_VERIFY_WITH_TIMEOUT(window->live(), 15000);
             window->context().navigator->open(QStringLiteral("desk"));
-            auto* columns = window->findChild<QSplitter*>(QStringLiteral("deskColumns"));
+            auto* columns = window->findChild<QSplitter*>(QStringLiteral("deskQueues"));
             const auto before = columns->sizes();
             drag(*columns, 40);
             wanted = columns->sizes();
@@ -209,7 +209,7 @@ class ShellLayoutTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(window->live(), 15000);
         QVERIFY(window->places()->isTornOff(QStringLiteral("money")));
         window->context().navigator->open(QStringLiteral("desk"));
-        auto* columns = window->findChild<QSplitter*>(QStringLiteral("deskColumns"));
+        auto* columns = window->findChild<QSplitter*>(QStringLiteral("deskQueues"));
         QTRY_COMPARE(columns->sizes(), wanted);
         window->context().navigator->open(QStringLiteral("watch"));
         auto* table = window->findChild<widgets::DataTable*>(QStringLiteral("paymentsTable"));

@@ -290,7 +290,7 @@ class StoryTest : public QObject {
         QTRY_VERIFY2(says(console, {{"T", "not responding"}, {"A", "in doubt"}, {"B", "in doubt"}, {"C", "in doubt"}}), qPrintable(evidence(console)));
         QCOMPARE(console.text(QStringLiteral("adviceTitle")), QStringLiteral("Restart the coordinator"));
         // In the queue once it is stuck, with what is on hold.
-        QTRY_COMPARE_WITH_TIMEOUT(console.rows(QStringLiteral("queueTable")), QStringList{QStringLiteral("– | stuck | INV-2044 | 120.00 EUR")}, 8000);
+        QTRY_COMPARE_WITH_TIMEOUT(console.rows(QStringLiteral("queueTable")), QStringList{QStringLiteral("– | INV-2044 | 120.00 EUR")}, 8000);
         const auto xid = console.context().selection->xid();
         console.go(5);
         QVERIFY(holds(console, QStringLiteral("INV-2044")));

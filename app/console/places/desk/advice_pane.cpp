@@ -210,7 +210,7 @@ void AdvicePane::addCustomer(QVBoxLayout* column) {
     lines->addWidget(m_customer);
     m_informed = new InformedBox(m_context, box);
     lines->addWidget(m_informed);
-    column->addWidget(new widgets::FittingScroll(box, 104, 240, m_case));
+    column->addWidget(new widgets::FittingScroll(box, 140, 240, m_case));
     m_beside = widgets::wrappedLabel("alsoOpen", TextRole::Small, Ink::Muted, box);
     m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_beside->setAccessibleName(tr("This customer's other open payments"));

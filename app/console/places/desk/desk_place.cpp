@@ -26,7 +26,7 @@
 namespace indoubt::console::desk {
 
 namespace {
-constexpr int queues_width = 264;  // with the line between
+constexpr int queues_width = 296;  // with the line between
 }
 
 DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
@@ -63,7 +63,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     connect(m_queues->model(), &QueueModel::refreshed, this, &DeskPlace::showWayBack);
     m_columns->setStretchFactor(0, 0);
     m_columns->setStretchFactor(1, 1);
-    m_columns->setSizes({queues_width - 1, 944});
+    m_columns->setSizes({queues_width - 1, 912});
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->addWidget(m_columns);

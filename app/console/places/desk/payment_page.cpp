@@ -29,7 +29,7 @@ PaymentPage::PaymentPage(const feed::Context& context, QWidget* parent)
     m_advice = new AdvicePane(context, m_body);
     m_advice->setMinimumWidth(256);
     m_advice->addFollowUps(m_followUps);
-    QSplitter* columns = widgets::splitter(Qt::Horizontal, "paymentColumns", {middle, m_advice}, {664, 279}, m_body);
+    QSplitter* columns = widgets::splitter(Qt::Horizontal, "paymentColumns", {middle, m_advice}, {632, 279}, m_body);
     columns->setStretchFactor(0, 1);
     columns->setStretchFactor(1, 0);
     auto* lines = theme::tight<QVBoxLayout>(m_body);

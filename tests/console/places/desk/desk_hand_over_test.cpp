@@ -325,13 +325,11 @@ class DeskHandOverTest : public QObject {
         const QAbstractItemModel* rows = history->model();
         const auto byBen = [&] { return rows->match(rows->index(0, history->columnOf("who")), Qt::DisplayRole, "Ben Okafor", -1); };
         QTRY_COMPARE(byBen().size(), 3);
-        const QModelIndex note = byBen().at(1).siblingAtColumn(history->columnOf("what"));
-        QVERIFY2(note.data().toString().endsWith(QStringLiteral("present.")), qPrintable(note.data().toString()));
-        history->scrollTo(note);
-        QTRY_VERIFY(history->rowHeight(note.row()) > history->verticalHeader()->defaultSectionSize());  // it wraps
-        history->scrollTo(note);
+        const auto note = [&] { return byBen().at(1).siblingAtColumn(history->columnOf("what")); };
+        QVERIFY2(note().data().toString().endsWith(QStringLiteral("present.")), qPrintable(note().data().toString()));
+        QTRY_VERIFY(history->rowHeight(note().row()) > history->verticalHeader()->defaultSectionSize());  // it wraps
+        QTRY_VERIFY(history->viewport()->rect().contains(history->visualRect(note())));
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-note"));
-        QVERIFY(history->viewport()->rect().contains(history->visualRect(note)));
     }
 
     // Otherwise the handover remark would hide the note.

@@ -187,7 +187,7 @@ class DeskPlaceTest : public QObject {
         QTest::qWait(0);
         auto* canvas = place.findChild<timeline::TimelineCanvas*>();
         const QRect at(canvas->mapTo(&place, QPoint(0, 0)), canvas->size());
-        QCOMPARE(at.topLeft(), QPoint(264, 104));
+        QCOMPARE(at.topLeft(), QPoint(296, 104));
         QCOMPARE(at.bottom() + 1, 356);
         QCOMPARE(part<QWidget>(place, "advicePane")->mapTo(&place, QPoint(0, 0)).x(), 1089);
         const auto geometry = timeline::Geometry::fitting(canvas->size(), 4, true);

@@ -86,8 +86,9 @@ class PaymentPageTest : public QObject {
         QVERIFY(m_console->type("wholeReason", "confirmed") && m_console->press("wholeConfirm"));
         QTRY_COMPARE(m_console->text("wholeRemark"), QString("Done. The case is closed."));
         m_console->find<QDialog>("wholeDialog")->reject();
-        QTRY_VERIFY2(history().filter(QRegularExpression("^Force rollback")).size() == 1, qPrintable(history().join('\n')));
-        QVERIFY2(history().filter("Force rollback").first().contains("at A, B, C"), qPrintable(history().join('\n')));
+        QTRY_COMPARE(history().filter("| Ana Ruiz").join('\n'),
+                     QString("Force ROLLBACK at all branches · the customer waits | Ana Ruiz\nForce ROLLBACK at A, B, C | Ana Ruiz\n"
+                             "Close as unpaid · confirmed | Ana Ruiz\nForget at A, B, C | Ana Ruiz"));
         m_console->shoot("payment-page-closed");
     }
 
@@ -105,7 +106,7 @@ class PaymentPageTest : public QObject {
         const auto rollBack = [&] { return m_console->find<QWidget>("rollBackLink")->mapTo(&m_console->window(), QPoint()); };
         const QPoint before = rollBack();
         QVERIFY(m_console->client().order({xid, client::Action::claim, {}, std::string(60, 'N'), std::string(400, 'W'), {}, "claim"}).ok());
-        QTRY_VERIFY(history().last().contains("WWWW"));
+        QTRY_VERIFY(!history().filter("NNNN").isEmpty());
         QTRY_COMPARE(outOfView(parts), QString());
         QCOMPARE(rollBack(), before);
         QTRY_COMPARE(tests::spoiltTexts(*m_console->find<QWidget>("advicePane")).join('\n'), QString());
@@ -118,16 +119,18 @@ class PaymentPageTest : public QObject {
     void a_click_that_was_aimed_at_forcing_does_not_close_the_case() {
         const base::Xid xid = stuck(tests::story_payment("INV-1"));
         m_console->context().navigator->openPayment("desk", xid);
-        QTRY_COMPARE(outOfView({"forceLink"}), QString());
-        const QWidget* force = m_console->find<QWidget>("forceLink");
+        QTRY_COMPARE(outOfView({"rollBackLink"}), QString());
+        const QWidget* force = m_console->find<QWidget>("rollBackLink");
         const QPoint aim = force->mapToGlobal(force->rect().center());
         QCursor::setPos(aim);
         emit m_console->feed().secondPassed();
         QVERIFY(client::resolve_whole(m_console->client(), {xid, false, false, true, "ben", "the customer waits", {}, "whole"}).ok());
         QVERIFY(restartT());
         QTRY_COMPARE(outOfView({act(console::desk::Act::CloseUnpaid)}), QString());
-        QAbstractButton* under = nullptr;
-        QTRY_VERIFY((under = qobject_cast<QAbstractButton*>(QApplication::widgetAt(aim))) && under->text().startsWith("Close as"));
+        QTRY_VERIFY(m_console->find<QWidget>("payment.fraud") && !m_console->find<QWidget>("rollBackLink"));
+        QVERIFY(tests::passSeconds(m_console->context(), 1));
+        auto* under = m_console->find<QAbstractButton>(act(console::desk::Act::CloseUnpaid));
+        QTRY_VERIFY(under->rect().contains(under->mapFromGlobal(aim)));
         const QSignalSpy clicked(under, &QAbstractButton::clicked);
         QTest::mouseClick(under, Qt::LeftButton, {}, under->mapFromGlobal(aim));
         QVERIFY(clicked.isEmpty() && m_console->said().startsWith("Click ignored"));
