@@ -46,7 +46,7 @@ std::string status_of_row(const advice::ActivityRow& row, std::int64_t now_hlc) 
 
 // A follow-up has the reference of its original, so only the type tells them apart.
 std::string status_with_type(const advice::ActivityRow& row, std::int64_t now_hlc) {
-    const std::string status = status_of_row(row, now_hlc);
+    std::string status = status_of_row(row, now_hlc);
     if (!row.payment || !row.payment->payment || row.payment->payment->follows.empty()) return status;
     return status + (status.empty() ? "(" : " (") + row.payment->payment->type + ")";
 }

@@ -110,8 +110,10 @@ RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBo
     m_approve->setObjectName(QStringLiteral("approve"));
     m_decline = widgets::secondaryButton(tr("Decline..."), this);
     m_decline->setObjectName(QStringLiteral("decline"));
-    lines->addWidget(m_approve);
-    lines->addWidget(m_decline);
+    auto* answers = new QHBoxLayout;
+    answers->addWidget(m_approve);
+    answers->addWidget(m_decline);
+    lines->addLayout(answers);
     m_note = label(TextRole::Small, Ink::Muted, "requestNote");
     connect(m_approve, &QPushButton::clicked, this, [this] { ask(events::OrderKind::approve_request); });
     connect(m_decline, &QPushButton::clicked, this, [this] { ask(events::OrderKind::decline_request); });
