@@ -2,6 +2,7 @@
 #include "places/desk/advice_pane.h"
 
 #include <QApplication>
+#include <QFocusEvent>
 #include <QFocusFrame>
 #include <QHBoxLayout>
 #include <QMenu>

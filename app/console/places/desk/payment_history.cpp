@@ -110,10 +110,13 @@ Entries actionEntries(const std::vector<events::Event>& events, const feed::Sess
         addOrJoin(entries, actionEntry(event, *order, session));
     }
     // The steps at single banks repeat the reason of the action for all banks that precedes them.
-    for (std::size_t i = entries.size(); i-- > 1;)
-        if (!entries[i].at.empty() && entries[i].who == entries[i - 1].who && entries[i - 1].at.empty() &&
-            entries[i - 1].detail.startsWith(entries[i].detail.section(QStringLiteral(" ("), 0, 0)))
-            entries[i].detail.clear();
+    const HistoryEntry* whole = nullptr;
+    for (HistoryEntry& entry : entries) {
+        if (entry.at.empty())
+            whole = &entry;
+        else if (whole && whole->who == entry.who && whole->detail.startsWith(entry.detail.section(QStringLiteral(" ("), 0, 0)))
+            entry.detail.clear();
+    }
     if (unanswered && !request->changed.empty())
         entries.push_back({request->changed_hlc, theme::Glyph::Clock, tr("request expired"), feed::localized(request->changed),
                            feed::qs(request->asked_by)});

@@ -5,11 +5,13 @@
 #include <QSignalSpy>
 
 #include "client/api/payment_calls.h"
+#include "console/support/barriers.h"
 #include "console/support/painted_text.h"
 #include "console/support/story_support.h"
 #include "places/desk/advice_words.h"
 #include "places/timeline/timeline_pane.h"
 #include "shell/frame/layout_keeper.h"
+#include "support/live_cluster.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -86,9 +88,11 @@ class PaymentPageTest : public QObject {
         QVERIFY(m_console->type("wholeReason", "confirmed") && m_console->press("wholeConfirm"));
         QTRY_COMPARE(m_console->text("wholeRemark"), QString("Done. The case is closed."));
         m_console->find<QDialog>("wholeDialog")->reject();
-        QTRY_COMPARE(history().filter("| Ana Ruiz").join('\n'),
-                     QString("Force ROLLBACK at all branches · the customer waits | Ana Ruiz\nForce ROLLBACK at A, B, C | Ana Ruiz\n"
-                             "Close as unpaid · confirmed | Ana Ruiz\nForget at A, B, C | Ana Ruiz"));
+        // The closing may first have to deliver the decision, so its steps at the banks vary.
+        QTRY_COMPARE(history().filter(QRegularExpression("^Force|confirmed")).join('\n'),
+                     QString("Force ROLLBACK at all branches · the customer waits | Ana Ruiz\n"
+                             "Force ROLLBACK at A, B, C | Ana Ruiz\nClose as unpaid · confirmed | Ana Ruiz"));
+        QTRY_VERIFY(!history().filter("Forget at").isEmpty());
         m_console->shoot("payment-page-closed");
     }
 
