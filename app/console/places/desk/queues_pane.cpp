@@ -178,7 +178,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     followSelection();  // the queue was read before there was a table
 }
 
-// A search finds payments whoever has claimed them, so a title then replaces the switch.
+// A search ignores claims, so a title replaces the All, Mine and Unclaimed tabs while it is active.
 QWidget* QueuesPane::buildListHead() {
     auto* line = new QWidget(this);
     line->setFixedHeight(theme::grid::paneHead);

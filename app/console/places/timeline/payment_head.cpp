@@ -9,6 +9,7 @@
 #include "feed/actions/customer_links.h"
 #include "feed/actions/reports.h"
 #include "feed/invariants/invariants_badge.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/timeline/party_line.h"
 #include "places/timeline/state_span.h"
@@ -172,7 +173,7 @@ void PaymentHead::showParties() {
 void PaymentHead::placeChips() {
     m_badge->setVisible(m_payment && m_badge->known() && (m_showsChecks || m_badge->isBroken()));
     int room = width() - 2 * head_margin;
-    // The XID and then the fees give way to the parties. Both are also in the tabs.
+    // If the parties need the room, the XID is hidden first, and then the fees. Both are also in the tabs.
     int spare = room - 4 * head_gap;
     for (const QWidget* part : {m_payer, m_debit, m_payee, m_credit})
         spare -= std::min(part->sizeHint().width(), part->maximumWidth()) + head_gap;
