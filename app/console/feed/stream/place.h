@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What every place of the window (Watch, Desk, Timeline, Log, Money, Lab) is and what it is given. A place is built once, with
+// What every place of the window (Watch, Desk, Log, Money, Lab, Admin) is and what it is given. A place is built once, with
 // a Context; it reads `context.feed->view()`, follows Feed::advanced and Selection, acts through the Executor and registers its
 // actions. It never blocks, never keeps truth of its own, and works when torn off into its own window.
 #pragma once
@@ -10,12 +10,13 @@
 #include "feed/stream/feed.h"
 #include "feed/session/selection.h"
 #include "feed/session/session.h"
+#include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::feed {
 
 class Traffic;
 
-// Asks the window to show something. `place` is an id: "watch", "desk", "timeline", "log", "money", "lab".
+// Asks the window to show something. `place` is an id: "watch", "desk", "timeline", "log", "money", "lab", "admin".
 class Navigator : public QObject {
     Q_OBJECT
   public:
@@ -55,17 +56,23 @@ struct Context {
     Traffic* traffic = nullptr;
 };
 
-class Place : public QWidget {
-    Q_OBJECT
+// A place, or one of its tabs.
+class Page : public widgets::Surface {
   public:
-    Place(const Context& context, QWidget* parent) : QWidget(parent), m_context(context) {}
-    virtual QString id() const = 0;                     // "watch"
-    virtual QString title() const = 0;                  // "Watch"; of its own window when torn off
+    using Surface::Surface;
     virtual void activate() {}                          // it came to the front: catch up, take focus where one would type
     virtual void deactivate() {}                        // hidden: may stop drawing; must catch up in activate()
     virtual bool focusFilter() { return false; }        // Ctrl+F; false: this place has none
     virtual void setFilter(const QString& filter) { Q_UNUSED(filter); }
     virtual QList<QWidget*> regions() const { return {}; }  // F6 goes from one to the next
+};
+
+class Place : public Page {
+    Q_OBJECT
+  public:
+    Place(const Context& context, QWidget* parent) : Page(parent), m_context(context) {}
+    virtual QString id() const = 0;                     // "watch"
+    virtual QString title() const = 0;                  // "Watch"; of its own window when torn off
     virtual QWidget* nextStep() const { return nullptr; }   // one of them, where F6 begins whatever was done before; null: where the focus is
 
   protected:

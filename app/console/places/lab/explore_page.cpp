@@ -43,7 +43,7 @@ QString mebibytes(std::uint64_t bytes) { return ExplorePage::tr("%1 MiB").arg(fe
 
 }  // namespace
 
-ExplorePage::ExplorePage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+ExplorePage::ExplorePage(const feed::Context& context, QWidget* parent) : Page(parent), m_context(context) {
     setObjectName(QStringLiteral("explorePage"));
     auto* outer = theme::tight<QHBoxLayout>(this);
     auto* left = scrolled(makeBudget(), this);

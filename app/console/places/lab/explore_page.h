@@ -20,13 +20,13 @@ class QSpinBox;
 
 namespace indoubt::console::lab {
 
-class ExplorePage : public widgets::Surface {
+class ExplorePage : public feed::Page {
     Q_OBJECT
   public:
     ExplorePage(const feed::Context& context, QWidget* parent);
     ~ExplorePage() override;                 // cancels
     bool running() const { return m_run != nullptr; }
-    QList<QWidget*> regions() const;
+    QList<QWidget*> regions() const override;
 
   signals:
     void finished();

@@ -1,38 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Lab has three pages. Lessons, Protocols and Explore run the cluster's state machines in simulations and touch no payment. The Lab is
-// absent in production, and it is the trainer's start page.
+// The Lab runs the cluster's state machines in simulations, and touches no payment. It is absent in production, and it is the trainer's
+// start page.
 #pragma once
-#include "feed/stream/place.h"
-#include "ui/widgets/fwd.h"
-
-class QStackedWidget;
+#include "feed/stream/tabbed_place.h"
 
 namespace indoubt::console::lab {
 
-class ExplorePage;
-class LessonsPage;
-class ProtocolPage;
-
-class LabPlace : public feed::Place {
+class LabPlace : public feed::TabbedPlace {
     Q_OBJECT
   public:
     explicit LabPlace(const feed::Context& context, QWidget* parent = nullptr);
-    QString id() const override { return QStringLiteral("lab"); }
-    QString title() const override { return tr("Lab"); }
-    void activate() override;
-    QList<QWidget*> regions() const override;
-
-    enum Page { Lessons, Protocols, Explore };
-    void openPage(Page page);
-
-  private:
-    void addCommands();
-    void pageChanged();
-    widgets::SegmentedControl* m_pages;
-    QStackedWidget* m_stack;
-    LessonsPage* m_lessons;
-    ProtocolPage* m_protocols;
-    ExplorePage* m_explore;
+    QString whyNotOpen() const override;
+    enum Tabs : std::uint8_t { Lessons, Protocols, Explore };
 };
 
 }  // namespace indoubt::console::lab

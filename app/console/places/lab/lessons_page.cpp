@@ -33,7 +33,7 @@ std::string lessonLanguage() { return QCoreApplication::translate("Said", "en").
 
 }  // namespace
 
-LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Page(parent), m_context(context) {
     setObjectName(QStringLiteral("lessonsPage"));
     auto* lines = theme::tight<QVBoxLayout>(this);
     m_head = new widgets::PaneHead(tr("Course"), this);
@@ -85,6 +85,7 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Surfac
 }
 
 void LessonsPage::activate() {
+    setFocus();
     if (m_names.empty()) listCourse();
 }
 

@@ -12,13 +12,13 @@
 
 namespace indoubt::console::lab {
 
-class LessonsPage : public widgets::Surface {
+class LessonsPage : public feed::Page {
     Q_OBJECT
   public:
     LessonsPage(const feed::Context& context, QWidget* parent);
-    void activate();
+    void activate() override;
     void open(const std::string& nameOrPath);
-    QList<QWidget*> regions() const;
+    QList<QWidget*> regions() const override;
 
   private:
     void listCourse();

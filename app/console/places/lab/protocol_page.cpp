@@ -102,7 +102,7 @@ QString violationName(const Text& invariant) {
     return feed::invariantRule(invariant.english()).isEmpty() ? feed::localized(invariant) : feed::invariantName(invariant.english());
 }
 
-ProtocolPage::ProtocolPage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+ProtocolPage::ProtocolPage(const feed::Context& context, QWidget* parent) : Page(parent), m_context(context) {
     setObjectName(QStringLiteral("protocolPage"));
     auto* outer = theme::tight<QHBoxLayout>(this);
     m_words = new QWidget(this);

@@ -24,15 +24,15 @@ QWidget* scrolled(QWidget* inner, QWidget* parent);  // in a scroll area without
 // The name of an invariant that the explorer found broken. Some of them, such as log matching, have no live check.
 QString violationName(const Text& invariant);
 
-class ProtocolPage : public widgets::Surface {
+class ProtocolPage : public feed::Page {
     Q_OBJECT
   public:
     ProtocolPage(const feed::Context& context, QWidget* parent);
     ~ProtocolPage() override;                       // ends what runs for it
     QString protocol() const;
     void setProtocol(const QString& name);
-    void activate();
-    QList<QWidget*> regions() const;
+    void activate() override;
+    QList<QWidget*> regions() const override;
 
   protected:
     void resizeEvent(QResizeEvent* event) override;
