@@ -11,7 +11,7 @@ indoubt_console_library(feed LAYERS session text stream queries filter invariant
                         ARROWS widgets theme BACKEND client batch load report view commit advice checks)
 
 # Ninja starts targets in this order. The shell takes longest to compile, so it stands before the places that it uses.
-indoubt_console_library(shell LAYERS startup frame dialogs clusters books help notifications reports tour xa
+indoubt_console_library(shell LAYERS startup frame dialogs clusters admin books help notifications reports tour xa
                         ARROWS imports watch desk timeline log money lab xa feed widgets theme
                         BACKEND books securities maintenance types databases drill recovery takeover client report import load cluster commit)
 indoubt_translations(console_shell)

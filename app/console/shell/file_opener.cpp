@@ -25,18 +25,17 @@ FileOpener::FileOpener(Parts& parts, const ClusterConnection& cluster, ClusterSw
     auto* drop = new FileDrop([&cluster] { return cluster.host()->busy() || cluster.closing() ? tr("not connected") : QString(); }, this);
     connect(drop, &FileDrop::dropped, this, &FileOpener::open);
     connect(&file, &imports::FileRun::opened, this, [&file, &workspace] {
-        workspace.openPlace(QStringLiteral("watch"));
+        workspace.openPlace(QStringLiteral("money"));
         if (file.busy())
             workspace.notice()->say(tr("%1 is being imported. The new file will open when it finishes.").arg(file.name()),
                                     theme::Glyph::Clock);
     });
     connect(&file, &imports::FileRun::finished, this, [&file, &workspace] {
-        if (workspace.showsFile() && workspace.watchPlace()->isVisible()) return;
         const auto paid = in(file.totals(), imports::Standing::Paid).payments + in(file.totals(), imports::Standing::Kept).payments;
         const auto all = file.file()->orders.size();
         workspace.notice()->offer(
             tr("Import of %1 finished: %2 of %3 accepted.").arg(file.name(), feed::countText(paid), feed::countText(all)),
-            theme::Glyph::Check, tr("Show"), [&workspace] { workspace.showFile(); });
+            theme::Glyph::Check, tr("Show"), [&workspace] { workspace.openPlace(QStringLiteral("money")); });
     });
 }
 

@@ -13,11 +13,11 @@ namespace indoubt::console::shell {
 
 QList<MadePlace> makePlaces(const feed::Context& context, imports::FileRun& file, QWidget* parent) {
     return {
-        {new watch::WatchPlace(context, parent, &file), theme::Glyph::Watch},
+        {new watch::WatchPlace(context, parent), theme::Glyph::Watch},
         {new desk::DeskPlace(context, parent), theme::Glyph::Desk},
         {new timeline::TimelinePane(context, parent), theme::Glyph::Timeline},
         {new log::LogPlace(context, parent), theme::Glyph::Log},
-        {new money::MoneyPlace(context, parent), theme::Glyph::Money},
+        {new money::MoneyPlace(context, parent, &file), theme::Glyph::Money},
         {new lab::LabPlace(context, parent), theme::Glyph::Lab},
     };
 }

@@ -47,10 +47,7 @@ void repeatSignals(const feed::Context& context) {
 }  // namespace
 
 ViewSnapshot::ViewSnapshot(Workspace& workspace)
-    : m_place(workspace.places()->current()),
-      m_tour(workspace.firstRun()->progress()),
-      m_showsFile(workspace.showsFile()),
-      m_range(workspace.timeLink()->range()) {
+    : m_place(workspace.places()->current()), m_tour(workspace.firstRun()->progress()), m_range(workspace.timeLink()->range()) {
     workspace.saveLayout();
     workspace.places()->bringAllBack();
     const QWidget* window = workspace.window();
@@ -68,7 +65,6 @@ void ViewSnapshot::restore(Workspace& workspace, ClusterConnection& cluster, con
     cluster.nameCluster();
     workspace.showCluster();
     workspace.firstRun()->goOn(m_tour);
-    if (m_showsFile) workspace.showFile();
     workspace.openPlace(m_place == QLatin1String("story") ? QStringLiteral("timeline") : m_place);
     const QWidget* window = workspace.window();
     for (auto* pages : window->findChildren<widgets::SegmentedControl*>())

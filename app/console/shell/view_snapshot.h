@@ -18,7 +18,6 @@ class ViewSnapshot {
   private:
     QString m_place;
     FirstRun::Progress m_tour;
-    bool m_showsFile;
     int m_range;
     QHash<QString, int> m_pages;  // the open pages, tabs and queues
     QHash<QString, QString> m_filters;

@@ -47,7 +47,6 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileOpener* files, Lang
         commands.add(this, {QStringLiteral("open.") + id, tr("Open %1").arg(m_workspace.places()->place(id)->title()), {}, QStringLiteral("Ctrl+%1").arg(++number), theme::Glyph::None, [this, id] { m_workspace.openPlace(id); }, live});
     commands.add(this, {QStringLiteral("payment.new"), tr("New payment"), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context, &view::Person::submit) : live(); }});
     commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), {}, theme::Glyph::Receive, [files] { files->chooseFile(); }, [needs] { return needs(&view::Person::submit); }});
-    commands.add(this, {QStringLiteral("payment.file.show"), tr("Show the open payment file"), {}, {}, theme::Glyph::Watch, [this] { m_workspace.showFile(); }, [files] { return files->hasFile() ? QString() : tr("no file is open"); }});
     const auto exportButton = [this] {
         const feed::Place* place = m_workspace.places()->currentPlace();
         auto* button = place ? place->findChild<QPushButton*>(QLatin1String(feed::export_payments_id)) : nullptr;

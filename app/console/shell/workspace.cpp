@@ -11,7 +11,6 @@
 
 #include "feed/text/wording.h"
 #include "places/desk/queues_pane.h"
-#include "places/watch/watch_place.h"
 #include "shell/frame/cluster_status.h"
 #include "shell/frame/hosts_bar.h"
 #include "shell/frame/layout_keeper.h"
@@ -28,6 +27,7 @@
 #include "shell/tour/first_steps.h"
 #include "shell/tour/story_card.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/alert_bar.h"
 #include "ui/widgets/command_palette.h"
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/rail.h"
@@ -178,8 +178,6 @@ void Workspace::connectNavigator() {
     });
 }
 
-watch::WatchPlace* Workspace::watchPlace() const { return qobject_cast<watch::WatchPlace*>(m_places->place(QStringLiteral("watch"))); }
-
 // In the order of their shortcuts.
 QStringList Workspace::placeIds() const {
     QStringList ids = m_rail->items();
@@ -236,13 +234,6 @@ void Workspace::openStartPlace() {
         m_context.session->environment() == theme::Environment::Sandbox && m_cluster.bundled() &&
         (!m_cluster.options().saved || m_cluster.host()->dataDirectory() == defaultDataDirectory());  // The tour needs the demo banks.
     if (!sandbox || !m_firstRun->beginOrGoOn(m_cluster.host()->dataDirectory(), m_cluster.options().freshStory)) openPlace(startPlace());
-}
-
-bool Workspace::showsFile() const { return watchPlace()->page() == watch::WatchPlace::File; }
-
-void Workspace::showFile() {
-    openPlace(QStringLiteral("watch"));
-    watchPlace()->openPage(watch::WatchPlace::File);
 }
 
 void Workspace::saveLayout() {

@@ -11,10 +11,6 @@
 class QMainWindow;
 class QStackedWidget;
 
-namespace indoubt::console::watch {
-class WatchPlace;
-}
-
 namespace indoubt::console::shell {
 
 class AccountProvider;
@@ -39,7 +35,6 @@ class Workspace : public QObject {
     widgets::CommandPalette* palette() const { return m_palette; }
     ActionNotice* notice() const { return m_notice; }
     PlaceStack* places() const { return m_places; }
-    watch::WatchPlace* watchPlace() const;
     FirstRun* firstRun() const { return m_firstRun; }
     FirstSteps* firstSteps() const { return m_firstSteps; }
     TimeBarLink* timeLink() const { return m_timeLink; }
@@ -48,8 +43,6 @@ class Workspace : public QObject {
     void showCluster();
     void openPlace(const QString& id);
     void openStartPlace();
-    bool showsFile() const;
-    void showFile();
     void saveLayout();
     void restoreLayout();
     void restoreTornOff();

@@ -54,7 +54,7 @@ QWidget* column(std::initializer_list<QWidget*> parts, QWidget* parent) {
 
 }  // namespace
 
-MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
+MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent, imports::FileRun*) : Place(context, parent) {
     setObjectName(QStringLiteral("moneyPlace"));
     makePages();
     addCommands();

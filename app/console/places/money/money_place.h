@@ -9,6 +9,10 @@
 
 class QStackedWidget;
 
+namespace indoubt::console::imports {
+class FileRun;
+}
+
 namespace indoubt::console::money {
 
 class AccountPage;
@@ -22,7 +26,7 @@ class WaitsPane;
 class MoneyPlace : public feed::Place {
     Q_OBJECT
   public:
-    explicit MoneyPlace(const feed::Context& context, QWidget* parent = nullptr);
+    explicit MoneyPlace(const feed::Context& context, QWidget* parent = nullptr, imports::FileRun* file = nullptr);
     QString id() const override { return QStringLiteral("money"); }
     QString title() const override { return tr("Money"); }
     void activate() override;

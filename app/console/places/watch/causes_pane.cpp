@@ -14,7 +14,7 @@
 #include "feed/text/localized.h"
 #include "places/watch/cluster_pane.h"
 #include "places/watch/firing_alerts.h"
-#include "places/watch/subscriptions_page.h"
+#include "shell/admin/subscriptions_page.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"

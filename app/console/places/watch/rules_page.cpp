@@ -12,7 +12,6 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/watch/alerts_page.h"
-#include "places/watch/channels_pane.h"
 #include "places/watch/rule_editor.h"
 #include "places/watch/rule_words.h"
 #include "places/watch/suggested_rules.h"
@@ -48,7 +47,6 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
         choose(rule.name);
     });
     connect(m_alerts, &AlertsPage::changed, this, &RulesPage::refresh);
-    connect(m_channels, &ChannelsPane::changed, this, &RulesPage::refresh);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         if (isVisible()) refresh();
     });
@@ -77,7 +75,6 @@ QWidget* RulesPage::makeList() {
     makeTable();
     m_suggested = new SuggestedRules(page);
     m_threshold = new ThresholdRow(m_context, page);
-    m_channels = new ChannelsPane(m_context, page);
     auto* outer = theme::tight<QVBoxLayout>(page);
     outer->addWidget(m_head);
     outer->addWidget(m_suggested);
@@ -85,7 +82,6 @@ QWidget* RulesPage::makeList() {
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, page));
     outer->addWidget(m_threshold);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, page));
-    outer->addWidget(m_channels);
     connect(m_suggested, &SuggestedRules::chosen, this, [this](const rules::Rule& rule) {
         write(rule);
         m_editor->attempt();
@@ -138,7 +134,6 @@ void RulesPage::take(const base::Result<client::RuleList>& answer) {
     if (answer.ok()) {
         m_list = *answer;
         if (m_chosen.empty() && !m_list->rules.empty()) m_chosen = m_list->rules.front().rule.name;
-        m_channels->setChannels(m_list->channels, feed::localized(m_list->trouble));
         m_editor->setKept(*m_list);
     }
     showList();
@@ -209,7 +204,6 @@ void RulesPage::showActions() {
     feed::allow(m_edit, none);
     feed::allow(m_remove, none);
     m_threshold->showActions();
-    m_channels->showActions();
     m_editor->showActions();
     m_alerts->showActions();
 }
@@ -286,7 +280,7 @@ bool RulesPage::focusFilter() {
 QList<QWidget*> RulesPage::regions() const {
     if (m_stack->currentWidget() == m_editor) return m_editor->regions();
     if (m_stack->currentWidget() == m_alerts) return m_alerts->regions();
-    return {m_table, m_new, m_channels};
+    return {m_table, m_new};
 }
 
 }  // namespace indoubt::console::watch

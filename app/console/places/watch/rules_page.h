@@ -18,7 +18,6 @@ namespace indoubt::console::watch {
 class AlertsPage;
 class RuleEditor;
 class SuggestedRules;
-class ChannelsPane;
 class ThresholdRow;
 
 class RulesPage : public QWidget {
@@ -60,7 +59,6 @@ class RulesPage : public QWidget {
     QPushButton *m_new, *m_edit, *m_remove;
     SuggestedRules* m_suggested;
     ThresholdRow* m_threshold;
-    ChannelsPane* m_channels;
     RuleEditor* m_editor;
     AlertsPage* m_alerts;
 };

@@ -17,8 +17,6 @@
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/sentences.h"
-#include "places/imports/file_page.h"
-#include "places/imports/file_run.h"
 #include "places/watch/banner.h"
 #include "places/watch/fault_menu.h"
 #include "places/watch/incidents_page.h"
@@ -36,7 +34,6 @@
 #include "places/watch/payments_pane.h"
 #include "places/watch/rule_words.h"
 #include "places/watch/rules_page.h"
-#include "places/watch/subscriptions_page.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
@@ -50,7 +47,7 @@ constexpr int timeline_from = 940, timeline_height_from = 540;  // In a smaller 
 constexpr int left_width = 400, left_width_small = 352, top_height = 280, top_least = 240;
 }
 
-WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : Place(context, parent), m_file(file) {
+WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
     setObjectName(QStringLiteral("watchPlace"));
     setProperty("leastWidth", half_least);
     m_acknowledgements = new Acknowledgements(context, this);
@@ -65,16 +62,8 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     m_rules = new RulesPage(context, this);
     m_stack->addWidget(m_rules);
     outer->addWidget(m_stack, 1);
-    if (m_file) {
-        m_filePage = new imports::FilePage(context, *m_file, this);
-        m_stack->addWidget(m_filePage);
-        connect(m_file, &imports::FileRun::changed, this, &WatchPlace::showPages);
-        connect(m_file, &imports::FileRun::opened, this, [this] { openPage(File); });
-        showPages();
-    }
     addRules();
     addDayCommand();
-    addSubscriptions();
     connect(m_pages, &widgets::SegmentedControl::currentChanged, this, [this](int page) {
         m_stack->setCurrentWidget(widgetOf(static_cast<Page>(page)));
         setProperty("leastWidth", page == Payments ? half_least : 0);
@@ -118,7 +107,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
 
 QWidget* WatchPlace::makeTabs() {
     auto* tabs = new widgets::Surface(this);
-    m_pages = new widgets::SegmentedControl({tr("Overview"), tr("Alerts"), tr("Incidents"), tr("Rules"), tr("Day"), QString(), QString()}, tabs);
+    m_pages = new widgets::SegmentedControl({tr("Overview"), tr("Alerts"), tr("Incidents"), tr("Rules"), tr("Day")}, tabs);
     m_pages->setObjectName(QStringLiteral("watchPages"));
     m_pages->setAccessibleName(tr("Watch page"));
     m_nextSteps = widgets::quietButton(tr("Next steps"), tabs);
@@ -192,9 +181,7 @@ void WatchPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
 WatchPlace::Page WatchPlace::page() const { return static_cast<Page>(m_pages->currentIndex()); }
 
 QWidget* WatchPlace::widgetOf(Page page) {
-    if (page == Subscriptions) return m_subscriptions;
     if (page == Payments) return m_overview;
-    if (page == File) return m_filePage;
     if (page == Alerts || page == Rules) {
         m_rules->showAlerts(page == Alerts);
         return m_rules;
@@ -246,32 +233,6 @@ void WatchPlace::addRules() {
         for (const auto& one : feed().newestCauses())
             if (feed::keyOf(one) == cause) m_rules->choose(one.rule);
     });
-}
-
-// The tab appears only while there is a subscription or its page is open.
-void WatchPlace::addSubscriptions() {
-    m_subscriptions = new SubscriptionsPage(context(), this);
-    m_stack->addWidget(m_subscriptions);
-    const auto showTab = [this] { m_pages->setLabel(Subscriptions, m_subscriptions->isEmpty() && page() != Subscriptions ? QString() : tr("Subscriptions")); };
-    connect(m_subscriptions, &SubscriptionsPage::refreshed, this, showTab);
-    connect(m_pages, &widgets::SegmentedControl::currentChanged, this, showTab);
-    connect(context().feed, &feed::Feed::secondPassed, this, [this] {
-        if (isVisible()) m_subscriptions->refresh();
-    });
-    const auto open = [this] {
-        this->context().navigator->open(id());
-        m_pages->setLabel(Subscriptions, tr("Subscriptions"));
-        openPage(Subscriptions);
-    };
-    context().commands->add(this, {QStringLiteral("watch.subscriptions"), tr("Subscriptions and their lag"), tr("Watch"), {}, theme::Glyph::Send, open, {}});
-}
-
-void WatchPlace::showPages() {
-    constexpr int name_most = 32;
-    const bool open = m_file->stage() != imports::Stage::None;
-    const QString name = m_file->name();
-    m_pages->setLabel(File, !open ? QString() : name.size() <= name_most ? name : name.left(name_most / 2) + u'…' + name.right(name_most / 2 - 1));
-    if (!open && page() == File) openPage(Payments);
 }
 
 void WatchPlace::showAlert() {
@@ -407,11 +368,9 @@ void WatchPlace::fitCauses() {
 
 void WatchPlace::activate() {
     showAlert();
-    if (page() == File) return;
     if (page() == Day) return m_day->refresh();
     if (page() == Incidents) return m_incidents->refresh();
     if (page() == Rules || page() == Alerts) return m_rules->refresh();
-    if (page() == Subscriptions) return m_subscriptions->refresh();
     m_causes->refresh();
     m_timeline->refresh();
     m_cluster->refresh();
@@ -430,11 +389,9 @@ void WatchPlace::setFilter(const QString& filter) {
 }
 
 QList<QWidget*> WatchPlace::regions() const {
-    if (page() == File) return QList<QWidget*>{m_pages} + m_filePage->regions();
     if (page() == Day) return QList<QWidget*>{m_pages} + m_day->regions();
     if (page() == Incidents) return QList<QWidget*>{m_pages} + m_incidents->regions();
     if (page() == Rules || page() == Alerts) return QList<QWidget*>{m_pages} + m_rules->regions();
-    if (page() == Subscriptions) return QList<QWidget*>{m_pages} + m_subscriptions->regions();
     return {m_causes, m_payments->table(), m_cluster->map(), m_timeline->region()};
 }
 

@@ -13,11 +13,6 @@ namespace indoubt::console::feed {
 class RequestReader;
 }
 
-namespace indoubt::console::imports {
-class FilePage;
-class FileRun;
-}
-
 namespace indoubt::console::watch {
 
 class Acknowledgements;
@@ -29,13 +24,11 @@ class IncidentsPage;
 class LiveTimeline;
 class PaymentsPane;
 class RulesPage;
-class SubscriptionsPage;
 
 class WatchPlace : public feed::Place {
     Q_OBJECT
   public:
-    // `file`: the open payment file; null: none can be opened here. It outlives this place.
-    explicit WatchPlace(const feed::Context& context, QWidget* parent = nullptr, imports::FileRun* file = nullptr);
+    explicit WatchPlace(const feed::Context& context, QWidget* parent = nullptr);
     QString id() const override { return QStringLiteral("watch"); }
     QString title() const override { return tr("Watch"); }
     void activate() override;
@@ -47,7 +40,7 @@ class WatchPlace : public feed::Place {
 
     bool acknowledged(const view::Cause& cause);
 
-    enum Page { Payments, Alerts, Incidents, Rules, Day, Subscriptions, File };
+    enum Page { Payments, Alerts, Incidents, Rules, Day };
     void openPage(Page page);
     Page page() const;
 
@@ -61,21 +54,17 @@ class WatchPlace : public feed::Place {
     QWidget* makeTabs();
     void showTabs();
     void addOverviewCommands();
-    void showPages();
     void fitCauses();
     void arrangeOverview();
     QWidget* makeOverview();
     void addRules();
     void addDayCommand();
-    void addSubscriptions();
     QWidget* widgetOf(Page page);
     feed::RequestReader* m_requests;
     Banner* m_alert;
     QPushButton *m_pay, *m_nextSteps;
     widgets::SegmentedControl* m_pages;
     QStackedWidget* m_stack;
-    imports::FileRun* m_file;
-    imports::FilePage* m_filePage = nullptr;
     CausesPane* m_causes;
     QWidget *m_overview, *m_top, *m_bottom;  // the first page and its two rows
     QSplitter* m_split;
@@ -84,7 +73,6 @@ class WatchPlace : public feed::Place {
     ClusterPane* m_cluster;
     PaymentsPane* m_payments;
     RulesPage* m_rules;
-    SubscriptionsPage* m_subscriptions = nullptr;
     DayPage* m_day = nullptr;  // created when it is first opened
     Acknowledgements* m_acknowledgements;
     QString m_alerted;

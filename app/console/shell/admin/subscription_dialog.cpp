@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "places/watch/subscription_dialog.h"
+#include "shell/admin/subscription_dialog.h"
 
 #include <QCheckBox>
 #include <QComboBox>

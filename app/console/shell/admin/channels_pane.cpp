@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "places/watch/channels_pane.h"
+#include "shell/admin/channels_pane.h"
 
 #include <QComboBox>
 #include <QGridLayout>

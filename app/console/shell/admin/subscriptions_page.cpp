@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "places/watch/subscriptions_page.h"
+#include "shell/admin/subscriptions_page.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -12,7 +12,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "messaging/outbox/subscription_text.h"
-#include "places/watch/subscription_dialog.h"
+#include "shell/admin/subscription_dialog.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/cells_model.h"
