@@ -7,8 +7,6 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QScreen>
-#include <QWindow>
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -23,27 +21,19 @@ JobDialog::JobDialog(const Context& context, const char* name, const QString& ti
       m_context(context),
       m_fields(new QWidget(this)),
       m_form(theme::tight<QFormLayout>(m_fields, 8)),
-      m_progress(new QProgressBar(this)),
-      m_resultRow(new QWidget(this)),
-      m_resultGlyph(new widgets::GlyphLabel(theme::Glyph::Check)),
-      m_result(widgets::wrappedLabel("job.result", theme::TextRole::Body, widgets::Ink::Text, this)) {
+      m_progress(new QProgressBar(this)) {
     setObjectName(QLatin1String(name));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
-    m_form->setHorizontalSpacing(16);
+    m_form->setRowWrapPolicy(QFormLayout::WrapAllRows);
     body()->addWidget(m_fields);
     m_progress->setObjectName("job.progress");
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->hide();
-    body()->addWidget(m_progress);
-    m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* row = theme::tight<QHBoxLayout>(m_resultRow, 8);
-    row->addWidget(m_resultGlyph, 0, Qt::AlignTop);
-    row->addWidget(m_result, 1);
-    m_resultRow->hide();
-    body()->addWidget(m_resultRow);
+    messages()->addWidget(m_progress);
+    resultLabel()->setObjectName("job.result");
     connect(&m_poll, &QTimer::timeout, this, [this] {
         if (m_job->records > 0 && !m_job->stop.stop_requested()) setBusy(true, tr("%1 %2 records").arg(m_what, countText(m_job->records)));
     });
@@ -62,7 +52,8 @@ void JobDialog::reject() {
 void JobDialog::placeRow(const char* name, const QString& label, QWidget* field, QWidget* row) {
     field->setObjectName(objectName() + u'.' + QLatin1String(name));
     field->setAccessibleName(label);
-    m_form->addRow(label, row);
+    row->setAccessibleName(label);
+    m_form->addRow(label.isEmpty() ? row : widgets::labelled(widgets::buttonText(label), row));
 }
 
 QLineEdit* JobDialog::addLine(const char* name, const QString& label, const QString& hint) {
@@ -101,9 +92,30 @@ std::string JobDialog::typedPath(const QLineEdit* field) {
     return path.starts_with("~/") ? QDir::homePath().toStdString() + path.substr(1) : path;
 }
 
+// The field together with its label.
+QWidget* JobDialog::rowOf(QWidget* field) const {
+    while (field->parentWidget() != m_fields) field = field->parentWidget();
+    return field;
+}
+
 void JobDialog::setRowVisible(QWidget* field, bool visible) {
-    m_form->setRowVisible(field->parentWidget() == m_fields ? field : field->parentWidget(), visible);
+    QWidget* const row = rowOf(field);
+    if (m_form->indexOf(row) >= 0) m_form->setRowVisible(row, visible);
+    row->setVisible(visible);
+    field->setVisible(visible);
     fitHeight();
+}
+
+void JobDialog::putSideBySide(std::initializer_list<QWidget*> fields) {
+    int first = 0;
+    m_form->getWidgetPosition(rowOf(*fields.begin()), &first, nullptr);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(12);
+    for (QWidget* field : fields) {
+        delete m_form->takeRow(rowOf(field)).fieldItem;
+        line->addWidget(rowOf(field), 1, Qt::AlignTop);
+    }
+    m_form->insertRow(first, line);
 }
 
 std::shared_ptr<Job> JobDialog::begin(const QString& what) {
@@ -111,10 +123,9 @@ std::shared_ptr<Job> JobDialog::begin(const QString& what) {
     m_focus = focusWidget();
     safeButton()->setFocus();
     m_fields->setEnabled(false);
-    m_resultRow->hide();
+    showResult({});
     m_progress->show();
     setBusy(true, what);
-    fitHeight();
     m_poll.start(200);
     return m_job = std::make_shared<Job>();
 }
@@ -127,42 +138,7 @@ bool JobDialog::end(const base::Error* error) {
     setBusy(false);
     if (m_focus) m_focus->setFocus(Qt::TabFocusReason);
     if (error) showResult(cancelled ? tr("Cancelled.") : errorText(*error), true);
-    fitHeight();
     return error == nullptr;
-}
-
-void JobDialog::showResult(const QString& text, bool problem) {
-    m_resultGlyph->setGlyph(problem ? theme::Glyph::Damage : theme::Glyph::Check);
-    m_result->setText(text);
-    m_resultRow->setVisible(!text.isEmpty());
-    fitHeight();
-}
-
-void JobDialog::fitHeight() {
-    if (!isVisible()) return;
-    m_form->activate();
-    layout()->invalidate();
-    layout()->activate();
-    resize(width(), layout()->hasHeightForWidth() ? layout()->totalHeightForWidth(width()) : sizeHint().height());
-    if (!windowHandle()->isExposed()) return;  // The window manager has not placed it yet.
-    if (const int below = frameGeometry().bottom() - screen()->availableGeometry().bottom(); below > 0)
-        move(x(), std::max(screen()->availableGeometry().top(), y() - below));
-}
-
-// The buttons were created before the fields, but follow them.
-void JobDialog::showEvent(QShowEvent* event) {
-    QList<QWidget*> order;
-    for (QWidget* next = nextInFocusChain(); next != this; next = next->nextInFocusChain())
-        if (m_fields->isAncestorOf(next) && (next->focusPolicy() & Qt::TabFocus) && !next->focusProxy() && next->window() == this)
-            order << next;
-    // A result is about the input that it was given.
-    for (const QLineEdit* field : m_fields->findChildren<QLineEdit*>())
-        connect(field, &QLineEdit::textEdited, m_resultRow, [this] {
-            if (m_resultRow->isVisible()) showResult({});
-        });
-    if (!order.isEmpty()) setTabOrder(order.last(), actButton());
-    setTabOrder(actButton(), safeButton());
-    DialogFrame::showEvent(event);
 }
 
 }  // namespace indoubt::console::feed

@@ -13,10 +13,6 @@
 class QFormLayout;
 class QProgressBar;
 
-namespace indoubt::console::widgets {
-class GlyphLabel;
-}
-
 namespace indoubt::console::feed {
 
 // Shared with the worker.
@@ -63,6 +59,7 @@ class JobDialog : public widgets::DialogFrame {
     static std::string typed(const QLineEdit* field);
     static std::string typedPath(const QLineEdit* field);  // expands a leading ~/
     void setRowVisible(QWidget* field, bool visible);
+    void putSideBySide(std::initializer_list<QWidget*> fields);  // Joins their rows, in the place of the first.
 
     // Runs `work(Job&)`, which returns a base::Result, on a worker. `done` gets its value. An error is shown, and the form keeps its input.
     template <class Work, class Done>
@@ -83,12 +80,10 @@ class JobDialog : public widgets::DialogFrame {
             if (end(result ? nullptr : &result.error())) done(*result);
         });
     }
-    void showResult(const QString& text, bool problem = false);
-    void fitHeight();
-    void showEvent(QShowEvent* event) override;
 
   private:
     void placeRow(const char* name, const QString& label, QWidget* field, QWidget* row);
+    QWidget* rowOf(QWidget* field) const;
     std::shared_ptr<Job> begin(const QString& what);
     bool end(const base::Error* error);
 
@@ -96,9 +91,6 @@ class JobDialog : public widgets::DialogFrame {
     QWidget* m_fields;
     QFormLayout* m_form;
     QProgressBar* m_progress;
-    QWidget* m_resultRow;
-    widgets::GlyphLabel* m_resultGlyph;
-    widgets::TextLabel* m_result;
     std::shared_ptr<Job> m_job;  // null while none runs
     QString m_what;
     QPointer<QWidget> m_focus;  // before the job

@@ -3,7 +3,6 @@
 
 #include <QDialog>
 #include <QEvent>
-#include <QLabel>
 #include <QPointer>
 #include <QScreen>
 #include <QScrollArea>
@@ -46,11 +45,8 @@ class DialogFit : public QObject {
         m_dialog->move(m_dialog->x(), m_dialog->screen()->availableGeometry().top());
     }
 
-    // The last item holds the buttons, and a label just above them says why they are disabled.
+    // The last item holds the message line and the buttons.
     void makeScrollable(QVBoxLayout& column) {
-        int fixedFrom = column.count() - 1;
-        while (fixedFrom > 0 && column.itemAt(fixedFrom - 1)->spacerItem() != nullptr) --fixedFrom;
-        if (fixedFrom > 1 && qobject_cast<QLabel*>(column.itemAt(fixedFrom - 1)->widget()) != nullptr) --fixedFrom;
         const QPointer<QWidget> focused = m_dialog->focusWidget();
         auto* area = new QScrollArea(m_dialog);
         area->setFrameShape(QFrame::NoFrame);
@@ -61,7 +57,7 @@ class DialogFit : public QObject {
         auto* lines = new QVBoxLayout(content);
         lines->setContentsMargins(0, 0, 4, 0);
         lines->setSpacing(column.spacing());
-        for (int moved = 0; moved < fixedFrom; ++moved) {
+        while (column.count() > 1) {
             QLayoutItem* item = column.takeAt(0);
             if (QLayout* layout = item->layout()) {
                 layout->setParent(nullptr);

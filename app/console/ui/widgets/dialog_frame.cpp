@@ -6,8 +6,11 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
+#include <QRegularExpression>
+#include <QScreen>
 #include <QShortcut>
 #include <QVBoxLayout>
+#include <QWindow>
 #include <algorithm>
 
 #include "ui/theme/fonts.h"
@@ -16,6 +19,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/tab_order.h"
 
 namespace indoubt::console::widgets {
 
@@ -24,69 +28,111 @@ namespace grid = theme::grid;
 
 namespace {
 
-// The dialog grows with it: without room for its lines those above would overlap.
-void showNote(QDialog& dialog, TextLabel& label, const QString& text) {
-    label.setText(text);
-    label.setVisible(!text.isEmpty());
-    if (!dialog.isVisible() || !dialog.layout()->hasHeightForWidth()) return;
-    const int needed = dialog.layout()->totalHeightForWidth(dialog.width());
-    if (needed > dialog.height()) dialog.resize(dialog.width(), needed);
-}
+class LabelledField : public QWidget {
+  public:
+    LabelledField(const QString& label, QWidget* field) {
+        auto* name = new TextLabel(label, TextRole::Small, Ink::Muted);
+        name->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+        name->setBuddy(field);
+        auto* column = theme::tight<QVBoxLayout>(this, 3);
+        column->addWidget(name);
+        column->addWidget(field);
+        field->installEventFilter(this);
+    }
+
+  protected:
+    bool eventFilter(QObject* /*field*/, QEvent* event) override {
+        if (event->type() == QEvent::HideToParent) hide();
+        if (event->type() == QEvent::ShowToParent && isHidden() && parentWidget()) show();
+        return false;
+    }
+};
 
 }  // namespace
+
+QWidget* labelled(const QString& label, QWidget* field) {
+    static const QRegularExpression mnemonic(QStringLiteral(R"(\(&\w\)|&(.))"));
+    if (field->accessibleName().isEmpty()) field->setAccessibleName(QString(label).replace(mnemonic, QStringLiteral("\\1")));
+    return new LabelledField(label, field);
+}
+
+DialogFrame::DialogFrame(const QString& title, QWidget* parent) : DialogFrame({}, {}, title, parent) {}
 
 DialogFrame::DialogFrame(theme::Environment environment, const QString& cluster, const QString& title, QWidget* parent)
     : QDialog(parent),
       m_environment(environment),
       m_cluster(cluster),
-      m_title(title),
       m_body(new QVBoxLayout),
+      m_buttonRow(new QHBoxLayout),
       m_safe(secondaryButton(tr("Cancel"))),
-      m_act(secondaryButton({})),
+      m_act(primaryButton({})),
       m_key(new KeyHint(QStringLiteral("Ctrl Enter"))),
-      m_note(new TextLabel({}, TextRole::Small, Ink::Muted)) {
-    const QString whole = cluster.isEmpty() ? title : QStringLiteral("%1: %2 %3").arg(title, EnvironmentBand::environmentWord(environment), cluster);
-    setWindowTitle(titleText(whole));
-    setAccessibleName(whole);
+      m_heading(wrappedLabel("dialog.heading", TextRole::Title, Ink::Text, this)),
+      m_note(wrappedLabel("dialog.note", TextRole::Small, Ink::Muted, this)),
+      m_result(wrappedLabel("dialog.result", TextRole::Body, Ink::Text, this)),
+      m_success(new GlyphLabel(theme::Glyph::Check)) {
+    setHeading(title);
     setMinimumWidth(560);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(20, (cluster.isEmpty() ? 0 : grid::band) + 18, 20, 16);
-    outer->setSpacing(12);
-    auto* heading = new TextLabel(title, TextRole::Title);
-    heading->setWordWrap(true);
-    outer->addWidget(heading);
+    auto* outer = theme::padded<QVBoxLayout>(this, {20, (cluster.isEmpty() ? 0 : grid::band) + 16, 20, 16}, 10);
+    outer->addWidget(m_heading);
     m_body->setSpacing(10);
     outer->addLayout(m_body);
     outer->addStretch(1);
-    m_note->setWordWrap(true);
-    m_note->hide();
-    outer->addWidget(m_note);
-    auto* buttons = m_buttonRow = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addWidget(m_act);
-    buttons->addWidget(m_key);
-    buttons->addStretch(1);
-    buttons->addWidget(m_safe);
-    outer->addSpacing(4);
-    outer->addLayout(buttons);
+    // The last item stays in view when the rest scrolls (ui/theme/dialog_fit.h).
+    auto* foot = new QVBoxLayout;
+    foot->setSpacing(8);
+    outer->addLayout(foot);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(0);
+    line->addStrut(2 * m_result->fontMetrics().lineSpacing());  // A message of two lines does not move the buttons.
+    line->addLayout(m_messages = new QVBoxLayout);
+    foot->addLayout(line);
+    auto* outcome = new QHBoxLayout;
+    outcome->setSpacing(8);
+    outcome->addWidget(m_success, 0, Qt::AlignVCenter);
+    outcome->addWidget(m_result, 1);
+    m_messages->setSpacing(2);
+    m_messages->addLayout(outcome);
+    m_messages->addWidget(m_note);
+    m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    foot->addLayout(m_buttonRow);
+    m_buttonRow->addWidget(m_act);
+    m_buttonRow->addStretch(1);
+    m_buttonRow->addWidget(m_safe);
     m_safe->setObjectName(QStringLiteral("dialog.safe"));
     m_act->setObjectName(QStringLiteral("dialog.act"));
-    m_act->hide();
-    m_key->hide();
+    for (QWidget* later : std::initializer_list<QWidget*>{m_act, m_success, m_result}) later->hide();
     m_act->installEventFilter(this);
+    highlight();
     connect(m_safe, &QPushButton::clicked, this, &QDialog::reject);
     // Two keys at once, and not for as long as they are held: nobody does that by accident, and everybody can without a mouse.
     for (const auto key : {Qt::Key_Return, Qt::Key_Enter}) {
         auto* does = new QShortcut(QKeySequence(Qt::CTRL | key), this);
         does->setAutoRepeat(false);
-        connect(does, &QShortcut::activated, m_act, [this] {
-            if (m_act->isVisible()) m_act->click();
-        });
+        connect(does, &QShortcut::activated, this, [this] { highlightedButton()->click(); });
     }
     connect(m_act, &QPushButton::clicked, this, [this] {
         review();
         if (m_act->isEnabled()) emit acted();
     });
+}
+
+void DialogFrame::setHeading(const QString& title) {
+    static const QRegularExpression question(QStringLiteral("[?\uff1f]$"));
+    const QString form = title.contains(question) ? QStringLiteral("%1 (%2 %3)") : QStringLiteral("%1: %2 %3");
+    const QString whole = m_cluster.isEmpty() ? title : form.arg(title, EnvironmentBand::environmentWord(m_environment), m_cluster);
+    setWindowTitle(titleText(whole));
+    setAccessibleName(whole);
+    m_heading->setText(title);
+}
+
+QPushButton* DialogFrame::highlightedButton() const { return m_act->isHidden() ? m_safe : m_act; }
+
+void DialogFrame::highlight() {
+    const bool informs = m_act->isHidden();
+    theme::setButtonKind(m_safe, informs ? theme::ButtonKind::Primary : theme::ButtonKind::Secondary);
+    m_buttonRow->removeWidget(m_key);
+    m_buttonRow->insertWidget(informs ? m_buttonRow->indexOf(m_safe) : 1, m_key);
 }
 
 TextLabel* DialogFrame::addWords(const Markup& words) {
@@ -114,18 +160,15 @@ void DialogFrame::beginRow() {
     m_body->addLayout(m_row);
 }
 
+void DialogFrame::addLabelled(QWidget* field) {
+    if (m_row) m_row->addWidget(field, 1, Qt::AlignTop);
+    else m_body->addWidget(field);
+}
+
 QLineEdit* DialogFrame::addField(const QString& label, bool required) {
-    auto* name = new TextLabel(buttonText(label), TextRole::Small, Ink::Muted);
-    name->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* field = new QLineEdit;
     field->setAccessibleName(label);
-    name->setBuddy(field);
-    auto* column = new QVBoxLayout;
-    column->setSpacing(4);
-    column->addWidget(name);
-    column->addWidget(field);
-    if (m_row) m_row->addLayout(column);
-    else m_body->addLayout(column);
+    addControl(buttonText(label), field);
     if (required) m_needs.append(Need{field, QString()});
     connect(field, &QLineEdit::textChanged, this, &DialogFrame::review);
     review();
@@ -134,7 +177,7 @@ QLineEdit* DialogFrame::addField(const QString& label, bool required) {
 
 QLineEdit* DialogFrame::addTypeToContinue(const QString& label, const QString& expected, std::function<bool(const QString&)> means) {
     QLineEdit* field = addField(label, false);
-    field->setPlaceholderText(expected);
+    field->setPlaceholderText(tr("type %1").arg(expected));
     field->setMaximumWidth(220);
     m_needs.append(Need{field, expected, std::move(means)});
     review();
@@ -150,14 +193,51 @@ void DialogFrame::setActButton(const QString& label, bool dangerous) {
     m_act->setText(buttonText(label));
     m_act->setAccessibleName(label);
     m_dangerous = dangerous;
-    // A safe act is the primary; a dangerous one never looks like the thing to press.
-    theme::setButtonKind(m_act, dangerous ? theme::ButtonKind::Secondary : theme::ButtonKind::Primary);
     m_act->show();
-    m_key->setVisible(dangerous);
     review();
 }
 
-void DialogFrame::addButton(QPushButton* button) { m_buttonRow->insertWidget(0, button); }
+void DialogFrame::addButton(QPushButton* button) {
+    theme::setButtonKind(button, theme::ButtonKind::Secondary);
+    int stretch = 0;
+    while (!m_buttonRow->itemAt(stretch)->spacerItem()) ++stretch;
+    m_buttonRow->insertWidget(stretch, button);
+}
+
+void DialogFrame::setHint(const QString& hint) {
+    m_hint = hint;
+    review();
+}
+
+void DialogFrame::showResult(const QString& text, bool problem, QWidget* field) {
+    m_result->setRole(problem ? TextRole::Strong : TextRole::Body);
+    m_result->setText(text);
+    m_result->setVisible(!text.isEmpty());
+    m_success->setVisible(!text.isEmpty() && !problem);
+    if (field) field->setFocus(Qt::TabFocusReason);
+    for (const QLineEdit* input : findChildren<QLineEdit*>()) {  // A result is about the input that it was given.
+        disconnect(input, nullptr, m_result, nullptr);
+        if (!text.isEmpty()) connect(input, &QLineEdit::textEdited, m_result, [this] { showResult({}); });
+    }
+    review();
+}
+
+// The dialog grows for a message that is too long for the line, which would otherwise overlap the fields.
+void DialogFrame::showNote(const QString& text) {
+    m_note->setText(text);
+    m_note->setVisible(!text.isEmpty() || m_result->isHidden());
+    if (isVisible() && layout()->totalHeightForWidth(width()) > height()) fitHeight();
+}
+
+void DialogFrame::fitHeight() {
+    if (!isVisible() || m_heading->parentWidget() != this) return;  // A dialog that scrolls keeps the height of the screen.
+    for (QLayout* inner : findChildren<QLayout*>()) inner->invalidate();
+    layout()->activate();
+    resize(width(), layout()->totalHeightForWidth(width()));
+    if (!windowHandle()->isExposed()) return;  // The window manager has not placed it yet.
+    if (const int below = frameGeometry().bottom() - screen()->availableGeometry().bottom(); below > 0)
+        move(x(), std::max(screen()->availableGeometry().top(), y() - below));
+}
 
 void DialogFrame::setBlockedWhy(const QString& why, QWidget* field) {
     m_why = why;
@@ -167,7 +247,7 @@ void DialogFrame::setBlockedWhy(const QString& why, QWidget* field) {
 
 void DialogFrame::setBusy(bool busy, const QString& words) {
     m_busy = busy;
-    showNote(*this, *m_note, words);
+    showNote(words);
     review();
 }
 
@@ -186,8 +266,9 @@ void DialogFrame::review() {
         note = missing->expected.isEmpty() ? tr("To continue, fill in \"%1\".").arg(name)
                                            : tr("To continue, type %1 in \"%2\".").arg(missing->expected, name);
     }
+    if (note.isEmpty() && m_result->isHidden()) note = m_hint;
     m_note->setInk(m_wrong ? Ink::Text : Ink::Muted);  // what is wrong in a field is no aside
-    showNote(*this, *m_note, note);
+    showNote(note);
     m_act->setAccessibleDescription(note.isEmpty() && m_dangerous ? tr("Press Ctrl+Enter to confirm") : note);
 }
 
@@ -195,6 +276,9 @@ void DialogFrame::showEvent(QShowEvent* event) {
     // Wrapped words know their height only for a width; without this the dialog opens with holes between them.
     if (layout()->hasHeightForWidth()) resize(width(), layout()->totalHeightForWidth(width()));
     QDialog::showEvent(event);
+    if (event->spontaneous()) return;
+    tabAsRead(this);
+    if (m_first) return m_first->setFocus(Qt::OtherFocusReason);
     // People begin to type: the space of the first word must not press Cancel. From a field no key acts, either.
     for (const Need& need : m_needs)
         if (need.field->isEnabled()) {
@@ -207,12 +291,13 @@ void DialogFrame::showEvent(QShowEvent* event) {
 }
 
 void DialogFrame::keyPressEvent(QKeyEvent* event) {
-    // Enter in a field moves on; it never acts, and never leaves. On a button it presses it (a dangerous one never sees it). A box to tick is
+    // Enter in a field moves on, unless setEnterActs() lets it act; it never leaves. On a button it presses it (a dangerous one never sees it). A box to tick is
     // a field: its tick may be a statement that stays on record.
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
         auto* button = qobject_cast<QAbstractButton*>(focusWidget());
         if (button == m_act && m_dangerous) return;
         if (button && !button->isCheckable()) button->click();
+        else if (m_enterActs && !m_dangerous && !button && m_act->isEnabled()) m_act->click();
         else moveOn();
         return;
     }
@@ -232,11 +317,11 @@ void DialogFrame::moveOn() {
 }
 
 bool DialogFrame::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_act && (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)) highlight();
     if (watched == m_act && m_dangerous && (event->type() == QEvent::KeyPress || event->type() == QEvent::KeyRelease)) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Space || key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Select) {
-            showNote(*this, *m_note, tr("To confirm, press Ctrl+Enter or click the button. Enter and Space are disabled to prevent "
-                                        "accidents."));
+            showNote(tr("To confirm, press Ctrl+Enter or click the button. Enter and Space are disabled to prevent accidents."));
             return true;
         }
     }
