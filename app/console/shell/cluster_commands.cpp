@@ -33,15 +33,15 @@ ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) 
     commands->add(this, {QStringLiteral("fault.clear"), tr("Remove all faults"), tr("also releases held messages"), QStringLiteral("Ctrl+Shift+H"), theme::Glyph::FaultTag,
                          [this] { removeFaults({}); },
                          [this] { return past(); }});
-    commands->add(this, {QStringLiteral("cause.retry"), tr("Retry all stuck payments"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return whyNotResolve(m_context); }});
-    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver all known decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return whyNotResolve(m_context); }});
+    commands->add(this, {QStringLiteral("cause.retry"), tr("Retry stuck payments"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return whyNotResolve(m_context); }});
+    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver known decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return whyNotResolve(m_context); }});
     const auto selected = [this] {
         if (const QString several = desk::whyNotOne(m_context); !several.isEmpty()) return several;
         return m_context.selection->xid().empty() ? tr("no payment is selected") : whyNotResolve(m_context);
     };
-    commands->add(this, {QStringLiteral("payment.retry"), tr("Ask the coordinator about the selected payment"), {}, {}, theme::Glyph::Send,
+    commands->add(this, {QStringLiteral("payment.retry"), tr("Ask the coordinator"), tr("about the selected payment"), {}, theme::Glyph::Send,
                          [this] { order(m_context.selection->xid(), client::Action::retry, qs(feed::reason::asked_in_console)); }, selected});
-    commands->add(this, {QStringLiteral("payment.abort"), tr("Abort the selected payment at the coordinator"), tr("safe while votes are being collected"), {}, theme::Glyph::Aborting,
+    commands->add(this, {QStringLiteral("payment.abort"), tr("Abort at the coordinator..."), tr("safe while votes are being collected"), {}, theme::Glyph::Aborting,
                          [this] { confirmAbort(m_context.selection->xid()); },
                          [this, selected] {
                              const auto t = m_context.feed->view().find(m_context.selection->xid());

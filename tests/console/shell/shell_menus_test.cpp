@@ -65,12 +65,21 @@ class ShellMenusTest : public QObject {
     void cleanup() { m_console.reset(); }
 
     void every_entry_is_a_command_of_the_palette() {
-        const auto menus = m_console->window().menuBar()->findChildren<QMenu*>();
-        QStringList entries;
-        for (const QMenu* menu : menus) entries << menu->property("entries").toStringList();
-        QVERIFY(entries.size() > 60);
-        for (const QString& id : entries)
-            QVERIFY2(id == "-" || id.endsWith('.') || m_console->context().commands->find(id), qPrintable(id));
+        // The design's entries, without the separators. A submenu counts as one.
+        QStringList counts;
+        for (const QAction* title : m_console->window().menuBar()->actions()) {
+            emit title->menu()->aboutToShow();
+            QString mnemonics;
+            for (const QAction* entry : title->menu()->actions()) {
+                if (entry->isSeparator()) continue;
+                QVERIFY(entry->menu() || m_console->context().commands->find(entry->data().toString()));
+                if (const qsizetype at = entry->text().indexOf('&'); at >= 0) mnemonics += entry->text().at(at + 1).toUpper();
+            }
+            QVERIFY(mnemonics.size() >= 4 && QSet<QChar>(mnemonics.begin(), mnemonics.end()).size() == mnemonics.size());
+            counts
+                << QString("%1 %2").arg(title->iconText()).arg(std::ranges::count(title->menu()->actions(), false, &QAction::isSeparator));
+        }
+        QCOMPARE(counts.join(", "), QString("File 9, Edit 5, View 8, Payment 10, Cluster 8, Help 5"));
         m_console->keys(Qt::Key_P, Qt::AltModifier);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu);
@@ -78,6 +87,20 @@ class ShellMenusTest : public QObject {
         const auto* retry = *std::ranges::find(actions, QVariant("payment.retry"), &QAction::data);
         QVERIFY(!retry->isEnabled() && retry->toolTip().contains("no payment is selected"));
         menu->close();
+    }
+
+    void a_long_list_continues_in_a_submenu() {
+        QObject owner;
+        for (int i = 0; i < 15; ++i)
+            m_console->context().commands->add(&owner, {QString("node.extra.%1").arg(i), "Extra", {}, {}, {}, [] {}, {}});
+        auto* cluster = m_console->window().findChild<QMenu*>("menu.cluster");
+        emit cluster->aboutToShow();
+        qsizetype extras = 0;
+        for (const QMenu* menu : cluster->findChildren<QMenu*>()) {
+            QVERIFY(menu->actions().size() <= 10);
+            extras += std::ranges::count(menu->actions(), QString("Extra"), &QAction::text);
+        }
+        QCOMPARE(extras, 15);
     }
 
     void preferences_change_the_theme_and_the_language() {
@@ -92,8 +115,9 @@ class ShellMenusTest : public QObject {
     }
 
     void the_manual_opens_at_the_current_view_and_can_be_searched() {
-        const QStringList headings{"Watch", "Resolve a stuck payment", "The timeline", "Write reports", "Manage accounts", "The Lab"};
-        for (int place = 1; place <= 6; ++place) {
+        const QStringList headings{"Watch", "Resolve a stuck payment", "The timeline", "Write reports", "Manage accounts", "The Lab",
+                                   "Admin"};
+        for (int place = 1; place <= 7; ++place) {
             m_console->go(place);
             m_console->keys(Qt::Key_F1, {});
             const auto* page = m_console->find<QTextBrowser>("manual.page");
@@ -102,6 +126,7 @@ class ShellMenusTest : public QObject {
                          qPrintable(page->cursorForPosition({30, 8}).block().text()));
         }
         auto* page = m_console->find<QTextBrowser>("manual.page");
+        QCOMPARE(m_console->find<QListWidget>("manual.list")->currentItem()->text(), QString("The console"));
         QVERIFY(m_console->type("manual.search", "prune JOURNAL"));
         QTest::keyClick(m_console->find<QLineEdit>("manual.search"), Qt::Key_Return);
         QVERIFY(page->source().toString().endsWith("guides/own-database.md#prune-the-journal") && page->verticalScrollBar()->value() > 0);

@@ -30,7 +30,7 @@ inline bool chooseFromMenu(ConsoleUnderTest& console, Qt::Key letter, const QStr
     for (const QString& text : texts) {
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         const auto reached = [&] {
-            return menu->activeAction() && menu->activeAction()->text().contains(text) && menu->activeAction()->isEnabled();
+            return menu->activeAction() && menu->activeAction()->text().remove('&').contains(text) && menu->activeAction()->isEnabled();
         };
         for (qsizetype tries = 0; menu && !reached() && tries < menu->actions().size(); ++tries) QTest::keyClick(menu, Qt::Key_Down);
         if (!menu || !reached()) {
