@@ -156,6 +156,7 @@ QList<widgets::PaletteItem> CommandProvider::search(const QString& query) {
         item.glyph = command.glyph;
         item.why = command.whyNot ? command.whyNot() : QString();
         item.enabled = item.why.isEmpty();
+        if (!item.enabled && query.trimmed().isEmpty()) continue;
         item.acts = commandActs(command.id);
         if (!query.trimmed().isEmpty()) {
             item.also = inOtherLanguage(command.text);

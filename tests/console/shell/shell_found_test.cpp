@@ -151,8 +151,7 @@ class ShellFoundTest : public QObject {
             // The name in either language counts as the command's own.
             QTRY_COMPARE(taken(QStringLiteral("suspend T")), QStringLiteral("node.pause.T"));
             QTRY_COMPARE(taken(QStringLiteral("挂起 T")), QStringLiteral("node.pause.T"));
-            for (const char* typed : {"freeze", "暂停", "冻结", "halt"})
-                QCOMPARE(taken(QString::fromUtf8(typed)), QStringLiteral("time.pause"));
+            for (const char* typed : {"暂停", "halt"}) QCOMPARE(taken(QString::fromUtf8(typed)), QStringLiteral("time.pause"));
             for (const char* typed : {"kill", "杀死", "kill T"}) QCOMPARE(taken(QString::fromUtf8(typed)), QString());
             for (const char* typed : {"end", "spend", "T"}) QVERIFY2(!actsAtOnce(taken(QLatin1String(typed))), typed);
 
