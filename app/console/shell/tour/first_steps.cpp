@@ -86,7 +86,8 @@ void FirstSteps::refresh() {
         step == Step::Open ? widgets::Markup::of(tr("<b>Step 1 of 3: open accounts.</b> A payment needs a payer and a payee."))
         : step == Step::Fund
             ? widgets::Markup::of(tr("<b>Step 2 of 3: fund an account.</b> A deposit books money that the bank has received."))
-            : widgets::Markup::of(tr("<b>Step 3 of 3: make the first payment.</b> Watch then shows the vote of each bank.")));
+            : widgets::Markup::of(tr("<b>Step 3 of 3: make the first payment.</b> Afterwards, Admin can keep the cluster running in the "
+                                     "background and invite colleagues.")));
     m_next->setText(step == Step::Open ? tr("Open accounts...") : step == Step::Fund ? tr("Make a deposit...") : tr("Make a payment..."));
 }
 

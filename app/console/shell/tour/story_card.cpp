@@ -62,41 +62,6 @@ class Mark : public QWidget {
     Kind m_kind;
 };
 
-class DoorButton : public QPushButton {
-  public:
-    DoorButton(theme::Glyph glyph, const QString& title, const QString& words, QWidget* parent) : QPushButton(parent), m_glyph(glyph), m_title(title), m_words(words) {
-        setAccessibleName(title);
-        setAccessibleDescription(words);
-        setMinimumHeight(44);
-        setCursor(Qt::PointingHandCursor);
-        theme::setButtonKind(this, theme::ButtonKind::Quiet);
-    }
-    QSize sizeHint() const override { return {280, 44}; }
-
-  protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        const auto& tokens = theme::tokensOf(this);
-        if (underMouse()) {
-            painter.setPen(Qt::NoPen);
-            painter.setBrush(tokens.rowHover);
-            painter.drawRoundedRect(rect(), 4, 4);
-        }
-        theme::paintGlyph(painter, m_glyph, QRectF(8, 6, 20, 20), tokens, tokens.muted);
-        painter.setFont(theme::font(theme::TextRole::Body));
-        painter.setPen(isEnabled() ? tokens.text : tokens.faint);
-        painter.drawText(QRectF(42, 4, width() - 46, 18), Qt::AlignLeft | Qt::AlignVCenter, m_title);
-        painter.setFont(theme::font(theme::TextRole::Small));
-        painter.setPen(tokens.muted);
-        painter.drawText(QRectF(42, 22, width() - 46, 16), Qt::AlignLeft | Qt::AlignVCenter, m_words);
-    }
-
-  private:
-    theme::Glyph m_glyph;
-    QString m_title, m_words;
-};
-
 TextLabel* label(const QString& text, theme::TextRole role, Ink ink, QWidget* parent) {
     auto* made = new TextLabel(text, role, ink, parent);
     made->setWordWrap(true);
@@ -181,8 +146,8 @@ void StoryCard::rebuild() {
     }
     outer->addWidget(currentStep());
     if (m_step > storySteps) outer->addWidget(doors());
-    if (m_step <= 2) {
-        auto* hint = label(tr("Point at a term, such as \"commit\", to see what it means."), theme::TextRole::Small, Ink::Muted, m_content);
+    if (m_step == 2) {
+        auto* hint = label(tr("Point at a term, such as PREPARE, to see what it means."), theme::TextRole::Small, Ink::Muted, m_content);
         hint->setContentsMargins(16, 0, 16, 0);
         outer->addWidget(hint);
     }
@@ -317,19 +282,18 @@ QWidget* StoryCard::answers() {
 
 QWidget* StoryCard::doors() {
     auto* box = new QWidget(m_content);
-    auto* column = theme::padded<QVBoxLayout>(box, {8, 12, 8, 8}, 2);
+    auto* column = theme::padded<QVBoxLayout>(box, {16, 12, 16, 8}, 8);
     auto* head = new TextLabel(tr("NEXT STEPS"), theme::TextRole::Caps, Ink::Muted, box);
-    head->setContentsMargins(8, 0, 0, 4);
     column->addWidget(head);
     const struct {
-        theme::Glyph glyph;
         QString title, words, id;
-    } doors[] = {{theme::Glyph::Watch, tr("Operators: monitor live traffic"), tr("Watch payments and inject a fault"), QStringLiteral("traffic")},
-                 {theme::Glyph::Desk, tr("Support: resolve a stuck payment"), tr("Practise recovery after a coordinator crash"), QStringLiteral("settle")},
-                 {theme::Glyph::Lab, tr("Trainers: open the lessons"), tr("Step through commit protocols in the Lab"), QStringLiteral("lesson")},
-                 {theme::Glyph::Money, tr("Create your own cluster"), tr("Your banks, accounts and colleagues"), QStringLiteral("cluster")}};
+    } doors[] = {{tr("Operators: monitor live traffic"), tr("Watch payments and inject a fault"), QStringLiteral("traffic")},
+                 {tr("Support: resolve a stuck payment"), tr("Practise recovery after a coordinator crash"), QStringLiteral("settle")},
+                 {tr("Trainers: open the lessons"), tr("Step through commit protocols in the Lab"), QStringLiteral("lesson")},
+                 {tr("Create your own cluster..."), tr("Your banks, accounts and colleagues"), QStringLiteral("cluster")}};
     for (const auto& door : doors) {
-        auto* button = new DoorButton(door.glyph, door.title, door.words, box);
+        auto* button = widgets::secondaryButton(door.title, box);
+        button->setToolTip(door.words);
         button->setObjectName(QStringLiteral("story.door.") + door.id);
         // The step before has just moved what was under the pointer: a second click was not meant for a door.
         connect(button, &QPushButton::clicked, this, [this, id = door.id] {
@@ -337,6 +301,7 @@ QWidget* StoryCard::doors() {
         });
         column->addWidget(button);
     }
+    column->addWidget(label(tr("After the tour, Watch has these under Next steps."), theme::TextRole::Small, Ink::Muted, box));
     return box;
 }
 
