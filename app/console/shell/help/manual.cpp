@@ -118,6 +118,7 @@ ManualEntry manualEntryFor(const QString& place) {
                                                {"log", "guides/reports-and-audit.md"},
                                                {"money", "guides/accounts.md"},
                                                {"lab", "reference/console.md#the-lab"},
+                                               {"admin", "reference/console.md#admin"},
                                                {"databases", "guides/xa-recovery.md"}};
     const QString link = links.value(place, QStringLiteral("guides/own-cluster.md"));
     return {link.section(u'#', 0, 0), link.section(u'#', 1), {}};

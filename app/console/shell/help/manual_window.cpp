@@ -134,6 +134,7 @@ class ManualPage : public QTextBrowser {
             format.setCellSpacing(0);
             format.setBorderBrush(tokens.border);
             format.setCellPadding(5);
+            format.setTopMargin(8);
             table->setFormat(format);
         }
         cursor.endEditBlock();
@@ -258,6 +259,7 @@ ManualWindow::ManualWindow(QWidget* parent)
     connect(m_list, &QListWidget::currentRowChanged, this, [this](int row) {
         if (row >= 0 && row < m_entries.size()) showEntry(m_entries[row]);
     });
+    connect(m_page, &QTextBrowser::sourceChanged, this, &ManualWindow::markOpenPage);
     connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, m_search, qOverload<>(&QWidget::setFocus));
     for (const auto key : {QKeySequence::Cancel, QKeySequence::Close})
         connect(new QShortcut(key, this), &QShortcut::activated, this, &QWidget::close);
@@ -296,6 +298,17 @@ void ManualWindow::listEntries() {
     if (total == 0 || total > m_entries.size())
         (new QListWidgetItem(total == 0 ? tr("No results") : tr("%1 more results; add a word").arg(total - m_entries.size()), m_list))
             ->setFlags({});
+    markOpenPage();
+}
+
+void ManualWindow::markOpenPage() {
+    if (!m_search->text().trimmed().isEmpty()) return;
+    const QString open = m_page->source().path();
+    const auto isOpen = [&open](const ManualEntry& entry) { return open.endsWith(u'/' + entry.page); };
+    if (m_list->currentRow() >= 0 && isOpen(m_entries[m_list->currentRow()])) return;
+    const auto entry = std::ranges::find_if(m_entries, isOpen);
+    const QSignalBlocker blocker(m_list);
+    m_list->setCurrentRow(entry == m_entries.end() ? -1 : static_cast<int>(entry - m_entries.begin()));
 }
 
 }  // namespace indoubt::console::shell

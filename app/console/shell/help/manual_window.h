@@ -22,6 +22,7 @@ class ManualWindow : public QWidget {
     explicit ManualWindow(QWidget* parent);
     void showEntry(const ManualEntry& entry);
     void listEntries();
+    void markOpenPage();
 
     QLineEdit* m_search;
     QCheckBox* m_internals;
