@@ -9,12 +9,12 @@
 #include <initializer_list>
 #include <utility>
 
+#include "events/alert_names.h"
 #include "feed/filter/cause_filter.h"
 #include "feed/actions/cause_steps.h"
 #include "feed/text/localized.h"
 #include "places/watch/cluster_pane.h"
 #include "places/watch/firing_alerts.h"
-#include "shell/admin/subscriptions_page.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
@@ -401,6 +401,17 @@ void CausesPane::showNothing(std::int64_t now) {
     }
     if (view.counters(now).stuck > 0) return m_empty->setText(tr("No common cause."), words, theme::Glyph::Undetermined);
     m_empty->setText(past ? tr("No payments were stuck.") : tr("No stuck payments."), words, theme::Glyph::Check);
+}
+
+bool openPageOfAlert(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key) {
+    const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return feed::keyOf(one) == key; });
+    if (cause == causes.end()) return false;
+    const QString command = cause->rule == "recovery.cluster"                            ? QStringLiteral("recovery.review")
+                            : cause->rule.starts_with(events::settlement_alert_rule({})) ? QStringLiteral("money.positions")
+                            : events::is_subscription_alert(cause->rule)                 ? QStringLiteral("watch.subscriptions")
+                                                                                         : QString();
+    if (!command.isEmpty()) context.navigator->run(command);
+    return !command.isEmpty();
 }
 
 }  // namespace indoubt::console::watch

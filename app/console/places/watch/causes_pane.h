@@ -77,4 +77,7 @@ class CausesPane : public QWidget {
     widgets::CountRow *m_stuck, *m_waiting, *m_undelivered, *m_pastDue;
 };
 
+// The alerts of a subscription and of a recovery have no payments to list, so this opens their own page. Returns whether it did.
+bool openPageOfAlert(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key);
+
 }  // namespace indoubt::console::watch

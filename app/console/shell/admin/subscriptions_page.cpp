@@ -159,15 +159,4 @@ void SubscriptionsPage::showList() {
     }
 }
 
-bool openPageOfAlert(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key) {
-    const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return feed::keyOf(one) == key; });
-    if (cause == causes.end()) return false;
-    const QString command = cause->rule == "recovery.cluster"                            ? QStringLiteral("recovery.review")
-                            : cause->rule.starts_with(events::settlement_alert_rule({})) ? QStringLiteral("money.positions")
-                            : events::is_subscription_alert(cause->rule)                 ? QStringLiteral("watch.subscriptions")
-                                                                                         : QString();
-    if (!command.isEmpty()) context.navigator->run(command);
-    return !command.isEmpty();
-}
-
 }  // namespace indoubt::console::watch

@@ -41,7 +41,4 @@ class SubscriptionsPage : public QWidget {
     feed::Poller m_poller{100, [this] { ask(); }};
 };
 
-// The alerts of a subscription and of a recovery have no payments to list, so this opens their own page. Returns whether it did.
-bool openPageOfAlert(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key);
-
 }  // namespace indoubt::console::watch
