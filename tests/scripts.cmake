@@ -264,6 +264,7 @@ foreach(page README.md ${pages})
 endforeach()
 indoubt_script(support.checks_test support/checks_test.py)
 indoubt_script(docs.quoted_guarantees docs/guarantees_test.py)
+indoubt_script(docs.size docs/size_test.py)
 indoubt_script(docs.command_reference ../packaging/command_reference.py --check ${bin})
 
 indoubt_script(sources.format ../packaging/check_sources.py format)
