@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // type list|load: what kinds of payments there are, as lines of legs.
-#include "base/bounded_read.h"
 #include "cli/common/context.h"
 #include "client/api/type_calls.h"
-#include "payments/files/charset.h"
-#include "payments/types/file.h"
+#include "client/import/type_file.h"
 
 namespace indoubt::cli {
 
@@ -32,13 +30,11 @@ void list_types(Context& context, client::OperatorClient& client, const std::str
 }
 
 void load_types(Context& context, const std::string& path, const std::string& reason) {
-    const auto bytes = base::read_file(path, 2 * types::file_bytes_max);  // UTF-16 takes twice the space of the text that is loaded
-    if (!context.take(bytes)) return;
-    const auto text = workload::decode_guessed(*bytes);
-    if (!text) return context.fail(base::invalid_argument(path + ": " + text.error().message));
+    const auto text = workload::read_type_file(path);
+    if (!context.take(text)) return;
     auto* client = context.client();
     if (!client) return;
-    auto types = client::load_types(*client, text->utf8, {context.actor, reason, Context::new_key()});
+    auto types = client::load_types(*client, *text, {context.actor, reason, Context::new_key()});
     if (!types) return context.fail({types.error().code, path + ": " + types.error().message});
     print_types(context, *types);
 }

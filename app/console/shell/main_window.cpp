@@ -10,7 +10,6 @@
 
 #include "cluster/config/options.h"
 #include "feed/text/wording.h"
-#include "places/watch/watch_place.h"
 #include "shell/cluster_commands.h"
 #include "shell/clusters/cluster_switcher.h"
 #include "shell/dialogs/close_guard.h"
@@ -59,6 +58,7 @@ MainWindow::MainWindow(const Options& options, QWidget* parent)
     resize(QSize(1440, 900).boundedTo(screen()->availableSize() - QSize(8, 40)).expandedTo(minimumSize()));
     m_workspace->restoreLayout();
     m_cluster->offerOrStart();
+    if (!options.invitation.isEmpty()) QTimer::singleShot(0, this, [this, file = options.invitation] { findChild<ClusterSwitcher*>()->connectTo(file); });
 }
 
 MainWindow::~MainWindow() {
@@ -99,7 +99,7 @@ void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
     commands->addCommands(m_paymentEntry, files, m_language);
     commands->addShortcuts();
     connect(commands, &WindowCommands::languageChosen, this, &MainWindow::chooseLanguage);
-    workspace.band()->setPersonMenu(new UserMenu(context(), *m_cluster, this));
+    workspace.band()->setPersonMenu(new UserMenu(context(), this));
     auto* menus = new MenuBar(context(), this);
     connect(menus, &MenuBar::aboutToListClusters, clusters, &ClusterSwitcher::listRecent);
     setMenuBar(menus);

@@ -10,7 +10,14 @@
 #include <QVBoxLayout>
 
 #include "feed/text/wording.h"
+#include "places/desk/desk_place.h"
 #include "places/desk/queues_pane.h"
+#include "places/lab/lab_place.h"
+#include "places/log/log_place.h"
+#include "places/money/money_place.h"
+#include "places/timeline/timeline_pane.h"
+#include "places/watch/watch_place.h"
+#include "shell/admin/admin_place.h"
 #include "shell/frame/cluster_status.h"
 #include "shell/frame/hosts_bar.h"
 #include "shell/frame/layout_keeper.h"
@@ -21,7 +28,6 @@
 #include "shell/notifications/notifications.h"
 #include "shell/notifications/taken_over.h"
 #include "shell/palette.h"
-#include "shell/places.h"
 #include "shell/startup/start_page.h"
 #include "shell/tour/first_run.h"
 #include "shell/tour/first_steps.h"
@@ -59,7 +65,7 @@ Workspace::Workspace(Parts& parts, ClusterConnection& cluster, QMainWindow* wind
     outer->addWidget(m_front, 1);
     m_startPage = new StartPage(m_front);
     m_front->addWidget(m_startPage);
-    QWidget* notificationRoom = buildBody(parts.file);
+    QWidget* notificationRoom = buildBody(parts.file, cluster);
     m_front->addWidget(m_body);
     m_timeBar = new widgets::TimeBar(root);
     outer->addWidget(m_timeBar);
@@ -83,7 +89,7 @@ Workspace::Workspace(Parts& parts, ClusterConnection& cluster, QMainWindow* wind
 Workspace::~Workspace() { m_timeLink->disconnect(); }
 
 // Returns the empty widget below the places that makes room for notifications.
-QWidget* Workspace::buildBody(imports::FileRun& file) {
+QWidget* Workspace::buildBody(imports::FileRun& file, ClusterConnection& cluster) {
     m_body = new QWidget(m_front);
     auto* row = theme::tight<QHBoxLayout>(m_body);
     m_rail = new widgets::Rail(m_body);
@@ -100,10 +106,18 @@ QWidget* Workspace::buildBody(imports::FileRun& file) {
     room->viewport()->setAutoFillBackground(false);
     auto* middle = theme::tight<QVBoxLayout>();
     row->addLayout(middle, 1);
-    for (const auto& made : makePlaces(m_context, file, m_places)) {
-        m_places->addPlace(made.place);
-        if (made.place->id() != QLatin1String("timeline")) m_rail->addItem(made.place->id(), made.glyph, made.place->title());
-    }
+    const auto add = [this](feed::Place* place, theme::Glyph glyph) {
+        m_places->addPlace(place);
+        m_placeIds << place->id();
+        if (railItemOf(place->id()) == place->id()) m_rail->addItem(place->id(), glyph, place->title());
+    };
+    add(new watch::WatchPlace(m_context, m_places), theme::Glyph::Watch);
+    add(new desk::DeskPlace(m_context, m_places), theme::Glyph::Desk);
+    add(new timeline::TimelinePane(m_context, m_places), theme::Glyph::Timeline);
+    add(new log::LogPlace(m_context, m_places), theme::Glyph::Log);
+    add(new money::MoneyPlace(m_context, m_places, &file), theme::Glyph::Money);
+    add(new lab::LabPlace(m_context, m_places), theme::Glyph::Lab);
+    add(new AdminPlace(m_context, cluster, m_places), theme::Glyph::Person);
     m_firstRun = new FirstRun(m_context, m_places, m_body);
     middle->addWidget(m_firstRun->reminder());
     m_firstSteps = new FirstSteps(m_context, m_body);
@@ -178,12 +192,7 @@ void Workspace::connectNavigator() {
     });
 }
 
-// In the order of their shortcuts.
-QStringList Workspace::placeIds() const {
-    QStringList ids = m_rail->items();
-    ids.insert(ids.indexOf(QStringLiteral("desk")) + 1, QStringLiteral("timeline"));
-    return ids;
-}
+bool Workspace::offers(const QString& id) const { return m_placeIds.contains(id) && m_rail->items().contains(railItemOf(id)); }
 
 // The time bar and the search field have no use without a cluster.
 void Workspace::showStartPage() {
@@ -206,7 +215,7 @@ void Workspace::openPlace(const QString& id) {
     if (id == QLatin1String("timeline") && m_firstRun->active() && !m_firstRun->givesWay()) {
         m_places->setCurrent(QStringLiteral("story"));
         m_rail->setCurrent(railItemOf(id));
-    } else if (m_places->place(id) && placeIds().contains(id)) {
+    } else if (offers(id)) {
         m_places->setCurrent(id);
         m_rail->setCurrent(railItemOf(id));
         m_status->showHealth();  // the badge must agree with what the place has just counted
@@ -249,7 +258,7 @@ void Workspace::restoreLayout() { m_layout->restore(); }
 
 void Workspace::restoreTornOff() {
     for (const QString& id : m_layout->tornOff())
-        if (placeIds().contains(id)) m_places->tearOff(id);
+        if (offers(id)) m_places->tearOff(id);
 }
 
 }  // namespace indoubt::console::shell

@@ -38,7 +38,7 @@ class Workspace : public QObject {
     FirstRun* firstRun() const { return m_firstRun; }
     FirstSteps* firstSteps() const { return m_firstSteps; }
     TimeBarLink* timeLink() const { return m_timeLink; }
-    QStringList placeIds() const;  // as the rail shows them
+    QStringList placeIds() const { return m_placeIds; }  // in the order of their shortcuts, including a hidden Lab
 
     void showCluster();
     void openPlace(const QString& id);
@@ -48,7 +48,8 @@ class Workspace : public QObject {
     void restoreTornOff();
 
   private:
-    QWidget* buildBody(imports::FileRun& file);
+    QWidget* buildBody(imports::FileRun& file, ClusterConnection& cluster);
+    bool offers(const QString& place) const;
     void buildPalette(QMainWindow* window);
     void buildNotices(QWidget* room);
     void connectNavigator();
@@ -63,6 +64,7 @@ class Workspace : public QObject {
     QWidget* m_body = nullptr;
     widgets::Rail* m_rail = nullptr;
     PlaceStack* m_places = nullptr;
+    QStringList m_placeIds;
     FirstRun* m_firstRun = nullptr;
     FirstSteps* m_firstSteps = nullptr;
     widgets::TimeBar* m_timeBar;

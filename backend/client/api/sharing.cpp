@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/api/sharing.h"
 
+#include <chrono>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "base/bounded_read.h"
 #include "base/spelling.h"
 #include "client/api/call.h"
+#include "client/api/order_pages.h"
 #include "net/security/certificates.h"
 #include "net/security/files.h"
 #include "net/security/host_port.h"
@@ -100,6 +103,24 @@ Result<std::string> invite(OperatorClient& client, const view::UserChange& chang
                                   {"certificate", sharing->certificate},
                                   {"secret", invitation->secret}}
         .dump(2);
+}
+
+Result<OpenInvitations> open_invitations(OperatorClient& client) {
+    constexpr std::chrono::nanoseconds lifetime = std::chrono::days(7);  // as in service/actions/invitations.cpp
+    OpenInvitations open;
+    std::set<std::string> seen;  // The newest action about a user's credentials counts.
+    const auto visit = [&](const view::GivenOrder& order) {
+        const std::string action = order.action.english();
+        if (action == "accept invitation") seen.insert(order.actor);
+        for (const std::string_view verb : {"invite user: ", "new token for ", "remove person "}) {
+            if (!action.starts_with(verb)) continue;
+            const auto [user, newest] = seen.insert(action.substr(verb.size()));
+            if (newest && verb.starts_with("invite")) open[*user] = order.hlc + lifetime.count();
+        }
+    };
+    const auto read = each_order(client, {R"("invite user" or "accept invitation" or "new token for" or "remove person")", 0}, visit);
+    if (!read) return read.error();
+    return open;
 }
 
 bool is_invitation(const std::string& file) {

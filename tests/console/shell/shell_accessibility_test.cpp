@@ -54,7 +54,7 @@ class ShellAccessibilityTest : public QObject {
         QVERIFY(console.until(sent->xid, [](const view::Transaction& t) { return t.state == view::PaymentState::blocked; }));
         QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().counters(console.feed().liveHlc()).stuck > 0, 8000);
         int parts = 0;
-        for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab"}) {
+        for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab", "admin"}) {
             console.context().navigator->openPayment(QString::fromLatin1(place), sent->xid);
             QTRY_COMPARE(console.window().places()->current(), QString::fromLatin1(place));
             QTest::qWait(100);

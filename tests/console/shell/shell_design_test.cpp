@@ -111,7 +111,7 @@ class ShellDesignTest : public QObject {
         for (const bool dark : {false, true}) {
             console::theme::Theme::installed()->setChoice(dark ? console::theme::ThemeChoice::Dark : console::theme::ThemeChoice::Light);
             const auto fine = allowed(dark ? Tokens::darkTokens() : Tokens::light());
-            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab"}) {
+            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab", "admin"}) {
                 console.context().navigator->openPayment(QString::fromLatin1(place), reply->xid);
                 if (const auto rows = console.feed().rows().rows_of(reply->xid); !rows.empty()) console.context().selection->selectEvent(console.feed().rows().event(rows.back()).ref(), reply->xid);
                 QTest::qWait(1200);

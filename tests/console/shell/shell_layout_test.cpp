@@ -235,7 +235,7 @@ class ShellLayoutTest : public QObject {
         QStringList sideways;
         for (const QSize size : {QSize(1440, 900), QSize(1280, 720), window->minimumSize()}) {
             window->resize(size);
-            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab"}) {
+            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab", "admin"}) {
                 window->context().navigator->open(QString::fromLatin1(place));
                 QTest::qWait(60);
                 for (auto* table : window->places()->currentPlace()->findChildren<QTableView*>())

@@ -154,12 +154,12 @@ class ShellMenusTest : public QObject {
     void users_lose_permissions_tokens_and_their_entry() {
         const auto old = m_console->client().change_users({view::UserChange::Change::add, {"Ben", true}, {}, "test", {}, "add"});
         m_console->context().session->setUsers(*m_console->client().people());
-        QVERIFY(run("people.rights", "peopleDialog") && !m_console->find<QWidget>("users.set")->isEnabled() &&
+        QVERIFY(run("people.rights", "usersPage") && !m_console->find<QWidget>("users.set")->isEnabled() &&
                 m_console->click("peopleTable", "Ben"));
         QVERIFY(m_console->press("users.set") && tests::appears(*m_console, "user"));
         for (const char* box : {"user.act", "user.approve"}) m_console->find<QCheckBox>(box)->click();
         QVERIFY(tests::confirm(*m_console, "user"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->row("peopleTable", "Ben"), QString("Ben | approve"), patienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->row("peopleTable", "Ben"), QString("Ben | approve | active"), patienceMs);
         tests::PaymentFiles files;
         const QString taken = files.write("old.token", QByteArray::fromStdString(*old));
         QVERIFY(QFile::setPermissions(taken, QFile::ReadOwner | QFile::WriteOwner));
@@ -170,7 +170,7 @@ class ShellMenusTest : public QObject {
                 tests::confirm(*m_console, "user"));
         QVERIFY(tests::resultOf(*m_console).contains("old.token") && works(taken));
         QVERIFY(m_console->type("user.tokenFile", m_home.file("new.token")) && tests::confirm(*m_console, "user"));
-        QTRY_VERIFY_WITH_TIMEOUT(!m_console->find<QWidget>("user"), patienceMs);
+        QVERIFY(tests::resultOf(*m_console).contains("new.token") && m_console->press("dialog.safe"));
         QVERIFY(!works(taken) && works(m_home.file("new.token")));
         QVERIFY(m_console->press("users.remove") && tests::confirm(*m_console, "user"));
         QTRY_COMPARE_WITH_TIMEOUT(m_console->rows("peopleTable").size(), 1, patienceMs);
@@ -186,7 +186,7 @@ class ShellMenusTest : public QObject {
         };
         const auto listed = [&] { return m_console->client().feed().subscriptions().value(); };
         QVERIFY(m_console->client().submit(tests::story_payment("FED"), std::nullopt, client::Wait::applied).ok());
-        QVERIFY(tests::chooseFromMenu(*m_console, Qt::Key_C, {"Subscriptions"}) && begin(Action::add));
+        QVERIFY(run("watch.subscriptions", "subscriptionsPage") && begin(Action::add));
         QVERIFY(m_console->type("subscription.name", "books") && m_console->type("subscription.types", "payment.comitted") &&
                 tests::confirm(*m_console, "subscription"));
         QVERIFY(tests::resultOf(*m_console).contains("payment.comitted"));
@@ -213,10 +213,9 @@ class ShellMenusTest : public QObject {
     }
 
     void long_work_shows_progress_and_can_be_cancelled() {
-        QVERIFY(run("log.verify", "verify"));
-        QVERIFY2(tests::resultOf(*m_console).endsWith("The built-in ledger is balanced in EUR, JPY, KWD."),
-                 qPrintable(tests::resultOf(*m_console)));
-        close("verify");
+        QVERIFY(run("log.verify", "verify.result"));
+        QTRY_VERIFY2(m_console->text("verify.result").endsWith("The built-in ledger is balanced in EUR, JPY, KWD."),
+                     qPrintable(m_console->text("verify.result")));
         auto* dialog = new EndlessJob(m_console->context(), &m_console->window());
         dialog->open();
         QTRY_VERIFY_WITH_TIMEOUT(
@@ -341,7 +340,6 @@ class ShellMenusTest : public QObject {
                                                 {"backup.restore", "restore"},
                                                 {"statement.export", "statement"},
                                                 {"statement.reconcile", "reconcile"},
-                                                {"people.rights", "peopleDialog"},
                                                 {"app.preferences", "preferences"},
                                                 {"help.about", "about"}}) {
                 QVERIFY2(run(command, name), name);

@@ -25,9 +25,11 @@ class ShellRecoveryTest : public QObject {
                                                     QString::fromStdString(live.cluster().token_file().string())});
         QVERIFY(console.untilLive());
         QTRY_VERIFY(console.context().commands->run("recovery.review"));
-        QVERIFY(tests::appears(console, "recoveryDialog"));
         QTRY_VERIFY(console.text("recoveryDetails").contains("feed.key is not the version that was saved last"));
         QCOMPARE(console.find<QTableView>("recoveryItems")->model()->rowCount(), 1);
+        tests::keepPicture(console.window().grab().toImage(), "recovery-page");
+        QVERIFY(console.press("recovery.accept") && tests::appears(console, "recoveryDialog"));
+        tests::keepPicture(console.find<QWidget>("recoveryDialog")->grab().toImage(), "recovery-dialog");
         QVERIFY(tests::cutTexts(*console.find<QWidget>("recoveryDialog")).isEmpty());
         QVERIFY(!console.find<QAbstractButton>("dialog.act")->isEnabled());
 

@@ -146,7 +146,7 @@ class ShellRoomTest : public QObject {
         QStringList wrong;
         for (const Language language : {Language::English, Language::Chinese}) {
             console.window().speak(language);
-            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab"}) {
+            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab", "admin"}) {
                 console.context().navigator->openPayment(QLatin1String(place), *stuck);
                 QTest::qWait(200);  // each view has queried its data once
             }
@@ -154,7 +154,7 @@ class ShellRoomTest : public QObject {
                 console.window().resize(size.points);
                 const QString at = QStringLiteral("%1 %2 ").arg(
                     QLatin1String(size.name), language == Language::English ? QStringLiteral("en") : QStringLiteral("zh"));
-                for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab"}) {
+                for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab", "admin"}) {
                     console.context().navigator->openPayment(QLatin1String(place), *stuck);
                     wrong << look(console, at + QLatin1String(place));
                 }

@@ -203,7 +203,7 @@ class ShellTypedTextTest : public QObject {
 
         QStringList wrong;
         for (const auto& xid : {stuck->xid, paid->xid}) {
-            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab"}) {
+            for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab", "admin"}) {
                 console.context().navigator->openPayment(QString::fromLatin1(place), xid);
                 QTRY_COMPARE(console.window().places()->current(), QString::fromLatin1(place));
                 console.context().selection->selectAccount(base::NodeId::of("A"), QString::fromStdString(account.account));

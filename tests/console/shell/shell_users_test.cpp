@@ -25,7 +25,7 @@ class ShellUsersTest : public QObject {
         if (!query || query->objectName() != QStringLiteral("palette.query")) return false;
         query->setText(words);  // key events cannot type Chinese
         QTest::keyClick(query, query->parentWidget()->findChild<QListView*>()->currentIndex().isValid() ? Qt::Key_Return : Qt::Key_Escape);
-        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("peopleDialog")) != nullptr; }, tests::wait_limit_ms);
+        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("usersPage")) != nullptr; }, tests::wait_limit_ms);
     }
     static std::vector<events::Amount> limits(tests::ConsoleUnderTest& console) {
         const auto people = console.client().people();
@@ -40,11 +40,12 @@ class ShellUsersTest : public QObject {
         QVERIFY(console.untilLive());
         for (const char* words : {"second person", "two people", "four eyes", "approval limit", "rights", "双人"}) {
             QVERIFY2(opened(console, QString::fromUtf8(words)), words);
-            QTest::keyClick(console.find<QWidget>(QStringLiteral("peopleDialog")), Qt::Key_Escape);
-            QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("peopleDialog")));
+            console.go(1);
+            QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("usersPage")));
         }
         QVERIFY(opened(console, QStringLiteral("second person")));
         const auto now = [&] { return console.find<QLabel>(QStringLiteral("peopleLimits"))->text(); };
+        QVERIFY(console.press(QStringLiteral("users.threshold")));
         auto* set = console.find<QPushButton>(QStringLiteral("secondSet"));
         QVERIFY(now().startsWith(QStringLiteral("Four-eyes approval is off")) && !set->isEnabled());
         QVERIFY(console.type(QStringLiteral("secondAbove"), QStringLiteral("ten")) && !set->isEnabled());
@@ -52,11 +53,12 @@ class ShellUsersTest : public QObject {
         QVERIFY(console.press(QStringLiteral("secondSet")));
         const std::vector<events::Amount> above{{100'000, base::Currency::of("EUR")}};
         QTRY_VERIFY(limits(console) == above);
-        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("peopleDialog")));
+        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("thresholdDialog")));
 
-        QVERIFY(opened(console, QStringLiteral("second person")));
+        QVERIFY(console.press(QStringLiteral("users.threshold")));
+        tests::keepPicture(console.find<QWidget>(QStringLiteral("thresholdDialog"))->grab().toImage(), QStringLiteral("threshold"));
         QVERIFY2(now().contains(QStringLiteral("1,000.00 EUR")), qPrintable(now()));
-        QVERIFY2(tests::cutTexts(*console.find<QWidget>(QStringLiteral("peopleDialog"))).isEmpty(), "cut");
+        QVERIFY2(tests::cutTexts(*console.find<QWidget>(QStringLiteral("thresholdDialog"))).isEmpty(), "cut");
         QVERIFY(console.type(QStringLiteral("secondAbove"), {}));
         QVERIFY(console.press(QStringLiteral("secondSet")));
         QTRY_VERIFY(limits(console).empty());
@@ -77,10 +79,9 @@ class ShellUsersTest : public QObject {
         session.setUsers(actor);
         const auto stays = connect(&session, &console::feed::Session::personChanged, this, [&session, actor] { session.setUsers(actor); });
         QVERIFY(opened(console, QStringLiteral("second person")));
-        QVERIFY(!console.find<QPushButton>(QStringLiteral("secondSet"))->isEnabled());
-        auto* amount = console.find<QLineEdit>(QStringLiteral("secondAbove"));
-        QVERIFY(!amount->isEnabled());
-        QCOMPARE(amount->toolTip(),
+        const auto* set = console.find<QPushButton>(QStringLiteral("users.threshold"));
+        QVERIFY(!set->isEnabled());
+        QCOMPARE(set->toolTip(),
                  QStringLiteral("Permission denied: the administer permission is required; Ben Roth and the cluster owner have it"));
         QVERIFY(console.find<QLabel>(QStringLiteral("peopleLimits"))->text().contains(QStringLiteral("500.00 CHF")));
         const auto* people = console.find<QAbstractItemView>(QStringLiteral("peopleTable"))->model();

@@ -39,7 +39,7 @@ class ShellWindowTest : public QObject {
         const auto reply = console.client().submit(tests::story_payment("INV-7001"), std::nullopt, client::Wait::applied);
         QVERIFY(reply.ok());
         QVERIFY(console.until(reply->xid, [](const view::Transaction& t) { return t.state == view::PaymentState::committed; }));
-        const QStringList order{"watch", "desk", "timeline", "log", "money", "lab"};
+        const QStringList order{"watch", "desk", "timeline", "log", "money", "lab", "admin"};
         for (int i = 0; i < order.size(); ++i) {
             QTest::keyClick(&console.window(), static_cast<Qt::Key>(Qt::Key_1 + i), Qt::ControlModifier);
             QTRY_COMPARE(console.window().places()->current(), order[i]);

@@ -43,7 +43,7 @@ class FirstHourTest : public QObject {
         return QTest::qWaitFor(shown, tests::wait_limit_ms) && m_console->press("firstSteps.next") && tests::appears(*m_console, dialog);
     }
     bool openSettings() {
-        return tests::chooseFromMenu(*m_console, Qt::Key_C, {"Cluster settings"}) && tests::appears(*m_console, "settings");
+        return tests::chooseFromMenu(*m_console, Qt::Key_C, {"Cluster settings"}) && tests::appears(*m_console, "settingsPage");
     }
     bool paints(const char* words) {
         return std::ranges::any_of(tests::paintedTexts(m_console->window()), [&](const auto& one) { return one.text.contains(words); });
@@ -183,13 +183,14 @@ class FirstHourTest : public QObject {
         QVERIFY(m_console && !paints("shared at") && openSettings());
         auto& console = *m_console;
         QCOMPARE(console.find<QLineEdit>("settings.directory")->text(), m_directory);
+        QVERIFY(console.press("settings.share") && tests::appears(console, "settings"));
         QVERIFY(console.type("settings.address", "127.0.0.1:0") && tests::confirm(console, "settings"));
         QVERIFY(console.press("settings.invite") && tests::appears(console, "user") && console.type("user.name", "Ben"));
         QVERIFY(paints("shared at 127.0.0.1:"));
         QTRY_VERIFY(console.find<QComboBox>("user.kind")->currentText().contains("invitation"));
         console.find<QCheckBox>("user.approve")->click();
         QVERIFY(tests::confirm(console, "user"));
-        QTRY_VERIFY(console.said().contains(m_home.file("Ben.invitation")));
+        QVERIFY(tests::resultOf(console).contains(m_home.file("Ben.invitation")) && console.press("dialog.safe"));
     }
 
     void the_colleague_approves_a_rollback_and_is_locked_out_once_removed() {
@@ -214,8 +215,7 @@ class FirstHourTest : public QObject {
         auto& console = *m_console;
         QTRY_COMPARE(console.context().session->person(), QString("Ben"));
         QCOMPARE(console.window().host()->connection().target, client::get_sharing(*m_owner)->address);
-        QVERIFY(openSettings() && !console.find<QWidget>("settings.stop") && !console.find<QWidget>("dialog.act")->isEnabled());
-        QVERIFY(console.press("dialog.safe"));
+        QVERIFY(openSettings() && !console.find<QWidget>("settings.stop") && !console.find<QWidget>("settings.share")->isEnabled());
         console.context().navigator->openPayment("desk", stuck->xid);
         QVERIFY(console.press("approve") && console.type("answerReason", "I have called her") && console.press("answerConfirm"));
         QTRY_COMPARE(held(), 0);

@@ -90,12 +90,11 @@ class OwnClusterTest : public QObject {
 
     void add_a_user() {
         auto& console = *m_console;
-        QVERIFY(tests::chooseFromMenu(console, Qt::Key_C, {"Users"}) && console.press("users.add") && tests::appears(console, "user"));
+        QVERIFY(console.context().commands->run("people.rights") && console.press("users.add") && tests::appears(console, "user"));
         QVERIFY(console.type("user.name", "Ben") && console.type("user.tokenFile", m_home.file("ben.token")));
         console.find<QCheckBox>("user.resolve")->click();
-        QVERIFY(tests::confirm(console, "user"));
-        QTRY_COMPARE(console.row("peopleTable", "Ben"), QString("Ben | resolve"));
-        console.find<QDialog>("peopleDialog")->reject();
+        QVERIFY(tests::confirm(console, "user") && tests::resultOf(console).contains("ben.token") && console.press("dialog.safe"));
+        QTRY_COMPARE(console.row("peopleTable", "Ben"), QString("Ben | resolve | active"));
         const auto ben = client::connect({{console.window().host()->connection().target, m_home.file("ben.token").toStdString()}});
         QCOMPARE((*ben)->people().value().you.name, std::string("Ben"));
     }

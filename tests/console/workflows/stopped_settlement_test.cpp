@@ -48,17 +48,18 @@ class StoppedSettlementTest : public QObject {
         QVERIFY(!m_console->find<QAbstractButton>("positions.close")->isEnabled());
         QTRY_COMPARE(cutTexts(m_console->window()), QStringList());
 
-        QVERIFY(opens("positions.review", "recoveryDialog"));
+        QVERIFY(opens("positions.review", "backupsPage"));
         QTRY_VERIFY(m_console->text("recoveryDetails").contains("is booked at A and C but not at B"));
-        QVERIFY(m_console->type("recoveryReason", "paid in cash"));
+        QVERIFY(opens("recovery.accept", "recoveryDialog") && m_console->type("recoveryReason", "paid in cash"));
         QVERIFY(!m_console->find<QAbstractButton>("dialog.act")->isEnabled());
         QVERIFY(m_console->choose("recoverySettleAs", "as unpaid"));
         QCOMPARE(m_console->rows("recoveryPostings"),
                  QStringList({"A/clearing | −120.00 EUR", "A/suspense | 120.00 EUR", "C/clearing | 0.60 EUR", "C/suspense | −0.60 EUR"}));
         QCOMPARE(cutTexts(*m_console->find<QWidget>("recoveryDialog")), QStringList());
         QVERIFY(m_console->press("dialog.act"));
-        QTRY_COMPARE(m_console->text("recoverySummary"), QString("Nothing waits for a review. The correction is booked."));
-        m_console->find<QDialog>("recoveryDialog")->reject();
+        QTRY_COMPARE(m_console->text("recoverySummary"), QString("Nothing waits for a review."));
+        QVERIFY(m_console->said().contains("The correction is booked."));
+        m_console->context().navigator->run("money.positions");
 
         QTRY_VERIFY2(state().contains("C/due-A (2.50 EUR)"), qPrintable(state()));
         QVERIFY(opens("positions.adjust", "settlementAdjust"));

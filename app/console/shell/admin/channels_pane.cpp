@@ -16,9 +16,8 @@
 #include "places/watch/rule_words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 
-namespace indoubt::console::watch {
+namespace indoubt::console::shell {
 
 namespace {
 
@@ -52,8 +51,6 @@ void showStoredSetting(QLineEdit* field, const std::string& before, const std::s
 
 ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("channelsPane"));
-    auto* head = new widgets::PaneHead(tr("Notification channels"), this);
-    head->setRemark(tr("selected per rule"));
     m_trouble = widgets::wrappedLabel("ways.trouble", theme::TextRole::Body, widgets::Ink::Text, this);
     m_trouble->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 0);
     m_trouble->hide();
@@ -90,18 +87,31 @@ ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWid
     m_lines[2].address->setPlaceholderText(QStringLiteral("https://example.org/alerts"));
     m_lines[3].address->setPlaceholderText(QStringLiteral("ops@example.org, ana@example.org"));
     auto* outer = theme::tight<QVBoxLayout>(this);
-    outer->addWidget(head);
     outer->addWidget(m_off);
     outer->addWidget(m_trouble);
     outer->addLayout(lines);
     showActions();
 }
 
+void ChannelsPane::refresh() {
+    m_poller.request();
+    showActions();
+}
+
+void ChannelsPane::ask() {
+    const auto list = [](client::OperatorClient& client) { return client.rules().list(); };
+    m_context.executor->run(this, {}, list, m_poller.call([this](const base::Result<client::RuleList>& answer) {
+        if (answer) return setChannels(answer->channels, feed::localized(answer->trouble));
+        m_trouble->setText(feed::errorText(answer.error()));
+        m_trouble->show();
+    }));
+}
+
 // `words` is the text shown for a channel that needs no address.
 void ChannelsPane::addLine(QGridLayout* lines, rules::ChannelKind channel, const QString& words) {
     const qsizetype place = m_lines.size();
     const int row = place == 0 ? 0 : lines->rowCount();
-    const QString name = channelName(channel), id = QString::fromLatin1(rules::word(channel).data());
+    const QString name = watch::channelName(channel), id = QString::fromLatin1(rules::word(channel).data());
     auto* label = new widgets::TextLabel(name, theme::TextRole::Body, widgets::Ink::Text, this);
     lines->addWidget(label, row, 0);
     Line line{channel, nullptr, nullptr, nullptr, nullptr};
@@ -233,7 +243,7 @@ void ChannelsPane::keep(qsizetype place) {
             if (smtp) showStoredSetting(m_smtp, *smtp, answer->smtp);
             if (!typesOn) field->setText(kept(m_lines[place].channel));
             say(place, typed.isEmpty() ? tr("Saved. This channel sends no notifications.") : tr("Saved. Send a test to check delivery."));
-            emit changed(*answer);
+            m_poller.replace();
         });
 }
 
@@ -247,7 +257,7 @@ void ChannelsPane::turnOn() {
         [this](const base::Result<rules::ChannelSettings>& answer) {
             if (!answer.ok()) return m_whyOff->setText(feed::errorText(answer.error()));
             setChannels(*answer, {});
-            emit changed(*answer);
+            m_poller.replace();
         });
 }
 
@@ -268,4 +278,4 @@ void ChannelsPane::test(qsizetype place) {
         });
 }
 
-}  // namespace indoubt::console::watch
+}  // namespace indoubt::console::shell

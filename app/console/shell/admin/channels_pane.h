@@ -6,6 +6,7 @@
 #include <QWidget>
 
 #include "client/api/rule_calls.h"
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
@@ -14,17 +15,13 @@ class QGridLayout;
 class QLineEdit;
 class QPushButton;
 
-namespace indoubt::console::watch {
+namespace indoubt::console::shell {
 
 class ChannelsPane : public QWidget {
     Q_OBJECT
   public:
     ChannelsPane(const feed::Context& context, QWidget* parent);
-    void setChannels(const rules::ChannelSettings& channels, const QString& trouble);  // the stored settings; unsaved input is kept
-    void showActions();
-
-  signals:
-    void changed(const indoubt::rules::ChannelSettings& channels);
+    void refresh();
 
   private:
     struct Line {
@@ -34,6 +31,9 @@ class ChannelsPane : public QWidget {
         widgets::ElidedLabel* outcome;
         bool busy = false;
     };
+    void ask();
+    void setChannels(const rules::ChannelSettings& channels, const QString& trouble);  // the stored settings; unsaved input is kept
+    void showActions();
     void addLine(QGridLayout* lines, rules::ChannelKind channel, const QString& words);
     QLineEdit* addMailField(QGridLayout* lines, const QString& id, const QString& name);
     void addFormat(QGridLayout* lines);
@@ -52,6 +52,7 @@ class ChannelsPane : public QWidget {
     QWidget* m_off;  // visible while notifications are disabled for a restored copy
     widgets::TextLabel* m_whyOff;
     QPushButton* m_turnOn;
+    feed::Poller m_poller{100, [this] { ask(); }};
 };
 
-}  // namespace indoubt::console::watch
+}  // namespace indoubt::console::shell

@@ -14,7 +14,7 @@
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
 
-namespace indoubt::console::watch {
+namespace indoubt::console::shell {
 
 using outbox::SubscriptionAction;
 
@@ -75,7 +75,7 @@ void SubscriptionDialog::addWebhook() {
     for (char& byte : secret) byte = static_cast<char>(QRandomGenerator::system()->generate());
     m_secret->setText(QString::fromLatin1("whsec_" + secret.toBase64()));
     auto* hint = addRow(
-        "secretHint", QStringLiteral(" "),
+        "secretHint", {},
         new widgets::TextLabel(tr("Copy this new secret to the receiver, or paste the receiver's secret here. It cannot be shown again.")));
     hint->setWordWrap(true);
     const auto showFields = [this, hint](bool posts) {
@@ -114,4 +114,4 @@ void SubscriptionDialog::save() {
         [this](const outbox::Subscription&) { accept(); });
 }
 
-}  // namespace indoubt::console::watch
+}  // namespace indoubt::console::shell

@@ -7,7 +7,7 @@
 class QCheckBox;
 class QComboBox;
 
-namespace indoubt::console::watch {
+namespace indoubt::console::shell {
 
 class SubscriptionDialog : public feed::JobDialog {
     Q_OBJECT
@@ -26,4 +26,4 @@ class SubscriptionDialog : public feed::JobDialog {
     QCheckBox *m_full = nullptr, *m_byPayment = nullptr, *m_posts = nullptr;
 };
 
-}  // namespace indoubt::console::watch
+}  // namespace indoubt::console::shell

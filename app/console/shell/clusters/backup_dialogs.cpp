@@ -55,7 +55,7 @@ BackupDialog::BackupDialog(const feed::Context& context, const client::Connectio
         start(tr("Copying and verifying the logs..."), work, [=, this](const maintenance::Backup& made) {
             QSettings().setValue(key, QFileInfo(feed::exact(path)).absolutePath());
             showResult(tr("The backup is in %1.").arg(feed::qs(path)) + u' ' + contentsText(made.manifest, context.session->zone()) +
-                           u'\n' + VerifyDialog::verdictText(made.verdict),
+                           u'\n' + verdictText(made.verdict),
                        !made.verdict.whole());
             actButton()->hide();
             setSafeButton(tr("Close"));
@@ -64,34 +64,25 @@ BackupDialog::BackupDialog(const feed::Context& context, const client::Connectio
     });
 }
 
-VerifyDialog::VerifyDialog(const feed::Context& context, const client::Connection& cluster, QWidget* parent)
-    : JobDialog(context, "verify", tr("Verify the logs"), Scope::OpenCluster, parent) {
-    form()->addRow(explanation(tr("This reads every record, compares the nodes' logs and checks the totals. It changes nothing.")));
-    start(
-        tr("Verifying the logs..."), [cluster](feed::Job& job) { return maintenance::verify({cluster}, progressOf(job)); },
-        [this](const maintenance::Verification& verified) {
-            showResult(verdictText(verified.verdict), !verified.verdict.whole());
-            setSafeButton(tr("Close"));
-        });
-}
-
-QString VerifyDialog::verdictText(const backup::Verdict& verdict) {
+QString verdictText(const backup::Verdict& verdict) {
     constexpr qsizetype linesMax = 12;
     QStringList lines;
     std::uint64_t records = 0;
     for (const backup::NodeVerdict& node : verdict.nodes) records += node.records;
     const auto problems = maintenance::problems_of(verdict);
-    lines << (problems.empty() ? tr("All logs are intact: %1 records.").arg(feed::countText(records)) : tr("The logs are damaged:"));
+    lines << (problems.empty() ? BackupDialog::tr("All logs are intact: %1 records.").arg(feed::countText(records))
+                               : BackupDialog::tr("The logs are damaged:"));
     for (const std::string& problem : problems) lines << feed::qs(problem);
     for (const backup::NodeVerdict& node : verdict.nodes)
-        if (!node.lost.empty()) lines << tr("A loss of records was accepted at %1.").arg(feed::qs(node.node.name()));
+        if (!node.lost.empty()) lines << BackupDialog::tr("A loss of records was accepted at %1.").arg(feed::qs(node.node.name()));
     QStringList wrong, unknown, balanced;
     for (const backup::SumVerdict& sum : verdict.sums)
         (!sum.known() ? unknown : sum.agrees() ? balanced : wrong) << feed::qs(sum.currency.code());
-    if (lines.size() > linesMax) lines = lines.first(linesMax) << tr("For all problems, run indoubtctl log verify.");
-    if (!wrong.isEmpty()) lines << tr("The built-in ledger is NOT balanced in %1.").arg(feed::listed(wrong));
-    if (!unknown.isEmpty()) lines << tr("The total in %1 cannot be checked, because records were lost.").arg(feed::listed(unknown));
-    if (!balanced.isEmpty()) lines << tr("The built-in ledger is balanced in %1.").arg(feed::listed(balanced));
+    if (lines.size() > linesMax) lines = lines.first(linesMax) << BackupDialog::tr("For all problems, run indoubtctl log verify.");
+    if (!wrong.isEmpty()) lines << BackupDialog::tr("The built-in ledger is NOT balanced in %1.").arg(feed::listed(wrong));
+    if (!unknown.isEmpty())
+        lines << BackupDialog::tr("The total in %1 cannot be checked, because records were lost.").arg(feed::listed(unknown));
+    if (!balanced.isEmpty()) lines << BackupDialog::tr("The built-in ledger is balanced in %1.").arg(feed::listed(balanced));
     return lines.join(u'\n');
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Backs up the open cluster, verifies its logs, and restores a backup as a new cluster.
+// Backs up the open cluster, and restores a backup as a new cluster.
 #pragma once
 #include "client/api/contexts.h"
 #include "feed/actions/job_dialog.h"
@@ -10,17 +10,12 @@ struct Verdict;
 
 namespace indoubt::console::shell {
 
+QString verdictText(const backup::Verdict& verdict);
+
 class BackupDialog : public feed::JobDialog {
     Q_OBJECT
   public:
     BackupDialog(const feed::Context& context, const client::Connection& cluster, QWidget* parent);
-};
-
-class VerifyDialog : public feed::JobDialog {
-    Q_OBJECT
-  public:
-    VerifyDialog(const feed::Context& context, const client::Connection& cluster, QWidget* parent);  // starts at once
-    static QString verdictText(const backup::Verdict& verdict);
 };
 
 class RestoreDialog : public feed::JobDialog {

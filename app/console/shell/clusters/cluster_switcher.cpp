@@ -8,10 +8,8 @@
 #include "net/hosts/configuration.h"
 #include "shell/clusters/add_bank_dialog.h"
 #include "shell/clusters/backup_dialogs.h"
-#include "shell/clusters/cluster_settings_dialog.h"
 #include "shell/clusters/connect_dialog.h"
 #include "shell/clusters/new_cluster_dialog.h"
-#include "shell/dialogs/recovery_dialog.h"
 #include "ui/widgets/environment_band.h"
 
 namespace indoubt::console::shell {
@@ -29,13 +27,9 @@ ClusterSwitcher::ClusterSwitcher(const feed::Context& context, ClusterConnection
         connect(dialog, &NewClusterDialog::created, this, &ClusterSwitcher::choose);
         dialog->open();
     };
-    const auto showSettings = [this] {
-        auto* dialog = new ClusterSettingsDialog(m_context, m_cluster, m_window);
-        connect(dialog, &ClusterSettingsDialog::backgroundWanted, this, &ClusterSwitcher::backgroundWanted);
-        connect(dialog, &ClusterSettingsDialog::daemonStopped, this, [this] { emit chosen(optionsToChoose(m_cluster.options())); });
-        dialog->open();
-    };
-    add("cluster.settings", tr("Cluster settings..."), showSettings, live);
+    add(
+        "cluster.background", tr("Move the cluster to the background"), [this] { emit backgroundWanted(); },
+        [this, live] { return m_cluster.bundled() ? live() : tr("the cluster does not run in this window"); });
     add("cluster.new", tr("New cluster..."), create, idle);
     add(
         "cluster.connect", tr("Connect to a cluster..."), [this] { connectTo({}); }, idle);
@@ -51,11 +45,6 @@ ClusterSwitcher::ClusterSwitcher(const feed::Context& context, ClusterConnection
         [this] { (new BackupDialog(m_context, m_cluster.host()->connection(), m_window))->open(); }, live);
     add(
         "backup.restore", tr("Restore a backup as a new cluster..."), [this] { restore({}); }, idle);
-    add(
-        "log.verify", tr("Verify the logs"), [this] { (new VerifyDialog(m_context, m_cluster.host()->connection(), m_window))->open(); },
-        live);
-    add(
-        "recovery.review", tr("Review the recovery..."), [this] { (new RecoveryDialog(m_context, m_window))->open(); }, live);
     connect(&cluster, &ClusterConnection::savedChanged, this, &ClusterSwitcher::listRecent);
     listRecent();
 }

@@ -45,7 +45,7 @@ KeysSheet::KeysSheet(QWidget* parent) : QDialog(parent) {
     columns->setSpacing(32);
     auto* left = new QVBoxLayout;
     auto* right = new QVBoxLayout;
-    QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment or run a command")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter this view")}};
+    QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment or run a command")}, {tr("Ctrl+1 .. 7"), tr("Watch, Desk, Timeline, Log, Money, Lab, Admin")}, {tr("Ctrl+F"), tr("Filter this view")}};
     everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Open a file")};
     everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Previous or next view and payment")}, {tr("Ctrl+C"), tr("Copy the selected rows")},
                                  {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open the notification; Esc dismisses it")}, {tr("Ctrl++, Ctrl+-"), tr("Zoom in or out; Ctrl+0 resets")}, {tr("F11"), tr("Full screen")}, {tr("F1"), tr("Manual")}, {tr("F10"), tr("Menu bar")},

@@ -5,12 +5,11 @@
 #include <QInputDialog>
 #include <algorithm>
 
-#include "shell/dialogs/users_dialog.h"
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::shell {
 
-UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluster, QWidget* window) : QMenu(window), m_context(context) {
+UserMenu::UserMenu(const feed::Context& context, QWidget* window) : QMenu(window), m_context(context) {
     auto* session = context.session;
     auto* users = new QActionGroup(this);
     users->setObjectName(QStringLiteral("people"));
@@ -32,10 +31,6 @@ UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluste
     other->setCheckable(true);
     const auto ask = [this] { askForName(); };
     addCommand(QStringLiteral("person.other"), tr("Switch to another user..."), {}, ask, onlyOwner);
-    const auto openUsers = [context, window] { (new UsersDialog(context, window))->open(); };
-    const auto live = [&cluster] { return cluster.live() ? QString() : tr("not connected"); };
-    addCommand(QStringLiteral("people.rights"), tr("Users and permissions"), tr("and the threshold for four-eyes approval"), openUsers,
-               live);
     const auto showUsers = [session, users] { users->setVisible(session->personCanBeChosen()); };
     connect(session, &feed::Session::clusterChanged, users, showUsers);
     showUsers();

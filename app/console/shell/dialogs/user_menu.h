@@ -4,7 +4,7 @@
 #pragma once
 #include <QMenu>
 
-#include "shell/startup/cluster_connection.h"
+#include "feed/stream/place.h"
 
 namespace indoubt::console::shell {
 
@@ -12,7 +12,7 @@ class UserMenu : public QMenu {
     Q_OBJECT
   public:
     // The menu lists other commands as well, which must be registered already.
-    UserMenu(const feed::Context& context, const ClusterConnection& cluster, QWidget* window);
+    UserMenu(const feed::Context& context, QWidget* window);
 
   private:
     void askForName();

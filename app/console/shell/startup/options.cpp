@@ -101,9 +101,13 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
                                                                                     "MariaDB servers."));
     parser.addOptions({databases, help, version, data, connect, token, participants, protocol, cooperative, faults, role, theme, language, environment, name, story, memory});
 
+    parser.addPositionalArgument(QStringLiteral("invitation"), OptionTexts::tr("An invitation to a shared cluster."), QStringLiteral("[FILE.invitation]"));
     if (!parser.parse(arguments)) return wrong(parser.errorText());
-    if (!parser.positionalArguments().isEmpty()) return wrong(OptionTexts::tr("unexpected argument '%1'").arg(parser.positionalArguments().first()));
     Options options;
+    QStringList files = parser.positionalArguments();
+    options.choose = !files.isEmpty() && files.first().endsWith(QLatin1String(".invitation"));
+    if (options.choose) options.invitation = QFileInfo(files.takeFirst()).absoluteFilePath();
+    if (!files.isEmpty()) return wrong(OptionTexts::tr("unexpected argument '%1'").arg(files.first()));
     options.help = parser.isSet(help);
     options.version = parser.isSet(version);
     options.helpText = parser.helpText();
@@ -115,6 +119,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.environmentGiven = parser.isSet(environment);
     options.ownCluster = options.databases;
     for (const auto* shape : {&data, &participants, &protocol, &cooperative, &faults, &environment, &name, &story}) options.ownCluster = options.ownCluster || parser.isSet(*shape);
+    if (options.choose && (options.ownCluster || parser.isSet(connect))) return wrong(OptionTexts::tr("an invitation cannot be used with options that name another cluster"));
     options.freshStory = parser.isSet(story);
     options.participantsGiven = parser.isSet(participants);
     bool number = false;

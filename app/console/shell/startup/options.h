@@ -16,6 +16,7 @@ struct Options {
     QString connectTarget;            // "unix:PATH" or "HOST:PORT"; empty: the bundled cluster
     QString tokenFile;
     QString clusterFile;              // of a cluster on several hosts
+    QString invitation;               // a file to offer in the Connect dialog
     bool ownCluster = true;           // asked for by an option, so that no running one is offered instead
     int participants = 3;             // 1..16; without --participants: as in the data directory
     bool participantsGiven = false;

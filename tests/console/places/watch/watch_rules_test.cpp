@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Watch's Rules page on a live cluster. A rule is written, tested against history, saved, fired and removed. Each notification channel is
-// tested, the webhook against the test's own server.
-#include "alerts/channels/alert_server.h"
+// Watch's Rules page on a live cluster. A rule is written, tested against history, saved, fired and removed.
 #include "client/api/call.h"
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
@@ -181,20 +179,6 @@ class WatchRulesTest : public QObject {
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")) && console.find<QWidget>(QStringLiteral("suggested.took")));
     }
 
-    void a_button_enables_the_notifications_of_a_restored_copy() {
-        tests::ConsoleUnderTest console(false);
-        QVERIFY(console.untilLive());
-        QVERIFY(console.client().rules().set(rules::ChannelsChange{{}, std::vector<std::string>{"ops@example.org"}, true}, {"Mara"}).ok());
-        QVERIFY(openRules(console));
-        QTRY_VERIFY(console.text(QStringLiteral("ways.off")).contains(QStringLiteral("restored from a backup")));
-        QVERIFY(!button(console, "ways.test.mail")->isEnabled());
-        console.shoot(QStringLiteral("rules-off"));
-        QVERIFY(console.press(QStringLiteral("ways.on")));
-        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("ways.off")));
-        const auto channels = console.client().rules().list()->channels;
-        QVERIFY(!channels.off && channels.mail.size() == 1);
-    }
-
     // A test result applies only to the rule as it was tested, and testing does not create a rule.
     void a_trial_ends_when_the_rule_is_changed_and_needs_no_name() {
         tests::ConsoleUnderTest console(false);
@@ -224,43 +208,12 @@ class WatchRulesTest : public QObject {
         QVERIFY(!button(console, "rule.keep")->isEnabled());
     }
 
-    void each_channel_has_a_test_button_and_shows_the_result() {
-        tests::AlertServer server;
+    void the_rules_are_read_only_in_the_past() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(openRules(console));
-        QVERIFY(button(console, "ways.test.webhook"));
-        QTRY_VERIFY(!button(console, "ways.test.webhook")->isEnabled());
-        QVERIFY2(!button(console, "ways.test.webhook")->toolTip().isEmpty(), "it says why");
-        const auto outcome = [&] { return console.text(QStringLiteral("ways.outcome.webhook")); };
-        QVERIFY(console.type(QStringLiteral("ways.address.webhook"), QStringLiteral("not an address")));
-        QVERIFY(console.press(QStringLiteral("ways.keep.webhook")));
-        QTRY_VERIFY2(outcome().contains(QStringLiteral("http://")), qPrintable(outcome()));
-        QVERIFY(console.type(QStringLiteral("ways.address.webhook"), QString::fromStdString(server.address())));
-        QTest::keyClick(console.find<QLineEdit>(QStringLiteral("ways.address.webhook")), Qt::Key_Return);
-        QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
-        QTRY_VERIFY2(outcome().contains(QStringLiteral("accepted the notification")), qPrintable(outcome()));
-        QCOMPARE(server.bodies().size(), std::size_t{1});
-        QVERIFY2(server.bodies().front().find("\"test\":true") != std::string::npos, server.bodies().front().c_str());
-        console.find<QComboBox>(QStringLiteral("channels.format"))->setCurrentText(QStringLiteral("Slack"));
-        QVERIFY(console.press(QStringLiteral("ways.keep.webhook")));
-        QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
-        QTRY_VERIFY(server.bodies().back().find("\"mrkdwn\":false") != std::string::npos);
-        QVERIFY(console.type(QStringLiteral("channels.smtp"), QStringLiteral("smtp://ana:secret@mail.example.org")));
-        QVERIFY(console.press(QStringLiteral("ways.keep.mail")));
-        QTRY_COMPARE(console.find<QLineEdit>(QStringLiteral("channels.smtp"))->text(), QStringLiteral("smtp://***@mail.example.org"));
-        server.refuse();
-        QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
-        QTRY_VERIFY2(outcome().contains(QStringLiteral("delivery failed")), qPrintable(outcome()));
-        QVERIFY2(outcome().contains(QStringLiteral("503")), qPrintable(outcome()));
-
-        QVERIFY(console.press(QStringLiteral("ways.test.window")));
-        auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
-        QTRY_VERIFY2_WITH_TIMEOUT(alert->text().startsWith(QStringLiteral("Test alert")), qPrintable(alert->text()), 10000);
-        console.shoot(QStringLiteral("rules-ways"));
-
         console.feed().pause();
-        for (const char* name : {"rules.new", "rules.threshold.change", "ways.test.window", "ways.test.webhook"}) {
+        for (const char* name : {"rules.new", "rules.threshold.change"}) {
             QTRY_VERIFY2(!button(console, name)->isEnabled(), name);
             QVERIFY2(button(console, name)->toolTip().contains(QStringLiteral("History is read-only")), name);
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/dialogs/user_dialog.h"
+#include "shell/admin/user_dialog.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -89,7 +89,7 @@ bool UserDialog::invites() const { return m_kind && m_kind->currentData().toBool
 void UserDialog::addFile() {
     m_kind = addRow("kind", tr("Give the user"), new QComboBox);
     m_kind->addItem(tr("A token"), false);
-    m_kind->setToolTip(tr("An invitation needs a shared cluster. Its owner can share it in Cluster settings"));
+    m_kind->setToolTip(tr("An invitation needs a shared cluster. Its owner can share it in Admin, Settings"));
     m_tokenFile = addPath("tokenFile", tr("New file"), Path::NewFile);
     const auto propose = [this] {
         static const QRegularExpression unusual(QStringLiteral("[^\\p{L}\\p{N}]+"));
@@ -120,8 +120,13 @@ void UserDialog::save() {
         [change, file, invitation = invites()](client::OperatorClient& client) { return changeUser(client, change, file, invitation); },
         [this, name = feed::qs(change.person.name), file, done](const view::Users& users) {
             if (users != view::Users{}) context().session->setUsers(users);
-            if (!file.empty()) context().navigator->say(done.arg(name, QDir().absoluteFilePath(feed::exact(file))));
-            accept();
+            emit saved();
+            if (file.empty()) return accept();
+            form()->parentWidget()->setEnabled(false);
+            showResult(done.arg(name, QDir().absoluteFilePath(feed::exact(file))));
+            actButton()->hide();
+            setSafeButton(tr("Close"));
+            safeButton()->setFocus();
         });
 }
 

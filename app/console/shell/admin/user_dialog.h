@@ -17,6 +17,9 @@ class UserDialog : public feed::JobDialog {
     using Change = view::UserChange::Change;
     UserDialog(const feed::Context& context, Change change, const view::Person& user, QWidget* parent);
 
+  signals:
+    void saved();  // The dialog stays open if it has written a file, to show where.
+
   private:
     static QString titleOf(Change change, const view::Person& user);
     void addPermissions();

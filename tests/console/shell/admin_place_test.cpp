@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=180
+// The Admin place on a live cluster: its shortcut and tabs, banks, payment types and invitations.
+#include <QFile>
+
+#include "client/api/sharing.h"
+#include "client/api/type_calls.h"
+#include "console/support/desktop.h"
+#include "console/support/pictures.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class AdminPlaceTest : public QObject {
+    Q_OBJECT
+
+    bool open(const char* command) {
+        return QTest::qWaitFor([&] { return m_console->context().commands->run(command); }, tests::wait_limit_ms);
+    }
+    bool previewTypes(const QByteArray& content) {
+        QFile file(m_home.file("types.txt"));
+        if (!file.open(QIODevice::WriteOnly) || file.write(content) < 0 || !file.flush()) return false;
+        return tests::appears(*m_console, "loadTypes") && m_console->type("loadTypes.file", file.fileName()) &&
+               tests::confirm(*m_console, "loadTypes");
+    }
+    QStringList loadedTypes() {
+        QStringList names;
+        const auto types = client::list_types(m_console->client());
+        for (const auto& type : types.value())
+            if (type.loaded) names << QString::fromStdString(type.name);
+        return names;
+    }
+    void keep(const char* widget) { tests::keepPicture(m_console->find<QWidget>(widget)->window()->grab().toImage(), widget); }
+
+    tests::EmptyHome m_home;
+    std::unique_ptr<tests::ConsoleUnderTest> m_console;
+
+  private slots:
+    void init() {
+        m_console = std::make_unique<tests::ConsoleUnderTest>(false, console::theme::ThemeChoice::Light, QSize(1280, 720));
+        QVERIFY(m_console->untilLive());
+    }
+    void cleanup() { m_console.reset(); }
+
+    void the_shortcuts_stay_the_same_without_the_lab() {
+        m_console.reset();
+        m_console =
+            std::make_unique<tests::ConsoleUnderTest>(QStringList{"--data", m_home.file("production"), "--environment", "production"});
+        QTRY_VERIFY(m_console->window().live());
+        const QStringList places{"watch", "desk", "timeline", "log", "money", "watch", "admin"};
+        for (int key = 1; key <= places.size(); ++key) {
+            m_console->go(key);
+            QTRY_COMPARE(m_console->window().places()->current(), places[key - 1]);
+        }
+        QCOMPARE(m_console->context().commands->find("open.admin")->key, QString("Ctrl+7"));
+    }
+
+    void each_command_opens_its_tab() {
+        for (const auto& [command, page] : {std::pair{"cluster.settings", "settingsPage"},
+                                            {"admin.banks", "banksPage"},
+                                            {"people.rights", "usersPage"},
+                                            {"watch.subscriptions", "subscriptionsPage"},
+                                            {"recovery.review", "backupsPage"}}) {
+            m_console->go(1);
+            QVERIFY2(open(command) && tests::appears(*m_console, page), command);
+            QTest::qWait(500);
+            keep(page);
+            QCOMPARE(tests::cutTexts(*m_console->find<QWidget>(page)), QStringList());
+        }
+        QTRY_COMPARE(m_console->text("recoverySummary"), QString("Nothing waits for a review."));
+        QVERIFY(!m_console->find<QWidget>("recoveryItems") && !m_console->find<QWidget>("recovery.accept")->isEnabled());
+        QVERIFY(m_console->press("admin.backup.make") && tests::appears(*m_console, "backup"));
+        keep("backup");
+    }
+
+    void the_banks_are_listed_with_their_state() {
+        QVERIFY(open("admin.banks"));
+        QTRY_VERIFY2(m_console->row("banksTable", "Hafenbank").endsWith("built-in ledger | single host | up"),
+                     qPrintable(m_console->rows("banksTable").join('\n')));
+        QCOMPARE(m_console->rows("banksTable").size(), 3);
+        QVERIFY(m_console->click("banksTable", "A | ") && open("node.crash.A"));
+        QTRY_VERIFY(m_console->rows("banksTable").first().endsWith("down"));
+        QVERIFY(m_console->find<QWidget>("admin.node.store")->toolTip().contains("external accounts"));
+        QVERIFY(m_console->press("admin.cluster.bank") && tests::appears(*m_console, "addBank"));
+        keep("addBank");
+    }
+
+    void payment_types_are_previewed_and_then_loaded() {
+        QVERIFY(open("cluster.settings"));
+        QTRY_COMPARE(m_console->row("paymentTypes", "top-up"), QString("top-up | built in | debit payer amount; credit payee amount"));
+        const QString legs = "debit payer amount; fee payer.bank/fees 2%; credit payee rest";
+        QVERIFY(m_console->press("types.load") && previewTypes(("wages " + legs + "\nwithdraw " + legs).toUtf8()));
+        QTRY_COMPARE(
+            m_console->rows("loadTypes.changes"),
+            QStringList({"withdraw | changed | " + legs, " | before | " + QString(legs).replace("2%", "1%"), "wages | added | " + legs}));
+        QVERIFY(tests::confirm(*m_console, "loadTypes") && tests::resultOf(*m_console).contains("reason"));
+        keep("loadTypes");
+        QCOMPARE(loadedTypes(), QStringList());
+        QVERIFY(QFile::remove(m_home.file("types.txt")));  // What was previewed is loaded.
+        QVERIFY(m_console->type("loadTypes.reason", "payroll fee") && tests::confirm(*m_console, "loadTypes"));
+        QTRY_COMPARE(m_console->row("paymentTypes", "wages"), "wages | loaded | " + legs);
+        QCOMPARE(loadedTypes(), QStringList({"withdraw", "wages"}));
+        QCOMPARE(m_console->client().orders({}).value().orders.front().reason.english(), std::string("payroll fee"));
+
+        QVERIFY(m_console->press("types.load") && previewTypes(("withdraw " + legs).toUtf8()));
+        QTRY_COMPARE(m_console->rows("loadTypes.changes"), QStringList{"wages | removed | " + legs});
+    }
+
+    void a_bad_file_of_types_changes_nothing() {
+        QVERIFY(open("cluster.settings") && m_console->press("types.load") && previewTypes("# fees\nwages debit nobody"));
+        QVERIFY2(tests::resultOf(*m_console).contains("types.txt: line 2"), qPrintable(tests::resultOf(*m_console)));
+        QCOMPARE(m_console->find<QAbstractButton>("dialog.act")->text(), QString("Preview"));
+        QVERIFY(previewTypes("wages debit payer amount; fee P/fees 1%; credit payee rest"));
+        QTRY_COMPARE(m_console->rows("loadTypes.changes").size(), 1);
+        QVERIFY(m_console->type("loadTypes.reason", "no such bank") && tests::confirm(*m_console, "loadTypes"));
+        QVERIFY2(tests::resultOf(*m_console).contains("there is no bank P"), qPrintable(tests::resultOf(*m_console)));
+        QCOMPARE(loadedTypes(), QStringList());
+        QVERIFY(m_console->press("dialog.safe"));
+        m_console->feed().pause();
+        QTRY_COMPARE(m_console->find<QWidget>("types.load")->toolTip(), QString("History is read-only"));
+    }
+
+    void an_invitation_is_pending_until_it_is_accepted() {
+        QVERIFY(open("cluster.settings") && !m_console->find<QWidget>("settings.invite")->isEnabled());
+        QVERIFY(m_console->press("settings.share") && tests::appears(*m_console, "settings") &&
+                m_console->type("settings.address", "127.0.0.1:0"));
+        keep("settings");
+        QVERIFY(tests::confirm(*m_console, "settings"));
+        QTRY_VERIFY(m_console->text("settings.sharing").contains("Users can connect to 127.0.0.1:"));
+        QVERIFY(open("people.rights"));
+        for (const QString name : {"Ben", "Chen"}) {
+            QVERIFY(m_console->press("users.add") && tests::appears(*m_console, "user") && m_console->type("user.name", name));
+            QTRY_VERIFY(m_console->find<QComboBox>("user.kind")->currentText().contains("invitation"));
+            QVERIFY(tests::confirm(*m_console, "user") && tests::resultOf(*m_console).contains(m_home.file(name + ".invitation")));
+            keep("user");
+            QVERIFY(m_console->press("dialog.safe"));
+            QTRY_VERIFY2(m_console->row("peopleTable", name).contains("view | invited"), qPrintable(m_console->row("peopleTable", name)));
+        }
+        QVERIFY(client::accept_invitation(m_home.file("Ben.invitation").toStdString(), {}).ok());
+        QTRY_COMPARE(m_console->row("peopleTable", "Ben"), QString("Ben | view | active"));
+        QVERIFY(m_console->row("peopleTable", "Chen").contains("invited"));
+        keep("peopleTable");
+        QVERIFY(m_console->client().change_users({view::UserChange::Change::token, {"Chen"}, {}, "test", {}, "token"}).ok());
+        QTRY_COMPARE(m_console->row("peopleTable", "Chen"), QString("Chen | view | active"));
+    }
+
+    void an_invitation_opens_from_the_command_line() {
+        m_console.reset();
+        const QString file = m_home.file("Ben.invitation");
+        QVERIFY(!console::shell::parseOptions({"indoubt", file, "--data", "other"}).ok());
+        QVERIFY(!console::shell::parseOptions({"indoubt", file, file}).ok());
+        m_console = std::make_unique<tests::ConsoleUnderTest>(QStringList{file});
+        QVERIFY(tests::appears(*m_console, "connect") && !m_console->window().host()->busy() && !m_console->window().live());
+        QCOMPARE(m_console->find<QLineEdit>("connect.target")->text(), file);
+    }
+};
+
+INDOUBT_TEST(AdminPlaceTest);
+#include "admin_place_test.moc"
