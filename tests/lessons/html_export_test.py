@@ -181,7 +181,12 @@ class HtmlExportTest(unittest.TestCase):
     def test_the_course_is_one_site_whose_pages_fit_a_laptop(self):
         for language, site in self.report["sites"].items():
             listed = json.loads(subprocess.check_output([INDOUBTCTL, "--json", "lesson", "list", "--language", language]))["lessons"]
-            titles = [lesson["title"] for lesson in listed]
+            self.assertEqual([list(lesson) for lesson in listed], [["name", "title", "summary", "minutes", "cites", "challenge"]] * len(listed))
+            self.assertEqual([lesson["name"] for lesson in listed[3:6]], ["cooperative-termination", "presumed-abort-and-commit", "3pc-survives"])
+            by_topic = subprocess.check_output([INDOUBTCTL, "lesson", "list"], text=True).splitlines()[1:]
+            title_of = {lesson["name"]: lesson["title"] for lesson in listed}
+            titles = [title_of[row.split()[0]] for row in by_topic]
+            self.assertCountEqual(titles, title_of.values())
             self.assertEqual((site["links"], site["titles"], site["third"]), (titles, titles, titles[2]))
             self.assertGreater(site["questions"], len(titles))
             self.assertEqual((site["hidden"], site["loaded"]), ([], 0))

@@ -9,6 +9,7 @@
 #include "cli/common/report_file.h"
 #include "cli/lab/lesson_class.h"
 #include "lessons/course/lesson_check.h"
+#include "lessons/course/topics.h"
 #include "lessons/figure/built_in_catalog.h"
 #include "lessons/figure/html_export.h"
 #include "lessons/figure/lettering.h"
@@ -23,18 +24,23 @@ struct LessonOptions {
 };
 
 void list_lessons(Context& context, const LessonOptions& options) {
+    const std::vector<lessons::Lesson> course = lessons::course(options.language);
     Json list = Json::array();
-    Table table({{"NAME"}, {"MINUTES", Align::right}, {"TITLE", Align::left, 0}});
-    for (const auto& lesson : lessons::course(options.language)) {
+    for (const auto& lesson : course)
         list.push_back({{"name", lesson.name},
                         {"title", lesson.title},
                         {"summary", lesson.summary},
                         {"minutes", lesson.minutes},
                         {"cites", lesson.cites},
                         {"challenge", lesson.challenge.has_value()}});
-        table.row({lesson.name, std::to_string(lesson.minutes), lesson.title});
+    if (context.json) return context.print({{"lessons", list}});
+    Table table({{"NAME"}, {"MINUTES", Align::right}, {"TITLE", Align::left, 0}, {"TOPIC", Align::left, 0}});
+    for (const lessons::Topic& topic : lessons::by_topic(course)) {
+        const std::string title = lessons::translated(topic.title, lessons::built_in_catalog(options.language));
+        for (const lessons::Lesson* lesson : topic.lessons)
+            table.row({lesson->name, std::to_string(lesson->minutes), lesson->title, title});
     }
-    context.json ? context.print({{"lessons", list}}) : table.print();
+    table.print();
 }
 
 std::string in_language(const lessons::Lesson& lesson, const Text& text) {

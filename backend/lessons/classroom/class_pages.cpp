@@ -26,13 +26,10 @@ std::vector<const Lesson*> challenges_of(const Course& course) {
 }
 
 std::string lesson_list(const Controls& out, const Course& course, const Student* student) {
-    std::string items;
-    for (const Player& player : course) {
-        const Lesson& lesson = player.lesson();
+    return out.contents(topics_of(course), [&](const Lesson& lesson) {
         const std::string mark = student && student->solved.contains(lesson.name) ? " " + out.text("b", "solved", msg("Solved")) : "";
-        items += element("li", "", run_link(lesson.name, {}, escaped(lesson.title)) + mark);  // A summary can give an answer away.
-    }
-    return element("ol", "contents", items);
+        return run_link(lesson.name, {}, escaped(lesson.title)) + mark;  // A summary can give an answer away.
+    });
 }
 
 std::string invitation(const Controls& out, const Roster& roster, const JoinAddress& address) {
@@ -88,6 +85,12 @@ std::string student_table(const Controls& out, const Course& course, const Roste
 }
 
 }  // namespace
+
+std::vector<Topic> topics_of(const Course& course) {
+    std::vector<const Lesson*> lessons;
+    for (const Player& player : course) lessons.push_back(&player.lesson());
+    return by_topic(lessons);
+}
 
 std::string join_page(const Controls& out) {
     return out.header(msg("A course on commit protocols"), {}) +

@@ -4,10 +4,13 @@
 #include "lessons/classroom/controls.h"
 #include "lessons/classroom/join_address.h"
 #include "lessons/classroom/roster.h"
+#include "lessons/course/topics.h"
 
 namespace indoubt::lessons {
 
 using Course = std::vector<Player>;  // Each one is at its first page.
+
+std::vector<Topic> topics_of(const Course& course);
 
 std::string join_page(const Controls& out);
 std::string student_page(const Controls& out, const Course& course, const Student& student);

@@ -149,8 +149,11 @@ class Classroom::Exchange {
         keep_answers_hidden(*player);
         m_reply.bookmark = bookmark_text(*player);
         RunView view = view_of(*player);
-        if (lesson != m_course.begin()) view.previous = std::prev(lesson)->lesson().name;
-        if (std::next(lesson) != m_course.end()) view.next = std::next(lesson)->lesson().name;
+        std::vector<const Lesson*> path;
+        for (const Topic& topic : topics_of(m_course)) path.insert(path.end(), topic.lessons.begin(), topic.lessons.end());
+        const auto at = std::ranges::find(path, &lesson->lesson());
+        if (at > path.begin()) view.previous = at[-1]->name;
+        if (path.end() - at > 1) view.next = at[1]->name;
         exchange_with_roster(*player, view);
         m_reply.node = view.node.name();
         m_reply.waits = player->question_open();

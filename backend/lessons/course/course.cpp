@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds lessons and their translations: in the built-in course, or in files.
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
+#include <iterator>
 
 #include "base/bounded_read.h"
 #include "base/nearest.h"
 #include "indoubt/v1/lesson.pb.h"
 #include "lessons/course/built_in_files.h"
 #include "lessons/course/lesson_source.h"
+#include "lessons/course/topics.h"
 
 namespace indoubt::lessons {
 
@@ -22,7 +25,7 @@ std::string translation_path(std::string_view path, const std::string& language)
     return std::string(path) + "." + language + std::string(lesson_suffix);
 }
 
-// Without the number that gives the teaching order. Empty for a translation.
+// Without its number. Empty for a translation.
 std::string built_in_name(const BuiltInFile& file) {
     const std::string name = lesson_name(std::string(file.name));
     return name.find('.') == std::string::npos ? name.substr(name.find('-') + 1) : std::string();
@@ -32,9 +35,11 @@ base::Result<Lesson> open_built_in(const BuiltInFile& file, const std::string& l
     auto lesson = parse_lesson(file.text, std::string(file.name));
     if (!lesson) return lesson;
     lesson->name = built_in_name(file);
-    for (const BuiltInFile& other : built_in_files()) {
-        if (other.name < file.name && !built_in_name(other).empty()) lesson->previous = built_in_name(other);
-        if (other.name > file.name && lesson->next.empty()) lesson->next = built_in_name(other);
+    std::from_chars(file.name.data(), file.name.data() + file.name.size(), lesson->number);
+    const auto names = suggested_path();
+    if (const auto at = std::ranges::find(names, lesson->name); at != names.end()) {
+        if (at != names.begin()) lesson->previous = *std::prev(at);
+        if (std::next(at) != names.end()) lesson->next = *std::next(at);
     }
     const std::string path = translation_path(file.name, language);
     for (const BuiltInFile& other : built_in_files())

@@ -44,12 +44,13 @@ struct Challenge {
 };
 
 struct Lesson {
-    std::string name;  // "coordinator-crash"; of a file: its name without the suffix
+    std::string name;     // "coordinator-crash"; of a file: its name without the suffix
+    unsigned number = 0;  // of a built-in lesson, as in its file's name; otherwise 0
     std::string title, summary;
     std::string language;        // of the texts: "en" or "zh_CN"
     std::string compare_with;    // a protocol; may be empty
     std::string cites;           // may be empty
-    std::string previous, next;  // of a built-in lesson: the names of its neighbours; may be empty
+    std::string previous, next;  // of a built-in lesson: its neighbours on the suggested path; may be empty
     bool suspicion = false;      // for its pages; see Stepper::set_suspicion()
     std::optional<Challenge> challenge;
     unsigned minutes = 0;  // suggested time in class; 0: not given
@@ -69,7 +70,7 @@ base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::str
 base::Result<Lesson> open_solution(const std::string& path, const std::string& challenge, const std::string& language = "en");
 // A lesson without moves of its own, in which the first of `participants` banks pays the others.
 base::Result<Lesson> blank_lesson(const events::ProtocolChoice& protocol, unsigned participants, unsigned faults, const std::string& title);
-// The built-in course, in teaching order.
+// The built-in course, by number. topics.h has the suggested order.
 std::vector<Lesson> course(const std::string& language = "en");
 
 }  // namespace indoubt::lessons

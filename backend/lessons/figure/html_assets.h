@@ -22,7 +22,10 @@ header p { width: 100%; margin: 0; font-size: 16px; }
 h1 { margin: 0; font-size: 24px; line-height: 1.25; }
 a { color: var(--current); }
 .contents { columns: 440px; column-gap: 56px; }
-.contents li { break-inside: avoid; }
+.contents li, .topic { break-inside: avoid; }
+.topic { display: flow-root; }
+.topic ol { margin: 0; }
+.topic .remark { margin-left: 8px; font-weight: 400; }
 .contents p { margin: 0 0 10px; font-size: 16px; }
 .figures { display: flex; flex-wrap: wrap; column-gap: 24px; }
 .figures p { margin: 4px 0 0; font-size: 16px; }

@@ -39,14 +39,13 @@ class HtmlWriter : private HtmlParts {
         return "<article id=\"" + escaped(lesson.name) + "\">" + html + "</article>\n";
     }
 
-    std::string contents(const std::vector<Lesson>& lessons, const std::string& title) const {
-        std::string items;
-        for (const Lesson& lesson : lessons)
-            items += element(
-                "li", "",
-                "<a href=\"#" + escaped(lesson.name) + "\">" + escaped(lesson.title) + "</a>" + element("p", "", escaped(lesson.summary)));
+    std::string contents_page(const std::vector<Topic>& topics, const std::string& title) const {
+        const auto entry = [](const Lesson& lesson) {
+            return "<a href=\"#" + escaped(lesson.name) + "\">" + escaped(lesson.title) + "</a>" +
+                   element("p", "", escaped(lesson.summary));
+        };
         return "<article id=\"contents\">" + element("header", "", element("h1", "", escaped(title))) +
-               element("section", "page", element("ol", "contents", items)) + "</article>\n";
+               element("section", "page", contents(topics, entry)) + "</article>\n";
     }
 
   private:
@@ -107,12 +106,14 @@ base::Result<std::string> lesson_html(const Lesson& lesson, const base::Catalog*
 base::Result<std::string> course_html(const std::vector<Lesson>& lessons, const base::Catalog* catalog) {
     const HtmlWriter writer(catalog);
     const std::string title = translated(msg("A course on commit protocols"), catalog);
-    std::string articles = writer.contents(lessons, title);
-    for (const Lesson& lesson : lessons) {
-        const auto article = writer.article(lesson, true);
-        if (!article) return article.error();
-        articles += *article;
-    }
+    const std::vector<Topic> topics = by_topic(lessons);
+    std::string articles = writer.contents_page(topics, title);
+    for (const Topic& topic : topics)
+        for (const Lesson* lesson : topic.lessons) {
+            const auto article = writer.article(*lesson, true);
+            if (!article) return article.error();
+            articles += *article;
+        }
     return writer.document(lessons.empty() ? "en" : lessons.front().language, title, articles);
 }
 

@@ -12,7 +12,7 @@ namespace indoubt::lessons {
 // `catalog` translates everything except the lesson's own texts. Null: English (see built_in_catalog.h). It fails if the lesson cannot be
 // played.
 base::Result<std::string> lesson_html(const Lesson& lesson, const base::Catalog* catalog);
-// The same for several lessons, after a table of contents.
+// The same for several lessons, after a table of contents. The built-in course is in the order of its topics.
 base::Result<std::string> course_html(const std::vector<Lesson>& lessons, const base::Catalog* catalog);
 
 }  // namespace indoubt::lessons

@@ -14,6 +14,19 @@ std::string element(const std::string& tag, const std::string& css_class, const 
 
 std::string HtmlParts::html_of(const Text& text) const { return escaped(translated(text, m_catalog)); }
 
+std::string HtmlParts::contents(const std::vector<Topic>& topics, const std::function<std::string(const Lesson&)>& entry) const {
+    std::string html;
+    for (const Topic& topic : topics) {
+        std::string items;
+        for (const Lesson* lesson : topic.lessons)
+            items += (topic.title.empty() ? "<li>" : "<li value=\"" + std::to_string(lesson->number) + "\">") + entry(*lesson) + "</li>\n";
+        if (topic.title.empty()) return element("ol", "contents", items);
+        const std::string time = element("span", "remark", html_of(msg("%1 minutes", topic.minutes)));
+        html += element("div", "topic", element("h3", "", html_of(topic.title) + " " + time) + element("ol", "", items));
+    }
+    return element("p", "", html_of(path_advice())) + element("div", "contents", html);
+}
+
 std::string HtmlParts::reasons(const Question& question, std::optional<std::size_t> chosen) const {
     std::string items;
     for (std::size_t i = 0; i < question.answers.size(); ++i) {

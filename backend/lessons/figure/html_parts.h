@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts that an exported lesson and the classroom's pages have in common. html_assets.h has their style sheet.
 #pragma once
+#include <functional>
+
 #include "lessons/course/comparison.h"
+#include "lessons/course/topics.h"
 #include "lessons/figure/svg.h"
 
 namespace indoubt::lessons {
@@ -19,6 +22,7 @@ class HtmlParts {
     std::string reasons(const Question& question, std::optional<std::size_t> chosen) const;
     std::string compared(const Comparison& runs) const;
     std::string legend() const;
+    std::string contents(const std::vector<Topic>& topics, const std::function<std::string(const Lesson&)>& entry) const;
 
   private:
     const base::Catalog* m_catalog;

@@ -74,6 +74,17 @@ class ClassroomTest : public QObject {
         }
     }
 
+    void the_course_is_listed_and_played_by_topic_and_its_results_keep_their_columns() {
+        m_room = required(lessons::Classroom::open({}, m_clock));
+        m_student = {.token = join("Ana", m_room->code()).token};
+        const std::string contents = act("show").html;
+        QVERIFY(has(contents, "Start with lesson 1") && has(contents, "31 minutes"));
+        QVERIFY(contents.find("<li value=\"18\">") < contents.find("<li value=\"5\">"));
+        m_student.lesson = "presumed-abort-and-commit";
+        QVERIFY(has(act("show").html, "restart-without-record"));
+        QVERIFY(m_room->results().find(",presumed-abort-and-commit/") < m_room->results().find(",vote-timeout/"));
+    }
+
     void no_action_and_no_link_shows_an_answer_before_it_is_revealed() {
         for (const lessons::Lesson& lesson : lessons::course()) {
             lessons::Player model = open(lesson.name);

@@ -7,6 +7,7 @@
 #include "lessons/course/lesson_check.h"
 #include "lessons/course/playback.h"
 #include "lessons/course/sample_lessons.h"
+#include "lessons/course/topics.h"
 #include "support/paths.h"
 #include "support/test_main.h"
 
@@ -65,7 +66,46 @@ class CourseTest : public QObject {
 
     void each_lesson_leads_to_the_next() {
         const auto course = lessons::course();
-        for (std::size_t i = 0; i < course.size(); ++i) QCOMPARE(course[i].next, i + 1 < course.size() ? course[i + 1].name : "");
+        std::vector<const lessons::Lesson*> path;
+        for (const auto& topic : lessons::by_topic(course)) path.insert(path.end(), topic.lessons.begin(), topic.lessons.end());
+        QCOMPARE(path.size(), course.size());
+        for (std::size_t i = 0; i < path.size(); ++i) {
+            QCOMPARE(path[i]->next, i + 1 < path.size() ? path[i + 1]->name : "");
+            QCOMPARE(path[i]->previous, i > 0 ? path[i - 1]->name : "");
+        }
+    }
+
+    void every_lesson_is_in_exactly_one_topic() {
+        const auto course = lessons::course();
+        QStringList grouped;
+        for (const auto& topic : lessons::by_topic(course)) {
+            QVERIFY(!topic.title.empty() && !topic.lessons.empty() && !topic.lessons.front()->challenge);
+            for (const auto* lesson : topic.lessons) grouped << QString::fromStdString(lesson->name);
+        }
+        QCOMPARE(grouped.first(), "commit");
+        QStringList all = lesson_names();
+        all.sort();
+        grouped.sort();
+        QCOMPARE(grouped, all);
+    }
+
+    void released_lessons_keep_their_numbers_and_names() {
+        const QStringList released =
+            QString(
+                "commit no-vote coordinator-crash cooperative-termination presumed-abort-and-commit 3pc-survives 3pc-splits "
+                "quorum-3pc paxos-commit raft-failover majority-voting deadlock fencing heuristic-decision saga etcd-takeover "
+                "participant-crash vote-timeout restart-without-record raft-minority saga-retry raft-figure-8 principal-risk "
+                "block-2pc lose-money-in-3pc resolve-without-damage")
+                .split(' ');
+        for (unsigned number = 0; const QString& name : released)
+            QCOMPARE(required(lessons::open_lesson(name.toStdString())).number, ++number);
+    }
+
+    void a_choice_of_lessons_keeps_its_order() {
+        const std::vector chosen{required(lessons::open_lesson("saga")), required(lessons::open_lesson("commit"))};
+        const auto topics = lessons::by_topic(chosen);
+        QCOMPARE(topics.size(), 1U);
+        QVERIFY(topics[0].title.empty() && topics[0].lessons == (std::vector{&chosen.front(), &chosen.back()}));
     }
 
     void the_position_of_an_answer_does_not_give_it_away() {

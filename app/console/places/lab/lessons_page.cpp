@@ -12,11 +12,13 @@
 #include "feed/text/localized.h"
 #include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
+#include "lessons/course/topics.h"
 #include "lessons/figure/html_export.h"
 #include "places/lab/blank_stepper_dialog.h"
 #include "places/lab/classroom_window.h"
 #include "places/lab/play_lesson.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/style.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/export_dialog.h"
@@ -38,25 +40,21 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Page(p
     auto* lines = theme::tight<QVBoxLayout>(this);
     m_head = new widgets::PaneHead(tr("Course"), this);
     m_head->setRemark(tr("each lesson runs on its own simulated cluster"));
-    auto* file = widgets::secondaryButton(tr("Open file..."), m_head, true);
-    file->setObjectName(QStringLiteral("lessons.file"));
-    file->setToolTip(tr("Open a lesson or scenario file"));
-    auto* selected = widgets::secondaryButton(tr("Open lesson"), m_head, true);
-    selected->setObjectName(QStringLiteral("lessons.open"));
-    m_head->addRight(selected);
-    m_head->addRight(file);
-    auto* blank = widgets::secondaryButton(tr("Blank stepper..."), m_head, true);
-    blank->setObjectName(QStringLiteral("lessons.blank"));
-    blank->setToolTip(tr("Step through a payment under any protocol, without a lesson"));
-    m_head->addRight(blank);
-    auto* site = widgets::secondaryButton(tr("Export course..."), m_head, true);
-    site->setObjectName(QStringLiteral("lessons.export"));
-    site->setToolTip(tr("Write all lessons as one HTML file that works offline"));
-    m_head->addRight(site);
-    auto* classroom = widgets::secondaryButton(tr("Classroom..."), m_head, true);
-    classroom->setObjectName(QStringLiteral("lessons.classroom"));
-    classroom->setToolTip(tr("Let students play the course in their browsers"));
-    m_head->addRight(classroom);
+    const auto addButton = [this](const char* name, const QString& text, const QString& tip, void (LessonsPage::*act)()) {
+        auto* button = widgets::secondaryButton(text, m_head, true);
+        button->setObjectName(QLatin1String(name));
+        button->setToolTip(tip);
+        connect(button, &QPushButton::clicked, this, act);
+        m_head->addRight(button);
+        return button;
+    };
+    theme::setButtonKind(addButton("lessons.open", tr("Open lesson"), {}, &LessonsPage::openSelected), theme::ButtonKind::Primary);
+    addButton("lessons.file", tr("Open file..."), tr("Open a lesson or scenario file"), &LessonsPage::chooseFile);
+    addButton("lessons.blank", tr("Blank stepper..."), tr("Step through a payment under any protocol, without a lesson"),
+              &LessonsPage::chooseBlankStepper);
+    addButton("lessons.export", tr("Export course..."), tr("Write all lessons as one HTML file that works offline"),
+              &LessonsPage::exportCourse);
+    addButton("lessons.classroom", tr("Classroom..."), tr("Let students play the course in their browsers"), &LessonsPage::showClassroom);
     lines->addWidget(m_head);
 
     m_message = widgets::wrappedLabel("lessons.problem", theme::TextRole::Strong, widgets::Ink::Text, this);
@@ -64,6 +62,10 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Page(p
     m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_message->hide();
     lines->addWidget(m_message);
+    auto* advice = widgets::wrappedLabel("lessons.path", theme::TextRole::Body, widgets::Ink::Text, this);
+    advice->setContentsMargins(12, 8, 12, 8);
+    advice->setText(feed::localized(lessons::path_advice()));
+    lines->addWidget(advice);
 
     m_model = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
                                        {"title", tr("lesson"), 272},
@@ -73,43 +75,46 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Page(p
                                       this);
     m_table = new widgets::DataTable("lessons.list", tr("Lessons"), m_model, this);
     new widgets::WrappingDelegate(m_table, {m_table->columnOf("summary")});
+    m_table->setGivingWay({m_table->columnOf("protocol")});
     setFocusProxy(m_table);
     lines->addWidget(m_table, 1);
-
-    connect(file, &QPushButton::clicked, this, &LessonsPage::chooseFile);
-    connect(blank, &QPushButton::clicked, this, &LessonsPage::chooseBlankStepper);
-    connect(site, &QPushButton::clicked, this, &LessonsPage::exportCourse);
-    connect(classroom, &QPushButton::clicked, this, &LessonsPage::showClassroom);
-    connect(selected, &QPushButton::clicked, this, &LessonsPage::openSelected);
     connect(m_table, &widgets::DataTable::rowActivated, this, &LessonsPage::openSelected);
 }
 
 void LessonsPage::activate() {
     setFocus();
-    if (m_names.empty()) listCourse();
+    if (m_model->rowCount() == 0) listCourse();
 }
 
 QList<QWidget*> LessonsPage::regions() const { return {m_table}; }
 
+// The key of a row is the lesson that it opens, which for a topic is its first one.
 void LessonsPage::listCourse() {
+    using widgets::Tone;
+    const std::vector<lessons::Lesson> course = lessons::course(lessonLanguage());
     QList<widgets::CellRow> rows;
     unsigned minutes = 0;
-    for (const auto& lesson : lessons::course(lessonLanguage())) {
-        m_names.push_back(lesson.name);
-        minutes += lesson.minutes;
-        rows << widgets::CellRow{{{QString::number(m_names.size())},
-                                  {feed::qs(lesson.title)},
-                                  {feed::qs(lesson.summary), widgets::Tone::Muted},
-                                  {feed::qs(lesson.scenario.setup.protocol.name), widgets::Tone::Mono},
-                                  {lesson.minutes > 0 ? QString::number(lesson.minutes) : QString()}}};
+    for (const lessons::Topic& topic : lessons::by_topic(course)) {
+        minutes += topic.minutes;
+        rows << widgets::CellRow{{{}, {feed::localized(topic.title), Tone::Strong}, {}, {}, {feed::countText(topic.minutes), Tone::Strong}},
+                                 widgets::RowTint::Sum,
+                                 feed::exact(topic.lessons.front()->name)};
+        for (const lessons::Lesson* lesson : topic.lessons)
+            rows << widgets::CellRow{{{QString::number(lesson->number), Tone::Muted},
+                                      {feed::qs(lesson->title)},
+                                      {feed::qs(lesson->summary), Tone::Muted},
+                                      {feed::qs(lesson->scenario.setup.protocol.name), Tone::Mono},
+                                      {feed::countText(lesson->minutes)}},
+                                     widgets::RowTint::None,
+                                     feed::exact(lesson->name)};
     }
     m_model->setRows(rows);
     m_head->setRight(tr("%1 minutes in total").arg(minutes));
-    m_table->setCurrentIndex(m_model->index(0, 0));
+    m_table->setCurrentIndex(m_model->index(1, 0));
 }
 
 void LessonsPage::openSelected() {
-    if (const int row = m_table->currentIndex().row(); row >= 0) open(m_names[static_cast<std::size_t>(row)]);
+    if (const int row = m_table->currentIndex().row(); row >= 0) open(m_model->keyAt(row).toStdString());
 }
 
 void LessonsPage::chooseFile() {

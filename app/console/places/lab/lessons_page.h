@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Lab's first page. It lists the built-in course and opens a lesson or a scenario file in a lesson window.
+// The Lab's first page. It lists the built-in course by topic, and opens a lesson or a scenario file in a lesson window.
 #pragma once
 #include <functional>
 #include <string>
-#include <vector>
 
 #include "feed/stream/place.h"
 #include "lessons/course/lesson.h"
@@ -35,7 +34,6 @@ class LessonsPage : public feed::Page {
     widgets::TextLabel* m_message;
     widgets::CellsModel* m_model;
     widgets::DataTable* m_table;
-    std::vector<std::string> m_names;  // of the listed lessons
 };
 
 }  // namespace indoubt::console::lab
