@@ -106,6 +106,8 @@ constexpr DisplayWording reworded_details[] = {
     // Remarks of imported payments, which are stored with the payment
     {"execution date %1 is past: paid today", translatable("execution date %1 has passed: paid today")},
     {"paid when its day begins, not at %1", translatable("paid at the start of the execution date, not at %1")},
+    // The actor that opens the sample accounts
+    {"morning traffic", translatable("sample traffic")},
     // The default title of a node, which the shape of a cluster stores
     {"Manager %1", translatable("Coordinator %1")},
     // Reasons for an abort, which filters, metrics and JSON output use

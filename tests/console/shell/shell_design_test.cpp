@@ -94,7 +94,7 @@ class ShellDesignTest : public QObject {
         if (place == QLatin1String("watch")) return {{"causesPane", E::Left, 72}, {"causesPane", E::Right, 472}, {"clusterPane", E::Top, 143}, {"clusterPane", E::Right, 472}, {"causesPane", E::Bottom, 900}, {"liveTimeline", E::Right, 1440}, {"paymentsPane", E::Top, 446}, {"paymentsTable", E::Top, 478}, {"paymentsPane", E::Bottom, 900}};  // below the alert's bar, which is always there
         if (place == QLatin1String("desk")) return {{"queuesPane", E::Left, 72}, {"queuesPane", E::Right, 368}, {"timelinePanel", E::Top, 128}, {"timelineCanvas", E::Top, 160}, {"advicePane", E::Left, 1160}, {"advicePane", E::Right, 1440}};
         if (place == QLatin1String("timeline")) return {{"paymentHead", E::Top, 56}, {"paymentHead", E::Bottom, 128}, {"timelineCanvas", E::Top, 160}, {"timelineEvents", E::Right, 884}, {"timelineEvents", E::Top, 560}};
-        if (place == QLatin1String("log")) return {{"logTable", E::Top, 132}, {"logTable", E::Bottom, 524}, {"factView", E::Right, 558}, {"recordTextView", E::Left, 559}};
+        if (place == QLatin1String("log")) return {{"logTable", E::Top, 163}, {"logTable", E::Bottom, 539}, {"factView", E::Right, 558}, {"recordTextView", E::Left, 559}};
         return {};
     }
 

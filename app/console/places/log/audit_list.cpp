@@ -187,7 +187,7 @@ AuditColumns auditColumns() {
     };
     return {{{"time", Audit::tr("time"), 146, left, Tone::Muted},
              [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.now_ns, look.zone); }},
-            {{"person", Audit::tr("user"), 136},
+            {{"person", Audit::tr("user"), 136, left, Tone::Text, false, true},
              [](const Order& order, const AuditLook&) { return feed::actorText(order.facts, order.actor); }},
             {{"action", Audit::tr("action"), 150, left, Tone::Text, false, true},
              [](const Order& order, const AuditLook&) { return feed::localized(order.action); }},

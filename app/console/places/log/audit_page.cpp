@@ -22,7 +22,7 @@
 namespace indoubt::console::log {
 
 AuditPage::AuditPage(const feed::Context& context, QWidget* parent)
-    : QWidget(parent), m_context(context), m_rows(new AuditModel(context, this)) {
+    : Page(parent), m_context(context), m_rows(new AuditModel(context, this)) {
     setObjectName(QStringLiteral("auditPage"));
     m_language = feed::paymentFilterLanguage(m_context);
     auto* list = new widgets::ListPage({"auditTable", tr("Operator actions"), "auditFilter", tr("Audit filter"),
@@ -76,7 +76,8 @@ void AuditPage::setUpTable() {
         {static_cast<int>(AuditColumn::Ticket), static_cast<int>(AuditColumn::Node), static_cast<int>(AuditColumn::Outcome)});
     m_table->setSingleKeys(m_context.session->singleKeys());
     m_table->setItemDelegateForColumn(static_cast<int>(AuditColumn::Node), new widgets::PlateDelegate(m_table));
-    new widgets::WrappingDelegate(m_table, {m_table->columnOf("action"), m_table->columnOf("payment"), m_table->columnOf("reason")});
+    new widgets::WrappingDelegate(
+        m_table, {m_table->columnOf("person"), m_table->columnOf("action"), m_table->columnOf("payment"), m_table->columnOf("reason")});
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int section) {
         const auto column = static_cast<AuditColumn>(section);
         const bool same = m_rows->sort().column == column;
@@ -180,9 +181,12 @@ void AuditPage::setFilter(const QString& filter) {
     m_rows->setFilter(filter);
 }
 
-void AuditPage::focusTable() { m_table->setFocus(); }
+void AuditPage::activate() { m_table->setFocus(); }
 
-void AuditPage::focusFilter() { m_field->focusAndSelect(); }
+bool AuditPage::focusFilter() {
+    m_field->focusAndSelect();
+    return true;
+}
 
 QList<QWidget*> AuditPage::regions() const { return {m_field, m_table, m_open, m_export}; }
 

@@ -15,16 +15,16 @@ namespace indoubt::console::log {
 
 class AuditModel;
 
-class AuditPage : public QWidget {
+class AuditPage : public feed::Page {
     Q_OBJECT
   public:
     explicit AuditPage(const feed::Context& context, QWidget* parent = nullptr);
     ~AuditPage() override;
-    void focusTable();
-    void focusFilter();
-    void setFilter(const QString& filter);
+    void activate() override;
+    bool focusFilter() override;
+    void setFilter(const QString& filter) override;
     void exportTo(const QString& path);  // all that match, over the whole history
-    QList<QWidget*> regions() const;
+    QList<QWidget*> regions() const override;
 
   protected:
     void showEvent(QShowEvent* event) override;

@@ -99,11 +99,8 @@ class Lines {
         QString order = Words::tr("seq %1").arg(countText(e.seq));
         if (e.lsn) order += Words::tr(", record %1").arg(countText(e.lsn));
         row(Words::tr("position"), order, QStringLiteral("seq"));
-        const QString time = feed::timeText(e.at_ns, zoneOf(c.session));
         row(Words::tr("time"),
-            Words::tr("%1 %2 %3, %4's clock")
-                .arg(time, QStringLiteral("%1").arg(e.at_ns / 1000 % 1000, 3, 10, QLatin1Char('0')),
-                     feed::offsetText(e.at_ns, zoneOf(c.session)), id(e.node)),
+            Words::tr("%1 %2, %3's clock").arg(hybridText(e.at_ns, zoneOf(c.session)), feed::offsetText(e.at_ns, zoneOf(c.session)), id(e.node)),
             QStringLiteral("at_ns"));
         const std::int64_t off = e.at_ns - e.hlc;
         if (std::abs(off) >= 1'000'000)

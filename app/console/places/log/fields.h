@@ -41,7 +41,6 @@ struct Fact {
     QString path;           // recorded field; empty: none
     events::EventRef link;  // an event to jump to; seq 0: none
     QString filter;         // as a filter term: "node:B"; empty: none
-    bool fault = false;
     bool heading = false;  // a group's head: bold name, muted value, facts up to the next heading are its rows
     bool closed = false;   // a heading that starts folded in
 };

@@ -51,7 +51,7 @@ void LogActions::registerCommands() {
     add(
         "copy", tr("Copy this event with its details"), QStringLiteral("Ctrl+C"), [this] { copyEvent(); },
         [this] { return m_table->currentIndex().isValid() ? QString() : tr("no event is selected"); });
-    add("export", tr("Export matching events"), {}, [this] {
+    add("export", tr("Export matching events..."), {}, [this] {
         feed::askToSaveCsv(m_context, m_table, tr("Export events"), tr("events", "a file's name"), [this] { return asTable(); });
     });
     add(

@@ -2,7 +2,6 @@
 #include "places/log/log_filter_bar.h"
 
 #include <QHBoxLayout>
-#include <QInputDialog>
 #include <QMenu>
 #include <QPushButton>
 #include <QSettings>
@@ -12,6 +11,7 @@
 #include "ui/widgets/chip.h"
 #include "ui/widgets/filter_field.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/questions.h"
 
 namespace indoubt::console::log {
 
@@ -38,7 +38,7 @@ LogFilterBar::LogFilterBar(const feed::Context& context, LogQuery& query, widget
     m_field->setMinimumWidth(240);
     m_field->setMaximumWidth(622);
     layout->addWidget(m_field, 3);
-    m_pin = widgets::secondaryButton(tr("Pin filter"), this);
+    m_pin = widgets::secondaryButton(tr("Pin filter..."), this);
     m_pin->setAccessibleName(tr("Name and pin this filter"));
     layout->addWidget(m_pin);
     connect(m_pin, &QPushButton::clicked, this, &LogFilterBar::pinFilter);
@@ -95,11 +95,8 @@ void LogFilterBar::showCounts(const widgets::Markup& counts) {
 void LogFilterBar::pinFilter() {
     const QString filter = m_query.text().trimmed();
     if (filter.isEmpty()) return;
-    bool ok = false;
-    const QString name = QInputDialog::getText(this, tr("Pin filter"), widgets::buttonText(tr("Name for \"%1\"").arg(filter)),
-                                               QLineEdit::Normal, filter.left(24), &ok)
-                             .trimmed();
-    if (ok && !name.isEmpty()) keepFilter(name, filter);
+    widgets::askText(this, {"pinFilterDialog", tr("Pin filter"), filter, tr("Pin filter")}, {tr("Name"), filter.left(24)},
+                     [this, filter](const QString& name) { keepFilter(name, filter); });
 }
 
 void LogFilterBar::keepFilter(const QString& name, const QString& filter) {

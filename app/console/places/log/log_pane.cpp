@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/log/log_pane.h"
 
+#include <QApplication>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPushButton>
 #include <QSplitter>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include "feed/filter/filter_hint.h"
@@ -46,9 +48,9 @@ LogPane::LogPane(const feed::Context& context, QWidget* parent)
 LogPane::~LogPane() = default;
 
 void LogPane::buildHead() {
-    m_head = new widgets::PaneHead(tr("Log"), this);
+    m_head = new widgets::PaneHead(tr("Events"), this);
     const auto remark = [this] {
-        m_head->setRemark(feed().isPast() ? tr("events from all nodes up to %1").arg(feed::momentText(feed().nowHlc(), feed().liveHlc(), this->context().session->zone())) : tr("events from all nodes"));
+        m_head->setRemark(feed().isPast() ? tr("from all nodes, up to %1").arg(feed::momentText(feed().nowHlc(), feed().liveHlc(), this->context().session->zone())) : tr("from all nodes"));
     };
     remark();
     connect(&feed(), &feed::Feed::timeChanged, this, remark);
@@ -70,9 +72,6 @@ void LogPane::buildHead() {
         menu.addAction(tr("Export all listed events..."), this, [this] { context().commands->run(QStringLiteral("log.export")); });
         menu.exec(copy->mapToGlobal(QPoint(0, copy->height())));
     });
-    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in its own window"), this);
-    m_head->addRight(tear);
-    connect(tear, &QPushButton::clicked, this, [this] { context().navigator->run(QStringLiteral("window.tearoff")); });
 }
 
 void LogPane::addRangeButtons() {
@@ -131,27 +130,18 @@ QWidget* LogPane::buildDetail() {
                                              : QStringLiteral("xid:") + qs(event->xid.text()));
     });
 
-    auto* columns = new QSplitter(Qt::Horizontal, this);
-    columns->setObjectName(QStringLiteral("logColumns"));
+    auto* columns = widgets::splitter(Qt::Horizontal, "logColumns", {detail, m_inspector->bytes()}, {486, 882}, this);
     columns->setChildrenCollapsible(false);
-    columns->addWidget(detail);
-    columns->addWidget(m_inspector->bytes());
     columns->setStretchFactor(0, 0);
     columns->setStretchFactor(1, 1);
-    columns->setSizes({486, 882});
     return columns;
 }
 
 void LogPane::build() {
     buildHead();
-    auto* rows = new QSplitter(Qt::Vertical, this);
-    rows->setObjectName(QStringLiteral("logRows"));
-    rows->setChildrenCollapsible(false);
-    rows->addWidget(buildList());
-    rows->addWidget(buildDetail());
-    rows->setStretchFactor(0, 1);
-    rows->setStretchFactor(1, 1);
-    rows->setSizes({384, 368});
+    m_rows = widgets::splitter(Qt::Vertical, "logRows", {buildList(), buildDetail()}, {384, 368}, this);
+    m_rows->setChildrenCollapsible(false);
+    m_rows->widget(1)->hide();
 
     m_query = std::make_unique<LogQuery>(context(), m_table, m_filter, *m_history, *m_sorter);
     auto* layout = theme::tight<QVBoxLayout>(this);
@@ -159,7 +149,7 @@ void LogPane::build() {
     m_filterBar = new LogFilterBar(context(), *m_query, m_table, this);
     layout->addWidget(m_filterBar);
     layout->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    layout->addWidget(rows, 1);
+    layout->addWidget(m_rows, 1);
 }
 
 bool LogPane::focusFilter() {
@@ -244,7 +234,17 @@ void LogPane::showCounts() {
     }
 }
 
+void LogPane::showDetail() {
+    if (!m_rows->widget(1)->isHidden()) return;
+    m_rows->widget(1)->show();
+    m_rows->refresh();
+    m_table->scrollTo(m_table->currentIndex());
+}
+
 void LogPane::showEventOf(view::RowId shown) {
+    // The detail would otherwise cover the row between the two clicks of a double-click.
+    if (QApplication::mouseButtons() != Qt::NoButton) QTimer::singleShot(QApplication::doubleClickInterval(), this, &LogPane::showDetail);
+    else showDetail();
     const view::EventRows& rows = m_model->rowsOf(shown);
     const view::RowId id = LogModel::plain(shown);
     const events::Event e = rows.event(id);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Log place: every event of every node, filtered, with detail and bytes in step. Follows the tail only while it is already
+// The Events tab of the Log: every event of every node, filtered, with detail and bytes in step. Follows the tail only while it is already
 // at the end; letters `e` `E` go to the next and previous trouble, `,` `.` to the neighbours of the same payment.
 #pragma once
 #include <memory>
@@ -31,7 +31,6 @@ class LogPane : public feed::Place {
     void keepFilter(const QString& name, const QString& filter) { m_filterBar->keepFilter(name, filter); }
     QList<QWidget*> regions() const override;
 
-    widgets::PaneHead* head() const { return m_head; }
     QString filterText() const { return m_query->text(); }
     LogMode mode() const { return m_table->mode(); }
     void setMode(LogMode mode) { m_table->setMode(mode); }
@@ -56,6 +55,7 @@ class LogPane : public feed::Place {
     QWidget* buildDetail();
     void showCounts();
     void showEventOf(view::RowId id);
+    void showDetail();
 
     LogFilter* m_filter;
     feed::FilterHint* m_hint;
@@ -66,6 +66,7 @@ class LogPane : public feed::Place {
     widgets::SegmentedControl* m_modes = nullptr;
     widgets::PaneHead *m_head = nullptr, *m_detailHead = nullptr;
     widgets::EmptyState* m_empty = nullptr;
+    QSplitter* m_rows = nullptr;  // the list, above the detail of an event
     EventInspector* m_inspector = nullptr;
     // Each of these uses only those above it, and all are destroyed before the widgets.
     std::unique_ptr<LogHistory> m_history;

@@ -21,6 +21,7 @@
 #include "ui/theme/theme.h"
 #include "view/script.h"
 #include "ui/widgets/chip.h"
+#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/filter_field.h"
 
@@ -50,6 +51,8 @@ class LogPaneTest : public QObject {
     void one_payment_shows_only_its_events();
     void which_term_removes_most_is_counted_by_a_worker();
     void named_filter_comes_back();
+    void a_filter_is_pinned_in_a_dialog();
+    void the_detail_appears_with_an_event_and_writes_its_time_as_the_list_does();
     void coming_to_the_log_chooses_nothing_and_keeps_following();
     void completion_counts_with_the_rest_of_the_filter();
     void looks_in_both_themes();
@@ -401,6 +404,41 @@ void LogPaneTest::named_filter_comes_back() {
     QCOMPARE(pane.filterText(), QStringLiteral("vote:no"));
     pane.keepFilter(QStringLiteral("refusals"), {});
     QTRY_VERIFY(pane.findChildren<widgets::Chip*>().isEmpty());
+}
+
+void LogPaneTest::a_filter_is_pinned_in_a_dialog() {
+    tests::Surroundings s;
+    s.show(m_trace);
+    log::LogPane pane(s.context());
+    pane.show();
+    pane.setFilter(QStringLiteral("vote:no"));
+    QVERIFY(settled(pane));
+    for (auto* button : pane.findChildren<QPushButton*>())
+        if (button->text() == u"Pin filter...") button->click();
+    auto* dialog = pane.findChild<widgets::DialogFrame*>();
+    QVERIFY(dialog);
+    tests::shoot(*dialog, QStringLiteral("log-pin"));
+    dialog->findChild<QLineEdit*>()->setText(QStringLiteral("vetoes"));
+    dialog->actButton()->click();
+    QCOMPARE(pane.findChild<widgets::Chip*>()->text(), QStringLiteral("vetoes"));
+    pane.keepFilter(QStringLiteral("vetoes"), {});
+}
+
+void LogPaneTest::the_detail_appears_with_an_event_and_writes_its_time_as_the_list_does() {
+    tests::Surroundings s;
+    s.show(m_trace);
+    log::LogPane pane(s.context());
+    pane.resize(1208, 648);
+    pane.show();
+    QTRY_VERIFY(pane.table()->atEnd());
+    QVERIFY(!pane.inspector()->facts()->isVisible() && !pane.inspector()->bytes()->isVisible());
+    QVERIFY(pane.table()->height() > 550);
+    const int row = pane.model()->rowCount() - 2;
+    pane.table()->selectRow(row);
+    QVERIFY(pane.inspector()->facts()->isVisible() && pane.inspector()->facts()->height() > 200);
+    QVERIFY(pane.table()->viewport()->rect().intersects(pane.table()->visualRect(pane.model()->index(row, LogModel::Time))));
+    const QString detail = pane.inspector()->facts()->asText();
+    QVERIFY2(detail.contains(log::hybridText(pane.model()->eventAt(row).at_ns, s.context().session->zone())), qPrintable(detail));
 }
 
 void LogPaneTest::coming_to_the_log_chooses_nothing_and_keeps_following() {
