@@ -3,10 +3,8 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDialogButtonBox>
-#include <QFormLayout>
-#include <QPushButton>
 #include <QSpinBox>
+#include <QVBoxLayout>
 
 #include "base/limits.h"
 #include "engine/commit/machine.h"
@@ -14,30 +12,27 @@
 
 namespace indoubt::console::lab {
 
-BlankStepperDialog::BlankStepperDialog(QWidget* parent) : QDialog(parent) {
+BlankStepperDialog::BlankStepperDialog(QWidget* parent) : DialogFrame(tr("Blank stepper"), parent) {
     setObjectName(QStringLiteral("blankStepperDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Blank stepper"));
-    auto* form = new QFormLayout(this);
-    QComboBox* protocol = protocolBox(this);
+    addWords(tr("Step through a payment under any protocol, on a simulated cluster and without a lesson."));
+    QComboBox* protocol = addControl(tr("&Protocol"), protocolBox(this));
     protocol->setObjectName(QStringLiteral("blank.protocol"));
-    protocol->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    form->addRow(tr("&Protocol"), protocol);
+    setFirstFocus(protocol);
+    beginRow();
     const auto addNumber = [&](const char* name, const QString& label, int least, int most) {
-        auto* box = new QSpinBox(this);
+        auto* box = addControl(label, new QSpinBox(this));
         box->setObjectName(QLatin1String(name));
         box->setRange(least, most);
-        form->addRow(label, box);
         return box;
     };
     QSpinBox* participants = addNumber("blank.participants", tr("P&articipants"), 2, base::limits::participants_max);
     QSpinBox* faults = addNumber("blank.faults", tr("Fa&ults tolerated, F"), 0, 2);
     faults->setToolTip(tr("Faults tolerated, with 2F+1 acceptors or replicas"));
     auto* cooperative = new QCheckBox(tr("&Cooperative termination"), this);
-    form->addRow(QString(), cooperative);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    buttons->addButton(tr("Open"), QDialogButtonBox::AcceptRole)->setDefault(true);
-    form->addRow(buttons);
+    body()->addWidget(cooperative);
+    setActButton(tr("Open"), false);
+    setEnterActs(true);
 
     const auto fitToProtocol = [=] {
         const commit::Protocol& chosen = **commit::find_protocol(protocol->currentData().toString().toStdString());
@@ -48,8 +43,7 @@ BlankStepperDialog::BlankStepperDialog(QWidget* parent) : QDialog(parent) {
     };
     fitToProtocol();
     connect(protocol, &QComboBox::currentIndexChanged, this, fitToProtocol);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(this, &DialogFrame::acted, this, &QDialog::accept);
     connect(this, &QDialog::accepted, this, [=, this] {
         emit chosen({protocol->currentData().toString().toStdString(), cooperative->isEnabled() && cooperative->isChecked()},
                     static_cast<unsigned>(participants->value()), static_cast<unsigned>(faults->value()));

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Asks for the protocol and the size of a cluster to open in the stepper without a lesson.
 #pragma once
-#include <QDialog>
-
 #include "events/record.h"
+#include "ui/widgets/dialog_frame.h"
 
 namespace indoubt::console::lab {
 
-class BlankStepperDialog : public QDialog {
+class BlankStepperDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:
     explicit BlankStepperDialog(QWidget* parent);

@@ -6,11 +6,9 @@
 #include <QCheckBox>
 #include <QCoreApplication>
 #include <QDesktopServices>
-#include <QDialogButtonBox>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QMessageBox>
 #include <QScreen>
 #include <QStandardPaths>
 #include <QVBoxLayout>
@@ -18,6 +16,7 @@
 
 #include "places/lessons/projector.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/questions.h"
 
 namespace indoubt::console::lab {
 
@@ -35,35 +34,21 @@ QPixmap qrPicture(const QJsonArray& rows) {
 }  // namespace
 
 ClassroomWindow::ClassroomWindow()
-    : m_network(new QCheckBox(tr("&Let other computers on the network join"), this)),
+    : DialogFrame(tr("Classroom"), nullptr),
+      m_network(new QCheckBox(tr("&Let other computers on the network join"), this)),
       m_qrCode(new QLabel(this)),
       m_address(widgets::wrappedLabel("classroom.address", theme::TextRole::Strong, widgets::Ink::Text, this)),
       m_status(widgets::wrappedLabel("classroom.status", theme::TextRole::Body, widgets::Ink::Text, this)) {
     setObjectName(QStringLiteral("classroomWindow"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Classroom"));
     m_qrCode->setAlignment(Qt::AlignCenter);
     m_address->setAlignment(Qt::AlignCenter);
     m_address->setFont(teaching::projectorFont(30, true));
     for (QLabel* label : {m_address, m_status}) label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_status->setMinimumWidth(520);
-    auto* buttons = new QDialogButtonBox(this);
-    m_start = buttons->addButton(tr("Start the class"), QDialogButtonBox::AcceptRole);
-    m_start->setObjectName(QStringLiteral("classroom.start"));
-    m_open = buttons->addButton(tr("Open the class page"), QDialogButtonBox::AcceptRole);
-    m_open->setObjectName(QStringLiteral("classroom.open"));
-    m_close = buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
-    auto* layout = new QVBoxLayout(this);
-    layout->setSizeConstraint(QLayout::SetFixedSize);
-    layout->setSpacing(12);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_qrCode, m_address, m_status, m_network, buttons}) layout->addWidget(part);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_qrCode, m_address, m_status, m_network}) body()->addWidget(part);
+    setFirstFocus(actButton());
 
-    connect(m_start, &QPushButton::clicked, this, &ClassroomWindow::start);
-    connect(m_open, &QPushButton::clicked, this, [this] {
-        if (!QDesktopServices::openUrl(QUrl(m_classPage)))
-            m_status->setText(tr("No browser could be started. Open this address on this computer: %1").arg(m_classPage));
-    });
-    connect(buttons, &QDialogButtonBox::rejected, this, &ClassroomWindow::reject);
+    connect(this, &DialogFrame::acted, this, [this] { m_classPage.isEmpty() ? start() : openClassPage(); });
     connect(&m_server, &QProcess::readyReadStandardOutput, this, &ClassroomWindow::readAnnouncement);
     connect(&m_server, &QProcess::finished, this,
             [this] { showStopped(tr("The classroom has stopped. %1").arg(QString::fromUtf8(m_server.readAllStandardError()).trimmed())); });
@@ -86,9 +71,14 @@ void ClassroomWindow::start() {
     const QString name = QStringLiteral("indoubtctl"),
                   beside = QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()});
     m_output.clear();
-    m_start->setEnabled(false);
+    setBusy(true);
     m_server.start(beside.isEmpty() ? name : beside,
                    {"--json", "lesson", "serve", "--listen", m_network->isChecked() ? "0.0.0.0" : "127.0.0.1"});
+}
+
+void ClassroomWindow::openClassPage() {
+    if (!QDesktopServices::openUrl(QUrl(m_classPage)))
+        showResult(tr("No browser could be started. Open this address on this computer: %1").arg(m_classPage), true);
 }
 
 void ClassroomWindow::readAnnouncement() {
@@ -103,33 +93,32 @@ void ClassroomWindow::readAnnouncement() {
     if (announced["local_only"].toBool()) lines.prepend(tr("Only browsers on this computer can join."));
     if (!urls.isEmpty()) lines.prepend(tr("Other addresses of this computer: %1").arg(urls.join(u' ')));
     m_status->setText(lines.join(u'\n'));
-    m_close->setText(tr("End the class"));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_qrCode, m_address, m_open}) part->show();
-    m_open->setFocus();
-    m_network->hide();
-    m_start->hide();
-    layout()->activate();
+    showState();
     move(screen()->availableGeometry().center() - rect().center());  // The window has grown.
 }
 
 void ClassroomWindow::showStopped(const QString& why) {
     m_status->setText(why);
-    m_close->setText(tr("Close"));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_qrCode, m_address, m_open}) part->hide();
-    m_network->show();
-    m_start->show();
-    m_start->setEnabled(true);
+    m_classPage.clear();
+    showState();
+}
+
+void ClassroomWindow::showState() {
+    const bool running = !m_classPage.isEmpty();
+    for (QLabel* part : std::initializer_list<QLabel*>{m_qrCode, m_address}) part->setVisible(running);
+    m_network->setVisible(!running);
+    setSafeButton(running ? tr("End the class...") : tr("Close"));
+    setActButton(running ? tr("Open the class page") : tr("Start the class"), false);
+    actButton()->setObjectName(running ? QStringLiteral("classroom.open") : QStringLiteral("classroom.start"));
+    setBusy(false);
+    actButton()->setFocus();
+    fitHeight();
 }
 
 void ClassroomWindow::reject() {
-    if (m_open->isHidden()) return QDialog::reject();
-    auto* box = new QMessageBox(QMessageBox::NoIcon, windowTitle(),
-                                tr("End the class? Results that you have not exported from the class page will be lost."),
-                                QMessageBox::Cancel, this);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setDefaultButton(QMessageBox::Cancel);
-    connect(box->addButton(tr("End the class"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, &QDialog::accept);
-    box->open();
+    if (m_classPage.isEmpty()) return QDialog::reject();
+    const QString loss = tr("Results that you have not exported from the class page will be lost.");
+    widgets::confirm(this, {"endClassDialog", tr("End the class?"), loss, tr("End the class"), true}, [this] { accept(); });
 }
 
 }  // namespace indoubt::console::lab

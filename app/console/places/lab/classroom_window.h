@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs `indoubtctl lesson serve`, and shows how students join. The class ends with the window.
 #pragma once
-#include <QDialog>
 #include <QProcess>
 
-#include "ui/widgets/fwd.h"
+#include "ui/widgets/dialog_frame.h"
 
 class QCheckBox;
 class QLabel;
 
 namespace indoubt::console::lab {
 
-class ClassroomWindow : public QDialog {
+class ClassroomWindow : public widgets::DialogFrame {
     Q_OBJECT
   public:
     ClassroomWindow();
@@ -20,16 +19,17 @@ class ClassroomWindow : public QDialog {
 
   private:
     void start();
+    void openClassPage();
     void readAnnouncement();
     void showStopped(const QString& why);
+    void showState();
 
     QProcess m_server;
     QByteArray m_output;
-    QString m_classPage;
+    QString m_classPage;  // empty: no class is running
     QCheckBox* m_network;
     QLabel* m_qrCode;
     widgets::TextLabel *m_address, *m_status;
-    QPushButton *m_start, *m_open, *m_close;
 };
 
 }  // namespace indoubt::console::lab

@@ -210,6 +210,7 @@ QWidget* ExplorePage::makeResults() {
     m_steps = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight}, {"step", tr("step", "of a trace"), -1}}, this);
     m_stepsTable = new widgets::DataTable("explore.steps", tr("Steps of the trace"), m_steps, box);
     lines->addWidget(m_stepsTable, 1);
+    lines->addStretch();
     return box;
 }
 
@@ -445,6 +446,8 @@ void ExplorePage::showSteps() {
     m_stepsHead->setRemark(!one.any || !why.isEmpty() ? why : one.shortest ? tr("the shortest possible") : tr("may not be the shortest"));
     for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::localized(step)}}};
     m_steps->setRows(rows);
+    m_stepsHead->setVisible(one.any);
+    m_stepsTable->setVisible(!rows.isEmpty());
 }
 
 }  // namespace indoubt::console::lab

@@ -178,8 +178,8 @@ void PhaseCanvas::paintArrow(QPainter& painter, const PhaseStep& step) const {
 void PhaseCanvas::paintLabel(QPainter& painter, std::size_t step, QList<QRectF>& placed) const {
     const auto& t = theme::tokensOf(this);
     const QPainterPath line = path(m_steps[step]);
-    const QString number = QString::number(m_first + static_cast<int>(step));
-    const QString all = number + u' ' + inputsText(m_steps[step]);
+    const QString number = QStringLiteral("#%1").arg(m_first + static_cast<int>(step));  // its row in the table of transitions
+    const QString all = inputsText(m_steps[step]);
     const QFontMetricsF metrics(painter.font());
     const auto frameOf = [&](const QString& text, qreal at) {
         QRectF frame(0, 0, metrics.horizontalAdvance(text) + 6, metrics.height());
@@ -244,7 +244,7 @@ bool PhaseCanvas::event(QEvent* event) {
     near.setWidth(14);
     for (std::size_t i = 0; i < m_steps.size(); ++i) {
         if (!near.createStroke(path(m_steps[i])).contains(help->pos())) continue;
-        lines << QStringLiteral("%1  %2 → %3: %4").arg(m_first + static_cast<int>(i)).arg(phaseWord(m_steps[i].from), phaseWord(m_steps[i].to), inputsText(m_steps[i]));
+        lines << QStringLiteral("#%1  %2 → %3: %4").arg(m_first + static_cast<int>(i)).arg(phaseWord(m_steps[i].from), phaseWord(m_steps[i].to), inputsText(m_steps[i]));
     }
     if (lines.isEmpty()) QToolTip::hideText();
     else QToolTip::showText(help->globalPos(), lines.join(u'\n'), this);

@@ -5,7 +5,6 @@
 #include <QDir>
 #include <QHBoxLayout>
 #include <QKeyEvent>
-#include <QMessageBox>
 #include <QScreen>
 #include <QShortcut>
 #include <QSlider>
@@ -29,6 +28,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/export_dialog.h"
+#include "ui/widgets/questions.h"
 
 namespace indoubt::console::teaching {
 
@@ -43,21 +43,6 @@ QString moneyText(const base::Amount& amount) { return feed::amountText(amount.m
 void releaseFocus(const QWidget* going, QWidget* to) {
     if (going->isAncestorOf(QApplication::focusWidget())) to->setFocus();
 }
-
-// Names what the button does next, also when the window manager has changed the state of the window.
-class FullScreenLabeller : public QObject {
-  public:
-    FullScreenLabeller(QPushButton* button, QWidget* window) : QObject(button), m_button(button) { window->installEventFilter(this); }
-
-    bool eventFilter(QObject*, QEvent* event) override {
-        if (event->type() == QEvent::WindowStateChange)
-            m_button->setText(m_button->window()->isFullScreen() ? LessonWindow::tr("Exit full screen") : LessonWindow::tr("Full screen"));
-        return false;
-    }
-
-  private:
-    QPushButton* m_button;
-};
 
 }  // namespace
 
@@ -97,17 +82,14 @@ QBoxLayout* LessonWindow::makeHeader() {
     save->setMenu(projectorMenu(save));
     m_saveLesson = save->menu()->addAction(QString(), this, &LessonWindow::saveLesson);
     save->menu()->addAction(tr("Save as a scenario…"), this, &LessonWindow::saveScenario);
-    auto* html = projectorButton("lesson.export", tr("Export…"), this);
-    html->setAccessibleName(tr("Export the lesson as HTML"));
-    connect(html, &QPushButton::clicked, this, &LessonWindow::exportHtml);
-    auto* full = projectorButton("lesson.fullScreen", tr("Full screen"), this);
-    new FullScreenLabeller(full, this);
-    connect(full, &QPushButton::clicked, this, [this] { setFullScreen(!isFullScreen()); });
+    save->menu()->addAction(tr("Export as HTML…"), this, &LessonWindow::exportHtml);
+    m_fullScreen = projectorButton("lesson.fullScreen", tr("Full screen"), this);
+    connect(m_fullScreen, &QPushButton::clicked, this, [this] { setFullScreen(!isFullScreen()); });
 
     auto* header = theme::tight<QHBoxLayout>(nullptr, 8);
     header->addWidget(m_title, 1);
     header->addWidget(m_protocol, 0, Qt::AlignVCenter);
-    for (QPushButton* button : {m_compare, m_closeComparison, save, html, full}) header->addWidget(button);
+    for (QPushButton* button : {m_compare, m_closeComparison, save, m_fullScreen}) header->addWidget(button);
     return header;
 }
 
@@ -214,6 +196,12 @@ void LessonWindow::keyPressEvent(QKeyEvent* event) {
         QWidget::keyPressEvent(event);
 }
 
+// The window manager can change the state too.
+void LessonWindow::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::WindowStateChange) m_fullScreen->setText(isFullScreen() ? tr("Exit full screen") : tr("Full screen"));
+    QWidget::changeEvent(event);
+}
+
 // The close button of the title bar asks too.
 void LessonWindow::closeEvent(QCloseEvent* event) {
     if (!event->spontaneous() || !hasUnsavedMoves()) return;
@@ -224,12 +212,8 @@ void LessonWindow::closeEvent(QCloseEvent* event) {
 bool LessonWindow::hasUnsavedMoves() const { return m_player.has_own_moves() && m_player.run() != m_savedMoves; }
 
 void LessonWindow::askToClose() {
-    auto* box = new QMessageBox(QMessageBox::NoIcon, windowTitle(), tr("Your moves are not saved. Close the lesson and discard them?"),
-                                QMessageBox::Cancel, this);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setDefaultButton(QMessageBox::Cancel);
-    connect(box->addButton(tr("Discard the moves"), QMessageBox::DestructiveRole), &QPushButton::clicked, this, &QWidget::close);
-    box->open();
+    widgets::confirm(this, {"closeLessonDialog", tr("Close the lesson?"), tr("Your moves are not saved."), tr("Discard the moves"), true},
+                     [this] { close(); });
 }
 
 void LessonWindow::setFullScreen(bool full) { setWindowState(windowState().setFlag(Qt::WindowFullScreen, full)); }

@@ -27,6 +27,7 @@ class LessonWindow : public QWidget {
 
   protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void changeEvent(QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
 
   private:
@@ -74,7 +75,7 @@ class LessonWindow : public QWidget {
     QAction* m_saveLesson = nullptr;
     widgets::WholeText *m_title = nullptr, *m_source = nullptr, *m_caption = nullptr, *m_pageNumber = nullptr, *m_totals = nullptr;
     QPushButton *m_back = nullptr, *m_next = nullptr, *m_undo = nullptr, *m_step = nullptr, *m_return = nullptr;
-    QPushButton *m_compare = nullptr, *m_closeComparison = nullptr, *m_check = nullptr;
+    QPushButton *m_compare = nullptr, *m_closeComparison = nullptr, *m_check = nullptr, *m_fullScreen = nullptr;
 };
 
 }  // namespace indoubt::console::teaching

@@ -2,13 +2,16 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QtTest>
-#include <QMessageBox>
 #include <QProcess>
 #include <QPointer>
 
 #include "console/feed/feed_support.h"
+#include "console/support/painted_text.h"
+#include "console/support/pictures.h"
 #include "places/lab/lab_place.h"
 #include "support/test_main.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/dialog_frame.h"
 
 using namespace indoubt;
 using namespace indoubt::console;
@@ -17,6 +20,7 @@ class LabPlaceTest : public QObject {
     Q_OBJECT
   private slots:
     void initTestCase() {
+        theme::Theme::install(*qApp, theme::ThemeChoice::Light);
         QVERIFY(m_fed.start());
         m_place = std::make_unique<lab::LabPlace>(m_fed.context());
         m_place->resize(1368, 828);
@@ -30,6 +34,7 @@ class LabPlaceTest : public QObject {
         for (QWidget* one : QApplication::topLevelWidgets())
             if (one->objectName() == u"classroomWindow") window = one;
         QVERIFY(window);
+        tests::keepPicture(window->grab().toImage(), "classroom-stopped");
         window->findChild<QPushButton*>("classroom.start")->click();
         const auto* address = window->findChild<QLabel*>("classroom.address");
         QTRY_VERIFY(address->text().startsWith("http://127.0.0.1:"));
@@ -39,9 +44,11 @@ class LabPlaceTest : public QObject {
             curl.start("curl", {"--noproxy", "*", "--json", "{\"action\": \"join\", \"name\": \"" + name + "\", \"value\": \"" + code + "\"}", url});
             return curl.waitForFinished() && QString(curl.readAll()).contains(QRegularExpression("[0-9a-f]{64}"));
         };
+        QVERIFY(window->height() <= 680 && window->findChild<QPushButton*>("classroom.open")->isEnabled());
+        QCOMPARE(tests::cutTexts(*window), QStringList());
+        tests::keepPicture(window->grab().toImage(), "classroom-running");
         QVERIFY(!window->close() && joins("Ana"));
-        for (auto* choice : window->findChild<QMessageBox*>()->buttons())
-            if (choice->text() == "End the class") choice->click();
+        window->findChild<widgets::DialogFrame*>("endClassDialog")->actButton()->click();
         QTRY_VERIFY(!window);
         QVERIFY(!joins("Ben"));
     }

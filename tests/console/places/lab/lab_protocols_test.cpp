@@ -132,6 +132,16 @@ class LabProtocolsTest : public QObject {
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
     }
 
+    void no_label_of_an_arrow_reads_as_a_count() {
+        lab::PhaseCanvas canvas(QStringLiteral("diagram"));
+        canvas.setSteps(diagram("2pc-pa").participant);
+        canvas.resize(canvas.minimumSizeHint());
+        canvas.show();
+        const auto texts = tests::paintedTexts(canvas);
+        QVERIFY(!texts.empty());
+        for (const auto& text : texts) QVERIFY2(!text.text.front().isDigit(), qPrintable(text.text));
+    }
+
     void every_protocol_has_its_words() {
         for (const auto& one : commit::protocols()) {
             const auto& words = one.explained;

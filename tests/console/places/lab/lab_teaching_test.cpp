@@ -7,8 +7,11 @@
 #include <QSpinBox>
 
 #include "client/api/running.h"
+#include "console/support/painted_text.h"
+#include "console/support/pictures.h"
 #include "console/support/story_support.h"
 #include "feed/text/wording.h"
+#include "lessons/course/topics.h"
 #include "places/lab/explore_page.h"
 #include "places/lab/lab_place.h"
 #include "places/lessons/lesson_window.h"
@@ -73,12 +76,14 @@ class LabTeachingTest : public QObject {
         for (const std::string language : {"en", "zh_CN"}) {
             ui.context().navigator->open(QStringLiteral("lab"));
             const auto course = lessons::course(language);
+            const auto topics = lessons::by_topic(course);
             QTableView* list = nullptr;
             QTRY_VERIFY((list = ui.find<QTableView>(QStringLiteral("lessons.list"))));
             QVERIFY(course.size() > 2);
-            QCOMPARE(list->model()->rowCount(), static_cast<int>(course.size()));
-            QCOMPARE(list->model()->index(1, 1).data().toString().toStdString(), course[1].title);
-            list->setCurrentIndex(list->model()->index(1, 0));
+            QCOMPARE(list->model()->rowCount(), static_cast<int>(course.size() + topics.size()));
+            QCOMPARE(list->model()->index(2, 1).data().toString().toStdString(), course[1].title);
+            QCOMPARE(list->model()->index(list->currentIndex().row(), 1).data().toString().toStdString(), course[0].title);
+            list->setCurrentIndex(list->model()->index(2, 0));
             QTest::keyClick(list, Qt::Key_Return);
             QTRY_VERIFY(lessonWindow());
             QCOMPARE(lessonWindow()->player().lesson().name, course[1].name);
@@ -87,6 +92,27 @@ class LabTeachingTest : public QObject {
             QVERIFY2(lessonWindow(), "a lesson stays open when the Lab is rebuilt");
             lessonWindow()->close();
         }
+    }
+
+    void a_topic_shows_its_minutes_and_opens_its_first_lesson() {
+        Console ui(false);
+        QVERIFY(ui.untilLive());
+        ui.window().resize(1280, 720);
+        ui.context().navigator->run(QStringLiteral("open.lab.lessons"));
+        QTableView* list = nullptr;
+        QTRY_VERIFY((list = ui.find<QTableView>(QStringLiteral("lessons.list"))));
+        QVERIFY(ui.text(QStringLiteral("lessons.path")).startsWith(QStringLiteral("Start with lesson 1")));
+        const auto cell = [list](int row, int column) { return list->model()->index(row, column).data().toString(); };
+        QCOMPARE(QStringList({cell(6, 1), cell(6, 4), cell(7, 0)}), QStringList({"Timeouts and recovery", "31", "18"}));
+        QTRY_COMPARE(tests::cutTexts(ui.window()), QStringList());
+        QTest::qWait(200);
+        tests::keepPicture(ui.window().grab().toImage(), "lab-lessons");
+        list->setCurrentIndex(list->model()->index(6, 0));
+        QVERIFY(ui.press(QStringLiteral("lessons.open")));
+        QTRY_VERIFY(lessonWindow());
+        QCOMPARE(lessonWindow()->player().lesson().name, "vote-timeout");
+        tests::keepPicture(lessonWindow()->grab().toImage(), "lab-lesson");
+        lessonWindow()->close();
     }
 
     void a_scenario_file_opens_and_a_wrong_one_names_its_line_and_column() {
@@ -119,12 +145,13 @@ steps { pay { reference: "P1" currency: "EUR"
         QVERIFY(ui.untilLive());
         ui.context().navigator->run(QStringLiteral("open.lab.lessons"));
         QTRY_VERIFY(ui.press(QStringLiteral("lessons.blank")));
-        auto* dialog = ui.find<QDialog>(QStringLiteral("blankStepperDialog"));
+        auto* dialog = ui.find<console::widgets::DialogFrame>(QStringLiteral("blankStepperDialog"));
         QVERIFY(dialog);
         auto* protocol = dialog->findChild<QComboBox*>();
         protocol->setCurrentIndex(protocol->findData(QStringLiteral("paxos-commit")));
         dialog->findChild<QSpinBox*>(QStringLiteral("blank.participants"))->setValue(4);
-        dialog->accept();
+        tests::keepPicture(dialog->grab().toImage(), "lab-blank");
+        dialog->actButton()->click();
         QTRY_VERIFY(lessonWindow());
         QCOMPARE(lessonWindow()->player().stepper().situation().nodes.size(), std::size_t{3 + 4});
         lessonWindow()->close();
