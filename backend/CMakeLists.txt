@@ -79,7 +79,7 @@ indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster 
 indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport
                 nlohmann_json::nlohmann_json)
 indoubt_library(client/batch  PART_OF client ARROWS client advice view events base)
-indoubt_library(client/books  COMPILE_SOON ARROWS client camt statements view)
+indoubt_library(client/books  COMPILE_SOON ARROWS client camt files statements view)
 indoubt_library(client/maintenance PART_OF books ARROWS client backup factory hosts)
 indoubt_library(client/import PART_OF books ARROWS client files statements)
 indoubt_library(client/securities PART_OF books ARROWS client files view)

@@ -9,69 +9,19 @@
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
 #include "client/api/closing_calls.h"
-#include "client/api/payment_calls.h"
 #include "client/books/loans.h"
-#include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"
-#include "payments/files/text.h"
 
 namespace indoubt::cli {
 namespace {
 
-struct LoanOptions {
-    std::string name, account, amount, currency, rate, date, reason;
-    std::uint32_t months = 0;
+struct LoanOptions : books::LoanOrder {
+    std::string reason;
     bool check = false, overdue = false;
 };
 
 using view::LoanState;
-
-// Reads a percentage such as "4.25", "4,25" or "4.25 %" as millionths.
-base::Result<std::uint32_t> annual_rate_ppm(const std::string& typed) {
-    std::string_view rest = typed;
-    const auto take = [&rest](std::string_view characters) {
-        std::string taken(rest.substr(0, rest.find_first_not_of(characters)));
-        rest.remove_prefix(taken.size());
-        return taken;
-    };
-    take(" \t");
-    const std::string whole = take("0123456789"), mark = take(".,"), decimals = take("0123456789");
-    take(" \t\r\n%");
-    if (!rest.empty() || (whole.empty() && decimals.empty()) || whole.size() > 3 || mark.size() > 1 || decimals.size() > 4)
-        return base::invalid_argument("--rate: \"" + typed +
-                                      "\" is not a percentage from 0 to 100 with at most four decimals, such as 4.25");
-    return static_cast<std::uint32_t>(std::stoul(whole + decimals + std::string(4 - decimals.size(), '0')));
-}
-
-base::Result<events::PaymentPtr> loan_request(const Context& context, client::OperatorClient& client, const LoanOptions& options) {
-    const auto rate = annual_rate_ppm(options.rate);
-    if (!rate) return rate.error();
-    const auto found = client.history(options.account);
-    if (!found) return found.error();
-    const auto currency = options.currency.empty() ? found->account.currency : base::Currency::parse_any(options.currency);
-    if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
-    const auto amount = base::typed_amount(options.amount, *currency);
-    if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
-    const auto terms = events::annuity_terms(amount->minor, *rate, options.months);
-    if (!terms) return terms.error();
-    const auto listed = client.scheduled("", 1);
-    if (!listed) return listed.error();
-    const std::string today = cluster_date(*listed), date = options.date.empty() ? today : options.date;
-    if (!events::day_of(date) || date < today)
-        return base::invalid_argument("--execution-date: specify today or a later date as YYYY-MM-DD, such as " + today);
-    auto payout = std::make_shared<events::Payment>();
-    payout->idempotency_key = events::loan_key(options.name);
-    payout->refs.reference = options.name;
-    payout->type = events::loan_payout_type;
-    payout->creditor = {found->account.holder, found->account.account, {}};
-    payout->amount = *amount;
-    payout->execution_date = date;
-    payout->by = workload::fitted(context.actor, base::limits::text_bytes_max);
-    payout->recurrence =
-        std::make_shared<const events::Recurrence>(events::Recurrence{events::Period::month, options.months, 0, date, *terms});
-    return events::PaymentPtr(payout);
-}
 
 Json loan_json(const view::Loan& loan) {
     const events::Recurrence& series = loan.series();
@@ -191,13 +141,13 @@ void list_loans(Context& context, client::OperatorClient& client, const LoanOpti
 }
 
 void open_loan(Context& context, client::OperatorClient& client, const LoanOptions& options) {
-    const auto payout = loan_request(context, client, options);
+    const auto payout = books::plan_loan(
+        client, options, context.actor,
+        {base::verbatim("--amount"), base::verbatim("--currency"), base::verbatim("--rate"), base::verbatim("--execution-date")});
     if (!context.take(payout)) return;
     if (options.check) return print_loan(context, {*payout, LoanState::quoted});
-    if (!context.take(client::require_series(client))) return;
-    const auto reply = client.submit(**payout, std::nullopt, client::Wait::applied);
+    const auto reply = books::open_loan(client, **payout);
     if (!context.take(reply)) return;
-    if (reply->outcome == events::Outcome::abort) return context.fail(base::failed_precondition(reply->text));
     if (reply->duplicate)
         context.message(reply->parked_until.empty() ? "This loan is already open; nothing was paid again."
                                                     : "This loan is already scheduled.");

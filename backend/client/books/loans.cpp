@@ -8,10 +8,14 @@
 #include <map>
 #include <utility>
 
+#include "base/limits.h"
+#include "base/written_amount.h"
 #include "client/api/operator_client.h"
+#include "client/api/payment_calls.h"
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"
+#include "payments/files/text.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/result.h"
 
@@ -20,6 +24,28 @@ namespace {
 
 using TakePayout = std::function<void(const events::PaymentPtr&)>;
 using FindPayouts = std::function<base::Result<view::CompleteUntil>(const TakePayout&)>;
+
+// Reads a percentage such as "4.25", "4,25" or "4.25 %" as millionths.
+base::Result<std::uint32_t> annual_rate_ppm(const std::string& typed) {
+    std::string_view rest = typed;
+    const auto take = [&rest](std::string_view characters) {
+        std::string taken(rest.substr(0, rest.find_first_not_of(characters)));
+        rest.remove_prefix(taken.size());
+        return taken;
+    };
+    take(" \t");
+    const std::string whole = take("0123456789"), mark = take(".,"), decimals = take("0123456789");
+    take(" \t\r\n%");
+    if (!rest.empty() || (whole.empty() && decimals.empty()) || whole.size() > 3 || mark.size() > 1 || decimals.size() > 4)
+        return base::invalid_argument(msg("\"%1\" is not a percentage from 0 to 100 with at most four decimals, such as 4.25", typed));
+    return static_cast<std::uint32_t>(std::stoul(whole + decimals + std::string(4 - decimals.size(), '0')));
+}
+
+// An older service does not report its date.
+std::string today_in(const client::ScheduledList& list) {
+    return list.today.empty() ? events::date_text(events::day_of_ns(std::chrono::system_clock::now().time_since_epoch().count()))
+                              : list.today;
+}
 
 // Null if no payment of a loan has paid or spent the key, or is pending under it.
 base::Result<events::PaymentPtr> made_loan_payment(client::OperatorClient& client, const std::string& key) {
@@ -80,9 +106,7 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
     const bool schedule_known =
         std::ranges::all_of(info->nodes, [&](const auto& one) { return !one.coordinator || reached(listed->coverage, one.node); });
 
-    LoanBook book{{}, listed->today, listed->coverage, *complete_until};
-    if (book.today.empty())
-        book.today = events::date_text(events::day_of_ns(std::chrono::system_clock::now().time_since_epoch().count()));  // an older service
+    LoanBook book{{}, today_in(*listed), listed->coverage, *complete_until};
     for (auto& [name, facts] : loans) {
         facts.schedule_known = schedule_known;
         if (pending_payoffs.contains(view::Loan{facts.latest}.account())) facts.repayment_pending = true;
@@ -93,6 +117,46 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
 }
 
 }  // namespace
+
+bool LoanBook::complete() const { return complete_until.exact() && std::ranges::all_of(coverage, &client::Coverage::reached); }
+
+base::Result<events::PaymentPtr> plan_loan(client::OperatorClient& client, const LoanOrder& order, const std::string& actor,
+                                           const LoanFields& fields) {
+    const auto invalid = [](const Text& field, const Text& why) { return base::invalid_argument(msg("%1: %2", field, why)); };
+    const auto rate = annual_rate_ppm(order.rate);
+    if (!rate) return invalid(fields.rate, rate.error().message);
+    const auto found = client.history(order.account);
+    if (!found) return found.error();
+    const auto currency = order.currency.empty() ? found->account.currency : base::Currency::parse_any(order.currency);
+    if (!currency) return invalid(fields.currency, currency.error().message);
+    const auto amount = base::typed_amount(order.amount, *currency);
+    if (!amount) return invalid(fields.amount, amount.error().message);
+    const auto terms = events::annuity_terms(amount->minor, *rate, order.months);
+    if (!terms) return terms.error();
+    const auto listed = client.scheduled("", 1);
+    if (!listed) return listed.error();
+    const std::string today = today_in(*listed), date = order.date.empty() ? today : order.date;
+    if (!events::day_of(date) || date < today)
+        return invalid(fields.date, msg("specify today or a later date as YYYY-MM-DD, such as %1", today));
+    auto payout = std::make_shared<events::Payment>();
+    payout->idempotency_key = events::loan_key(order.name);
+    payout->refs.reference = order.name;
+    payout->type = events::loan_payout_type;
+    payout->creditor = {found->account.holder, found->account.account, {}};
+    payout->amount = *amount;
+    payout->execution_date = date;
+    payout->by = workload::fitted(actor, base::limits::text_bytes_max);
+    payout->recurrence =
+        std::make_shared<const events::Recurrence>(events::Recurrence{events::Period::month, order.months, 0, date, *terms});
+    return events::PaymentPtr(payout);
+}
+
+base::Result<client::SubmitReply> open_loan(client::OperatorClient& client, const events::Payment& payout) {
+    if (const auto able = client::require_series(client); !able) return able.error();
+    auto reply = client.submit(payout, std::nullopt, client::Wait::applied);
+    if (reply && reply->outcome == events::Outcome::abort) return base::failed_precondition(reply->text);
+    return reply;
+}
 
 base::Result<LoanBook> read_loans(client::OperatorClient& client) {
     return read_loan_book(client, [&](const TakePayout& take) -> base::Result<view::CompleteUntil> {

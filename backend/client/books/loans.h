@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the facts about loans from a cluster. view/queries/loans.h derives their state.
+// Opens loans, and reads the facts about them from a cluster. view/queries/loans.h derives their state.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -15,7 +15,25 @@ struct LoanBook {
     std::string today;
     client::Coverages coverage;  // of the schedule
     view::CompleteUntil complete_until;
+
+    bool complete() const;
 };
+
+// A new loan, as the user typed it. An empty currency is that of the account, and an empty date is today.
+struct LoanOrder {
+    std::string name, account, amount, currency, rate, date;
+    std::uint32_t months = 0;
+};
+// What an error calls each field.
+struct LoanFields {
+    Text amount = msg("amount"), currency = msg("currency"), rate = msg("annual rate"), date = msg("payout date");
+};
+
+// Returns the payout, which carries the terms. It changes nothing.
+base::Result<events::PaymentPtr> plan_loan(client::OperatorClient& client, const LoanOrder& order, const std::string& actor,
+                                           const LoanFields& fields = {});
+// The name of the loan is the idempotency key, so a retry pays nothing again. An aborted payout is an error.
+base::Result<client::SubmitReply> open_loan(client::OperatorClient& client, const events::Payment& payout);
 
 base::Result<LoanBook> read_loans(client::OperatorClient& client);
 // Fails if there is no such loan, or if its state is unknown.
