@@ -11,9 +11,9 @@ indoubt_console_library(feed LAYERS session text stream queries filter invariant
                         ARROWS widgets theme BACKEND client batch load report view commit advice checks)
 
 # Ninja starts targets in this order. The shell takes longest to compile, so it stands before the places that it uses.
-indoubt_console_library(shell LAYERS startup frame dialogs clusters admin books help notifications reports tour xa
+indoubt_console_library(shell LAYERS startup frame dialogs clusters admin help notifications reports tour xa
                         ARROWS imports watch desk timeline log money lab xa feed widgets theme
-                        BACKEND books securities maintenance types databases drill recovery takeover client report import load cluster commit)
+                        BACKEND books maintenance types databases drill recovery takeover client report import load cluster commit)
 indoubt_translations(console_shell)
 # The manual is one generated file, so that editing a page compiles nothing else.
 set(resources ${PROJECT_SOURCE_DIR}/resources)
@@ -39,7 +39,7 @@ indoubt_console_library(places/timeline PART_OF log ARROWS log feed widgets them
 indoubt_console_library(places/imports  ARROWS feed widgets theme BACKEND import view)
 indoubt_console_library(places/watch    PART_OF imports ARROWS imports timeline feed widgets plots theme BACKEND types client report rules runtime commit view)
 indoubt_console_library(places/desk     PART_OF log ARROWS timeline feed widgets theme BACKEND advice view commit)
-indoubt_console_library(places/money    PART_OF imports ARROWS imports feed widgets plots theme BACKEND clearing risk books import client view)
+indoubt_console_library(places/money    PART_OF imports ARROWS imports feed widgets plots theme BACKEND clearing risk books securities import client view)
 indoubt_console_library(places/lessons  ARROWS feed widgets theme BACKEND figure course simulation commit)
 indoubt_console_library(places/lab      PART_OF lessons ARROWS lessons feed widgets theme BACKEND commit runtime course figure simulation)
 indoubt_console_library(places/xa       PART_OF lessons ARROWS feed widgets theme BACKEND databases drill recovery)

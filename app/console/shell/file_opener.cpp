@@ -9,11 +9,12 @@
 
 #include "client/api/sharing.h"
 #include "feed/text/wording.h"
+#include "places/imports/file_page.h"
 #include "places/lab/lessons_page.h"
-#include "places/watch/watch_place.h"
-#include "shell/books/statement_dialogs.h"
+#include "places/money/statement_dialogs.h"
 #include "shell/clusters/cluster_switcher.h"
 #include "shell/file_drop.h"
+#include "shell/frame/place_stack.h"
 #include "storage/disk/directory_files.h"
 #include "ui/widgets/file_columns.h"
 
@@ -24,24 +25,26 @@ FileOpener::FileOpener(Parts& parts, const ClusterConnection& cluster, ClusterSw
     imports::FileRun& file = parts.file;
     auto* drop = new FileDrop([&cluster] { return cluster.host()->busy() || cluster.closing() ? tr("not connected") : QString(); }, this);
     connect(drop, &FileDrop::dropped, this, &FileOpener::open);
-    connect(&file, &imports::FileRun::opened, this, [&file, &workspace] {
-        workspace.openPlace(QStringLiteral("money"));
+    const auto showFile = [&parts] { parts.navigator.run(QStringLiteral("payment.file.show")); };
+    connect(&file, &imports::FileRun::opened, this, [&file, &workspace, showFile] {
+        showFile();
         if (file.busy())
             workspace.notice()->say(tr("%1 is being imported. The new file will open when it finishes.").arg(file.name()),
                                     theme::Glyph::Clock);
     });
-    connect(&file, &imports::FileRun::finished, this, [&file, &workspace] {
+    connect(&file, &imports::FileRun::finished, this, [&file, &workspace, showFile] {
+        if (workspace.places()->place(QStringLiteral("money"))->findChild<imports::FilePage*>()->isVisible()) return;
         const auto paid = in(file.totals(), imports::Standing::Paid).payments + in(file.totals(), imports::Standing::Kept).payments;
         const auto all = file.file()->orders.size();
         workspace.notice()->offer(
             tr("Import of %1 finished: %2 of %3 accepted.").arg(file.name(), feed::countText(paid), feed::countText(all)),
-            theme::Glyph::Check, tr("Show"), [&workspace] { workspace.openPlace(QStringLiteral("money")); });
+            theme::Glyph::Check, tr("Show"), showFile);
     });
 }
 
 void FileOpener::chooseFile() {
     const QString key = QStringLiteral("payment/folder");
-    auto* dialog = new QFileDialog(m_workspace.window(), tr("Open a file"));
+    auto* dialog = new QFileDialog(m_workspace.window(), tr("Open file"));
     dialog->setObjectName(QStringLiteral("paymentFileDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFiles);
@@ -104,7 +107,7 @@ void FileOpener::openAs(Kind kind, const QStringList& paths) {
         case Kind::Payments:
             return m_parts.file.open(paths);
         case Kind::Statement:
-            return (new ReconcileDialog(m_parts.context, m_cluster.host()->connection(), paths, m_workspace.window()))->open();
+            return (new money::ReconcileDialog(m_parts.context, m_cluster.host()->connection(), paths, m_workspace.window()))->open();
         case Kind::Lesson:
             return openLessons(paths.first());
         case Kind::ClusterFile:

@@ -9,9 +9,7 @@
 #include "feed/actions/reports.h"
 #include "feed/text/wording.h"
 #include "places/desk/together.h"
-#include "shell/books/books_dialogs.h"
-#include "shell/books/loans_dialog.h"
-#include "shell/books/statement_dialogs.h"
+#include "places/money/money_commands.h"
 #include "shell/dialogs/keys_sheet.h"
 #include "shell/dialogs/payment_entry.h"
 #include "shell/dialogs/time_jump.h"
@@ -27,7 +25,6 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/command_palette.h"
 #include "ui/widgets/typed_text.h"
-#include "shell/books/securities_dialogs.h"
 
 namespace indoubt::console::shell {
 
@@ -45,33 +42,33 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileOpener* files, Lang
     int number = 0;
     for (const QString& id : m_workspace.placeIds())
         commands.add(this, {QStringLiteral("open.") + id, tr("Open %1").arg(m_workspace.places()->place(id)->title()), {}, QStringLiteral("Ctrl+%1").arg(++number), theme::Glyph::None, [this, id] { m_workspace.openPlace(id); }, live});
-    commands.add(this, {QStringLiteral("payment.new"), tr("New payment"), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context, &view::Person::submit) : live(); }});
-    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), {}, theme::Glyph::Receive, [files] { files->chooseFile(); }, [needs] { return needs(&view::Person::submit); }});
+    commands.add(this, {QStringLiteral("payment.new"), tr("New payment..."), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context, &view::Person::submit) : live(); }});
+    commands.add(this, {QStringLiteral("payment.file"), tr("Import file..."), tr("a payment file: pain.001, CSV or Excel"), {}, theme::Glyph::Receive, [files] { files->chooseFile(); }, [needs] { return needs(&view::Person::submit); }});
     const auto exportButton = [this] {
         const feed::Place* place = m_workspace.places()->currentPlace();
         auto* button = place ? place->findChild<QPushButton*>(QLatin1String(feed::export_payments_id)) : nullptr;
         return button && button->isVisible() ? button : nullptr;
     };
-    commands.add(this, {QLatin1String(feed::export_payments_id), tr("Export payments"), tr("the list that is shown, as CSV"), {}, theme::Glyph::Copy, [exportButton] { exportButton()->click(); },
+    commands.add(this, {QLatin1String(feed::export_payments_id), tr("Export payments..."), tr("the list that is shown, as CSV"), {}, theme::Glyph::Copy, [exportButton] { exportButton()->click(); },
                         [exportButton] { return exportButton() ? exportButton()->accessibleDescription() : tr("open the list in Watch or on the Desk first"); }});
-    commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume the view"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
+    commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
     commands.add(this, {QStringLiteral("time.live"), tr("Back to live"), {}, QStringLiteral("End"), theme::Glyph::StepLast, [this] { m_context.feed->setLive(); }, live});
-    commands.add(this, {QStringLiteral("time.go"), tr("Go to a time"), tr("any point in the history"), QStringLiteral("Ctrl+G"), theme::Glyph::Clock, [this] { askForTime(m_context, m_workspace.window()); }, live});
+    commands.add(this, {QStringLiteral("time.go"), tr("Go to time..."), tr("any point in the history"), QStringLiteral("Ctrl+G"), theme::Glyph::Clock, [this] { askForTime(m_context, m_workspace.window()); }, live});
     commands.add(this, {QStringLiteral("time.first"), tr("First event"), {}, {}, theme::Glyph::StepFirst, [this] { m_context.feed->scrubToFirst(); }, live});
     commands.add(this, {QStringLiteral("time.replay"), tr("Replay this payment slowly"), tr("event by event, in all views"), {}, theme::Glyph::StepForward, [this] { m_context.feed->play(m_context.selection->xid()); }, [this, live] { return m_cluster.live() && m_context.selection->xid().empty() ? tr("no payment is selected") : live(); }});
     commands.add(this, {QStringLiteral("time.back"), tr("Previous event"), {}, {}, theme::Glyph::StepBack, [this] { m_context.feed->stepEvents(-1); }, live});
     commands.add(this, {QStringLiteral("time.forward"), tr("Next event"), {}, {}, theme::Glyph::StepForward, [this] { m_context.feed->stepEvents(1); }, [this, live] { return m_cluster.live() && m_context.feed->newEvents() == 0 && !m_context.feed->isFar() ? tr("already at the latest event") : live(); }});
     commands.add(this, {QStringLiteral("copy.ticket"), tr("Copy ticket text"), tr("reference, parties, amount, state, evidence"), QStringLiteral("Ctrl+Shift+C"), theme::Glyph::Copy, [this] { copyTicket(); },
                         [this] { return m_context.selection->xid().empty() ? tr("no payment is selected") : desk::whyNotOne(m_context); }});
-    commands.add(this, {QStringLiteral("window.tearoff"), tr("Open this view in a separate window"), {}, {}, theme::Glyph::TearOff, [this] { m_workspace.places()->tearOff(m_workspace.places()->current()); }, live});
-    commands.add(this, {QStringLiteral("databases.open"), tr("Inspect your databases"), tr("stuck transactions in PostgreSQL, MySQL and MariaDB, in a separate window"), {}, theme::Glyph::InDoubt, [] { openDatabases(); }, {}});
+    commands.add(this, {QStringLiteral("window.tearoff"), tr("Separate window"), tr("for the current view"), {}, theme::Glyph::TearOff, [this] { m_workspace.places()->tearOff(m_workspace.places()->current()); }, live});
+    commands.add(this, {QStringLiteral("databases.open"), tr("Inspect databases"), tr("stuck transactions in PostgreSQL, MySQL and MariaDB, in a separate window"), {}, theme::Glyph::InDoubt, [] { openDatabases(); }, {}});
     commands.add(this, {QStringLiteral("help.keys"), tr("Keyboard shortcuts"), {}, {}, theme::Glyph::None,
                         [this] {
                             auto* sheet = new KeysSheet(m_workspace.window());
                             sheet->setAttribute(Qt::WA_DeleteOnClose);
                             sheet->open();
                         }, {}});
-    commands.add(this, {QStringLiteral("story.begin"), tr("Start the tour"), {}, {}, theme::Glyph::Timeline, [this] {
+    commands.add(this, {QStringLiteral("story.begin"), tr("Tour"), {}, {}, theme::Glyph::Timeline, [this] {
                             // One that was left for another payment goes on where it stood.
                             if (m_workspace.firstRun()->unfinished() && m_workspace.places()->current() != QLatin1String("story")) m_workspace.places()->setCurrent(QStringLiteral("story"));
                             else m_workspace.firstRun()->begin();
@@ -85,7 +82,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileOpener* files, Lang
     commands.add(this, {QStringLiteral("view.larger"), tr("Zoom in"), {}, QStringLiteral("Ctrl++"), theme::Glyph::None, [this] { zoom(1); }, {}});
     commands.add(this, {QStringLiteral("view.smaller"), tr("Zoom out"), {}, QStringLiteral("Ctrl+-"), theme::Glyph::None, [this] { zoom(-1); }, {}});
     commands.add(this, {QStringLiteral("view.usual"), tr("Reset zoom"), {}, QStringLiteral("Ctrl+0"), theme::Glyph::None, [this] { zoom(0); }, {}});
-    commands.add(this, {QStringLiteral("view.full"), tr("Toggle full screen"), {}, QStringLiteral("F11"), theme::Glyph::None, [this] { fillScreen(); }, {}});
+    commands.add(this, {QStringLiteral("view.full"), tr("Full screen"), {}, QStringLiteral("F11"), theme::Glyph::None, [this] { fillScreen(); }, {}});
     // Each by its own name: whoever reads only that one must find it.
     for (const auto& [spoken, label] : {std::pair{Language::System, tr("Language: system")}, {Language::English, QStringLiteral("English")}, {Language::Chinese, QStringLiteral("简体中文")}})
         commands.add(this, {QStringLiteral("language.") + nameOf(spoken), label, spoken == Language::System ? QString() : tr("Language"), {}, theme::Glyph::None, [this, chosen = spoken] { emit languageChosen(chosen); }, {}});
@@ -102,22 +99,13 @@ void WindowCommands::addApplicationCommands(FileOpener* files, Language language
         m_context.commands->add(this, {QLatin1String(id), text, {}, QLatin1String(key), theme::Glyph::None, run, whyNot});
     };
     QWidget* window = m_workspace.window();
-    const auto cluster = [this] { return m_cluster.host()->connection(); };
-    add("file.open", tr("Open a file..."), "Ctrl+O", [files] { files->chooseFile(); });
-    add("lessons.open", tr("Lessons in a separate window"), "", [files] { files->openLessons(); });
-    add("find.anything", tr("Find a payment or run a command"), "Ctrl+K", [this] { m_workspace.palette()->open(); });
-    add("find.filter", tr("Filter this view"), "Ctrl+F", [this] {
+    add("file.open", tr("Open file..."), "Ctrl+O", [files] { files->chooseFile(); });
+    add("lessons.open", tr("Lessons window"), "", [files] { files->openLessons(); });
+    add("find.anything", tr("Find..."), "Ctrl+K", [this] { m_workspace.palette()->open(); });
+    add("find.filter", tr("Filter"), "Ctrl+F", [this] {
         if (auto* place = m_workspace.places()->currentPlace()) place->focusFilter();
     }, true);
-    add("statement.export", tr("Export a statement..."), "", [=, this] { (new StatementDialog(m_context, cluster(), window))->open(); }, true);
-    add("statement.reconcile", tr("Reconcile a statement..."), "", [=, this] { (new ReconcileDialog(m_context, cluster(), {}, window))->open(); }, true);
-    add("books.trial", tr("Trial balance"), "", [=, this] { (new TrialBalanceDialog(m_context, cluster(), window))->open(); }, true);
-    add("books.journal", tr("Export the journal..."), "", [=, this] { (new JournalDialog(m_context, cluster(), window))->open(); }, true);
-    add("money.loans", tr("Loans and their schedules"), "", [=, this] { (new LoansDialog(m_context, cluster(), window))->open(); }, true);
-    add("money.instruments", tr("Instruments"), "", [=, this] { (new InstrumentsDialog(m_context, window))->open(); }, true);
-    add("trade.settle", tr("Settle a trade..."), "", [=, this] { (new TradesDialog(m_context, cluster(), false, window))->open(); }, true);
-    add("trade.import", tr("Import trades..."), "", [=, this] { (new TradesDialog(m_context, cluster(), true, window))->open(); }, true);
-    add("margin.run", tr("Run variation margin..."), "", [=, this] { (new MarginDialog(m_context, cluster(), window))->open(); }, true);
+    money::addDialogCommands(m_context, this, window, [this] { return m_cluster.host()->connection(); });
     add("app.preferences", tr("Preferences..."), "", [=, this] { (new PreferencesDialog(m_context, language, window))->open(); });
     add("help.manual", tr("Manual"), "F1", [=, this] { ManualWindow::open(window, m_cluster.live() ? m_workspace.places()->current() : QString()); });
     add("help.about", tr("About Indoubt"), "", [window] { showAbout(window); });

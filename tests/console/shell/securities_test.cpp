@@ -48,9 +48,9 @@ class SecuritiesTest : public QObject {
     void cleanup() { m_console.reset(); }
 
     void a_trade_is_made_blocked_and_resolved() {
-        QVERIFY(fill("money.instruments", "instruments", {{"code", "acme"}, {"name", "Acme plc"}}));
+        QVERIFY(m_console->context().commands->run("money.instruments"));
+        QVERIFY(fill("instruments.add", "instruments", {{"code", "acme"}, {"name", "Acme plc"}}));
         QTRY_COMPARE(table("instruments.rows"), QString("ACME | Acme plc | 0"));
-        m_console->find<QWidget>("instruments")->close();
         QVERIFY(open("C", "IN", "Ida", "ACME:0", 0) && open("C", "OUT", "Ben", "ACME:0", 30));
         QVERIFY(m_console->client().add_fault("crash after force COMMIT at T", "test").ok());
         QVERIFY(fill("trade.settle", "trades",

@@ -90,7 +90,7 @@ class ShellFoundTest : public QObject {
         QVERIFY(english.contains(QStringLiteral("node.restart.T")));
         QTRY_COMPARE(found(console, QStringLiteral("重启 T")).value(1), QStringLiteral("Restart T"));  // a worker reads the other names
         for (const auto& [typed, first] :
-             {std::pair{"chinese", "简体中文"}, {"中文", "简体中文"}, {"full screen", "Toggle full screen"}, {"zoom in", "Zoom in"}})
+             {std::pair{"chinese", "简体中文"}, {"中文", "简体中文"}, {"full screen", "Full screen"}, {"zoom in", "Zoom in"}})
             said(QString::fromUtf8(typed), QString::fromUtf8(first));
         QVERIFY(found(console, QStringLiteral("language")).contains(QStringLiteral("简体中文")));
 

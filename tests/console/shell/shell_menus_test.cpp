@@ -237,7 +237,7 @@ class ShellMenusTest : public QObject {
 
     void an_exported_statement_is_reconciled_when_it_is_opened() {
         QVERIFY(m_console->client().submit(tests::story_payment("STATED"), std::nullopt, client::Wait::applied).ok());
-        QVERIFY(tests::chooseFromMenu(*m_console, Qt::Key_B, {"Export a statement"}) && tests::appears(*m_console, "statement"));
+        QVERIFY(run("books.trial", "trialBalance") && m_console->press("statement.export") && tests::appears(*m_console, "statement"));
         m_console->find<QLineEdit>("statement.account")->setText(tests::maras_account);
         QVERIFY(tests::confirm(*m_console, "statement") && tests::appears(*m_console, "exportDialog"));
         const QString path = m_home.file("statement.xml");
@@ -299,15 +299,15 @@ class ShellMenusTest : public QObject {
         QCOMPARE(QProcess::execute(tests::program("indoubtctl"), {"loan", "open", "CAR-7", "--account", tests::maras_account, "--amount",
                                                                   "1000.00", "--rate", "10", "--months", "12", "--json"}),
                  0);
-        QVERIFY(tests::chooseFromMenu(*m_console, Qt::Key_B, {"Loans"}) && tests::appears(*m_console, "loans"));
+        m_console->window().resize(1440, 900);  // for all columns
+        QVERIFY(run("money.loans", "loans"));
         QTRY_COMPARE_WITH_TIMEOUT(m_console->row("loans.list", "CAR-7"),
                                   QString("CAR-7 | Mara Lindholm | 1,000.00 EUR | 10.00 % | 1,000.00 EUR | 0.00 EUR | active"), patienceMs);
         // The annuity is 1000 * r / (1 - (1 + r)^-12) with r = 0.1 / 12.
         QTRY_VERIFY_WITH_TIMEOUT(
             m_console->row("loans.schedule", "1 |").endsWith("87.92 EUR | 8.33 EUR | 79.59 EUR | 920.41 EUR | planned"), patienceMs);
         QCOMPARE(m_console->find<QTableView>("loans.schedule")->model()->rowCount(), 12);
-        m_console->find<console::widgets::DialogFrame>("loans")->actButton()->click();
-        QVERIFY(tests::appears(*m_console, "payoff"));
+        QVERIFY(m_console->press("loans.payOff") && tests::appears(*m_console, "payoff"));
         auto* pay = m_console->find<console::widgets::DialogFrame>("payoff")->actButton();
         QVERIFY(pay->text().startsWith("Pay 1,000."));
         pay->click();
@@ -316,7 +316,7 @@ class ShellMenusTest : public QObject {
 
     void the_trial_balance_has_the_balances() {
         const auto mara = m_console->client().history(tests::maras_account).value().account;
-        QVERIFY(tests::chooseFromMenu(*m_console, Qt::Key_B, {"Trial balance"}) && tests::appears(*m_console, "trialBalance"));
+        QVERIFY(run("books.trial", "trialBalance"));
         QTRY_VERIFY(
             m_console->row("trialBalance.table", base::text({mara.posted_minor, mara.currency}, true).c_str()).contains("Mara Lindholm"));
     }

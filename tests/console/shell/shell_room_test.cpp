@@ -166,9 +166,10 @@ class ShellRoomTest : public QObject {
                 console.context().navigator->run(QStringLiteral("log.audit"));
                 wrong << look(console, at + QStringLiteral("audit"));
                 console.context().navigator->open(QStringLiteral("money"));
-                openPage(console, "moneyPages", 1);
+                openPage(console, "moneyPages", 2);
                 wrong << look(console, at + QStringLiteral("parked"));
-                openPage(console, "moneyPages", 4);
+                openPage(console, "moneyPages", 6);
+                openPage(console, "moneyLocks", 1);
                 wrong << look(console, at + QStringLiteral("totals"));
                 openPage(console, "moneyPages", 0);
                 console.context().navigator->run(QStringLiteral("watch.rules"));

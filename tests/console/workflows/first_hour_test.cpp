@@ -101,7 +101,8 @@ class FirstHourTest : public QObject {
     void more_accounts_come_from_a_file() {
         auto& console = *m_console;
         tests::PaymentFiles files;
-        QVERIFY(tests::chooseFromMenu(console, Qt::Key_B, {"Import accounts"}) && tests::appears(console, "importAccounts"));
+        QVERIFY(console.context().commands->run("money.customer") && console.press("accounts.import") &&
+                tests::appears(console, "importAccounts"));
         QVERIFY(console.type("importAccounts.file",
                              files.write("a.csv", "account,holder,bank,currency,balance\nEVA-1,Eva,Elbe Kasse,EUR,7.50\n")));
         QVERIFY(tests::confirm(console, "importAccounts") && tests::resultOf(console).contains("7.50 EUR"));

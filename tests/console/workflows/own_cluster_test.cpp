@@ -101,7 +101,8 @@ class OwnClusterTest : public QObject {
 
     void import_a_payment() {
         auto& console = *m_console;
-        QVERIFY(tests::chooseFromMenu(console, Qt::Key_B, {"Open an account"}) && tests::appears(console, "openAccountDialog"));
+        QVERIFY(console.context().commands->run("money.customer") && console.press("accounts.open") &&
+                tests::appears(console, "openAccountDialog"));
         QVERIFY(console.type("open.number", "ALICE") && console.type("open.holder", "Alice") && console.type("open.credit", "1000") &&
                 console.press("open.confirm"));
         QTRY_COMPARE(alicesBalance(), 100'000);

@@ -57,7 +57,8 @@ class StoryTest : public QObject {
         const auto shown = [&] { return console.click(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")) && console.text(QStringLiteral("customerBalance")) == wanted; };
         const bool equal = QTest::qWaitFor(shown, tests::wait_limit_ms);
         if (!equal) qWarning("%s", qPrintable(console.text(QStringLiteral("customerBalance"))));
-        pages->setCurrentIndex(4);
+        pages->setCurrentIndex(6);
+        console.find<QTabBar>(QStringLiteral("moneyLocks"))->setCurrentIndex(1);
         return equal;
     }
     // Money, in front: three locks of that payment with the amounts of its legs, Mara's 120.00 on hold, and the sums agree.

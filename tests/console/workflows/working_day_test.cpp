@@ -202,7 +202,7 @@ class WorkingDayTest : public QObject {
         QVERIFY(runsShort());
         QTRY_VERIFY(m_console->find<QComboBox>("positions.currency"));
         auto* page = m_console->window().findChild<console::money::PositionsPage*>();
-        page->refresh();
+        page->activate();
         QVERIFY(m_console->choose("positions.currency", "USD"));
         QVERIFY(drain(*m_console->context().executor));
         QCOMPARE(m_console->find<QComboBox>("positions.currency")->currentText(), QString("USD"));

@@ -8,6 +8,8 @@
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
 
 #include "client/import/saved_answers.h"
 #include "feed/actions/customer_links.h"
@@ -41,7 +43,7 @@ namespace {
 constexpr int detail_height = 44, foot_height = 48, progress_width = 220;
 }
 
-FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) : Surface(parent), m_context(context), m_run(run) {
+FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) : Page(parent), m_context(context), m_run(run) {
     setObjectName(QStringLiteral("filePage"));
     makeHead();
     m_tiles = new StandingTiles(this);
@@ -87,6 +89,7 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     connect(m_question, &FileQuestion::answered, &run, &FileRun::answer);
     for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::secondPassed})
         connect(context.feed, signal, this, &FilePage::showFoot);
+    connect(context.feed, &feed::Feed::secondPassed, this, &FilePage::followNodes);
     connect(context.session, &feed::Session::preferencesChanged, this, &FilePage::showWarning);
     addCommands();
     follow();
@@ -167,7 +170,7 @@ QWidget* FilePage::makeFoot() {
     m_stop->setToolTip(tr("Payments in progress will finish. The others will not be submitted."));
     m_report = widgets::secondaryButton(tr("Save the status report..."), foot);
     m_report->setObjectName(QStringLiteral("file.report"));
-    m_again = widgets::secondaryButton(tr("Check remaining rows"), foot);
+    m_again = widgets::secondaryButton(tr("Check again"), foot);
     m_again->setObjectName(QStringLiteral("file.again"));
     m_again->setToolTip(tr("Checks each row again. No payment is made twice."));
     m_pay = widgets::primaryButton({}, foot);
@@ -194,13 +197,13 @@ void FilePage::addCommands() {
         m_context.commands->add(this, {QLatin1String(id), text, detail, {}, glyph, std::move(run), std::move(whyNot)});
     };
     add(
-        "file.pay", tr("Pay the open payment file"), tr("same as the Pay button"), theme::Glyph::Send, [this] { askToPay(); },
+        "file.pay", tr("Pay the open payment file..."), tr("same as the Pay button"), theme::Glyph::Send, [this] { askToPay(); },
         [this] { return m_run.stage() == Stage::Ready ? whyNotNow() : tr("no payment file is ready"); });
     add(
         "file.stop", tr("Stop paying the file"), tr("payments in progress will finish"), theme::Glyph::Pause, [this] { m_run.stop(); },
         [this] { return m_run.busy() ? QString() : tr("no file is being paid"); });
     add(
-        "file.report", tr("Save the status report of the payment file"), QStringLiteral("pain.002"), theme::Glyph::Log,
+        "file.report", tr("Save the status report of the payment file..."), QStringLiteral("pain.002"), theme::Glyph::Log,
         [this] { saveReport(); }, [this] { return m_run.canReport() ? QString() : tr("no status report is available yet"); });
     add(
         "file.close", tr("Close the payment file"), {}, theme::Glyph::Close, [this] { m_run.close(); },
@@ -219,6 +222,18 @@ void FilePage::follow() {
     const auto& refusal = m_run.refusal();
     const bool unfit = !refusal.question && (refusal.needs_mapping || m_run.readings().maps_columns());
     setMapping(m_run.stage() == Stage::Refused && m_run.canMap() && (unfit || m_run.needsSheet()));
+}
+
+bool FilePage::worthChecking() const {
+    return m_run.stage() == Stage::Ready &&
+           in(m_run.totals(), Standing::Unclear).payments + in(m_run.totals(), Standing::Refused).payments > 0;
+}
+
+// A node that was down may be why rows could not be checked.
+void FilePage::followNodes() {
+    const auto up = std::ranges::count(m_context.feed->newest().nodes(), view::NodeState::up, &view::NodeRow::state);
+    if (m_run.stage() == Stage::Asking) return;  // The answer may be from before the node's return.
+    if (std::exchange(m_nodesUp, up) < up && worthChecking() && !m_mapping) m_run.ask();
 }
 
 void FilePage::setMapping(bool mapping) {
@@ -244,6 +259,7 @@ void FilePage::setMapping(bool mapping) {
 }
 
 void FilePage::showHead() {
+    m_head->setVisible(m_run.stage() != Stage::None);
     QStringList words{m_run.name()};
     if (const auto& file = m_run.file()) {
         words << (!file->sheet.empty()    ? tr("Sheet %1").arg(qs(file->sheet))
@@ -269,7 +285,10 @@ void FilePage::showMessage() {
     if (m_mapping) return m_body->setCurrentWidget(m_editor);
     switch (m_run.stage()) {
         case Stage::None:
-            m_message->setText(tr("No payment file is open."));
+            m_message->setText(
+                tr("No payment file is open."),
+                tr("Import a pain.001, CSV or Excel file, or drop it on the window. You see a preview before anything is paid."));
+            connect(m_message->setAction(tr("Import file...")), &QPushButton::clicked, this, [this] { m_other->click(); });
             break;
         case Stage::Reading:
             m_message->setText(tr("Reading %1").arg(name));
@@ -287,8 +306,7 @@ void FilePage::showMessage() {
             }
             m_message->setText(tr("Cannot import \"%1\". No payments were made.").arg(name), feed::errorText(m_run.error()),
                                theme::Glyph::Aborted);
-            connect(m_message->setAction(tr("Choose another file...")), &QPushButton::clicked, this,
-                    [this] { m_context.navigator->run(QStringLiteral("payment.file")); });
+            connect(m_message->setAction(tr("Choose another file...")), &QPushButton::clicked, this, [this] { m_other->click(); });
             break;
         case Stage::NoAnswer:
             m_message->setText(tr("The check for earlier payments failed. No payments were made."), feed::errorText(m_run.error()),
@@ -357,7 +375,7 @@ void FilePage::showFoot() {
     m_stop->setVisible(busy);
     m_progress->setVisible(busy);
     m_report->setVisible(m_run.canReport());
-    m_again->setVisible(m_run.stage() == Stage::Done && m_run.left() > 0);
+    m_again->setVisible(worthChecking() || (m_run.stage() == Stage::Done && m_run.left() > 0));
     m_pay->setVisible(ready);
     if (acting && !ready) (busy ? m_stop : m_report)->setFocus();
     m_note->setText(noteText());

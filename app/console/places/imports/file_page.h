@@ -4,7 +4,6 @@
 
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
-#include "ui/widgets/pane_head.h"
 
 class QCheckBox;
 class QProgressBar;
@@ -20,11 +19,11 @@ class IgnoredEditor;
 class MappingEditor;
 class StandingTiles;
 
-class FilePage : public widgets::Surface {
+class FilePage : public feed::Page {
     Q_OBJECT
   public:
     FilePage(const feed::Context& context, FileRun& run, QWidget* parent);
-    QList<QWidget*> regions() const;
+    QList<QWidget*> regions() const override;
 
   protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -36,6 +35,8 @@ class FilePage : public widgets::Surface {
     QWidget* makeFoot();
     void addCommands();
     void follow();
+    void followNodes();
+    bool worthChecking() const;
     void setMapping(bool mapping);
     void showHead();
     void showMessage();
@@ -61,6 +62,7 @@ class FilePage : public widgets::Surface {
     FileQuestion* m_question;
     MappingEditor* m_editor;
     IgnoredEditor* m_ignored;
+    std::ptrdiff_t m_nodesUp = 0;
     bool m_mapping = false;  // the editor is shown, and nothing can be paid
     widgets::TextLabel *m_warning, *m_detail;
     widgets::ElidedLabel* m_note;

@@ -10,7 +10,6 @@
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
 #include "ui/widgets/labels.h"
 #include "view/fold/accounts/account_line.h"
 
@@ -22,21 +21,37 @@ QString settingsText(const view::AccountRow& row) {
     return feed::localized(view::settings_words(line), {{"%1; %2", translatable("%1, %2")}});
 }
 
+template <class Dialog>
+QPushButton* AccountBar::addButton(const char* name, const QString& text) {
+    auto* button = widgets::secondaryButton(text, this, true);
+    button->setObjectName(QLatin1String(name));
+    connect(button, &QPushButton::clicked, this, [this] {
+        if (m_row) (new Dialog(m_context, *m_row, window()))->open();
+    });
+    return button;
+}
+
 AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     m_words = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
     m_words->setObjectName(QStringLiteral("account.settings"));
-    m_freeze = widgets::secondaryButton(tr("Freeze..."), this, true);
-    m_freeze->setObjectName(QStringLiteral("account.freeze"));
-    connect(m_freeze, &QPushButton::clicked, this, &AccountBar::freeze);
-    m_change = widgets::secondaryButton(tr("Change account..."), this, true);
-    m_change->setObjectName(QStringLiteral("account.change"));
-    m_close = widgets::secondaryButton(tr("Close account..."), this, true);
-    m_close->setObjectName(QStringLiteral("account.close"));
-    connect(m_change, &QPushButton::clicked, this, &AccountBar::change);
-    connect(m_close, &QPushButton::clicked, this, &AccountBar::close);
+    m_freeze = addButton<FreezeAccountDialog>("account.freeze", tr("Freeze..."));
+    m_change = addButton<ChangeAccountDialog>("account.change", tr("Change account..."));
+    m_close = addButton<CloseAccountDialog>("account.close", tr("Close account..."));
+    const auto whyNot = [this] {
+        if (m_row) show(m_context.feed->view().account(m_row->node, m_row->account));  // A hidden page is not kept up to date.
+        if (!m_row) return tr("no account is selected");
+        return m_row->state == events::AccountState::frozen ? tr("the account is already frozen") : feed::insideSentence(whyNotFreeze());
+    };
+    context.commands->add(this, {QStringLiteral("money.freeze"),
+                                 tr("Freeze the selected account..."),
+                                 {},
+                                 {},
+                                 theme::Glyph::Lock,
+                                 [this] { m_freeze->click(); },
+                                 whyNot});
     auto* row = new QHBoxLayout;
     row->setSpacing(6);
-    for (QPushButton* button : {m_freeze, m_change, m_close}) row->addWidget(button);
+    for (QPushButton* button : buttons()) row->addWidget(button);
     row->addStretch();
     auto* lines = new QVBoxLayout(this);
     lines->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 8);
@@ -49,49 +64,31 @@ AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(
 void AccountBar::show(const std::optional<view::AccountRow>& row) {
     m_row = row;
     setVisible(row.has_value());
-    if (row) showAgain();
-}
-
-void AccountBar::showAgain() {
-    if (!m_row) return;
-    const QString off = feed::whyNoOrder(m_context, &view::Person::accounts);
-    const bool closed = m_row->state == events::AccountState::closed;
-    const bool ofABank = m_row->kind > events::AccountKind::loan;
-    const QString words = settingsText(*m_row);
+    if (!row) return;
+    const QString words = settingsText(*row), off = whyNotChange();
     m_words->setText(words);
     m_words->setVisible(!words.isEmpty());
-    const bool frozen = m_row->state == events::AccountState::frozen;
+    const bool frozen = row->state == events::AccountState::frozen;
     m_freeze->setText(frozen ? tr("Unfreeze...") : tr("Freeze..."));
-    feed::allow(m_freeze,
-                !off.isEmpty() ? off
-                : closed       ? tr("The account is closed")
-                : ofABank      ? tr("An internal account cannot be frozen")
-                               : QString(),
+    feed::allow(m_freeze, whyNotFreeze(),
                 frozen ? tr("Allow payments from and to the account again") : tr("Stop all payments from and to the account"));
-    feed::allow(m_change,
-                !off.isEmpty() ? off
-                : closed       ? tr("The account is closed")
-                               : QString(),
-                tr("Change the limits and aliases, or allow only credits"));
+    feed::allow(m_change, off, tr("Change the limits and aliases, or allow only credits"));
     feed::allow(m_close,
-                !off.isEmpty()            ? off
-                : closed                  ? tr("The account is closed")
-                : ofABank                 ? tr("An internal account cannot be closed")
-                : m_row->posted_minor > 0 ? m_context.session->whyNot(&view::Person::submit)
-                                          : QString(),
+                !off.isEmpty()                          ? off
+                : row->kind > events::AccountKind::loan ? tr("An internal account cannot be closed")
+                : row->posted_minor > 0                 ? m_context.session->whyNot(&view::Person::submit)
+                                                        : QString(),
                 tr("Close the account and transfer its balance to another account"));
 }
 
-void AccountBar::freeze() {
-    if (m_row) (new FreezeAccountDialog(m_context, *m_row, window()))->open();
+QString AccountBar::whyNotChange() const {
+    const QString off = feed::whyNoOrder(m_context, &view::Person::accounts);
+    return off.isEmpty() && m_row && m_row->state == events::AccountState::closed ? tr("The account is closed") : off;
 }
 
-void AccountBar::change() {
-    if (m_row) (new ChangeAccountDialog(m_context, *m_row, window()))->open();
-}
-
-void AccountBar::close() {
-    if (m_row) (new CloseAccountDialog(m_context, *m_row, window()))->open();
+QString AccountBar::whyNotFreeze() const {
+    const QString off = whyNotChange();
+    return off.isEmpty() && m_row && m_row->kind > events::AccountKind::loan ? tr("An internal account cannot be frozen") : off;
 }
 
 }  // namespace indoubt::console::money

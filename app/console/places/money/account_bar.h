@@ -16,12 +16,13 @@ class AccountBar : public QWidget {
   public:
     AccountBar(const feed::Context& context, QWidget* parent);
     void show(const std::optional<view::AccountRow>& row);  // none: there is nothing to change
+    QList<QPushButton*> buttons() const { return {m_freeze, m_change, m_close}; }
 
   private:
-    void showAgain();
-    void freeze();
-    void change();
-    void close();
+    template <class Dialog>
+    QPushButton* addButton(const char* name, const QString& text);
+    QString whyNotChange() const;
+    QString whyNotFreeze() const;
 
     feed::Context m_context;
     std::optional<view::AccountRow> m_row;

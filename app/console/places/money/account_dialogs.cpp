@@ -38,25 +38,6 @@ QString listedReferences(const std::vector<std::string>& references) {
     return feed::listed(named);
 }
 
-// Closes the dialog once the settings are saved, and otherwise shows the error in it.
-void saveAccountSettings(widgets::DialogFrame* dialog, const feed::Context& context, const view::AccountRow& row,
-                         const events::AccountSettings& settings, const QLineEdit* reason, const QLineEdit* ticket) {
-    client::AccountOrder order;
-    order.node = row.node;
-    order.account = row.account;
-    order.settings = settings;
-    context.session->sign(order, reason->text().trimmed().toStdString(), ticket->text().trimmed().toStdString());
-    dialog->setBusy(true, ChangeAccountDialog::tr("Saving..."));
-    context.executor->run(
-        dialog, dialog->windowTitle(), [order](client::OperatorClient& c) { return c.set_account(order); },
-        [dialog, context](const base::Result<view::AccountRow>& answer) {
-            dialog->setBusy(false);
-            if (!answer.ok()) return dialog->setBlockedWhy(feed::errorText(answer.error()));
-            context.navigator->say(ChangeAccountDialog::tr("The account of %1 was updated.").arg(who(*answer, context)));
-            dialog->accept();
-        });
-}
-
 }  // namespace
 
 base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency) {
@@ -66,16 +47,47 @@ base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency cur
     return amount ? base::Result<std::int64_t>(amount->minor) : amount.error();
 }
 
-// ---- changing ----
-
-ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Change the account of %1").arg(who(row, context)),
-                  parent),
+AccountDialog::AccountDialog(const feed::Context& context, const view::AccountRow& row, const char* name, const QString& title,
+                             QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), title.arg(who(row, context)), parent),
       m_context(context),
       m_row(row) {
-    setObjectName(QStringLiteral("changeAccountDialog"));
+    setObjectName(QLatin1String(name));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
+}
+
+void AccountDialog::addReasonAndAction(const QString& action) {
+    beginRow();
+    m_reason = addField(tr("Reason"));
+    m_reason->setObjectName(QStringLiteral("account.reason"));
+    m_reason->setMaxLength(reason_letters);
+    m_ticket = addField(tr("Ticket"), false);
+    m_ticket->setMaximumWidth(220);
+    endRow();
+    setSafeButton(tr("Cancel"));
+    setActButton(action);
+    actButton()->setObjectName(QStringLiteral("account.confirm"));
+}
+
+void AccountDialog::save(const events::AccountSettings& settings) {
+    client::AccountOrder order;
+    order.node = m_row.node;
+    order.account = m_row.account;
+    order.settings = settings;
+    m_context.session->sign(order, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
+    setBusy(true, tr("Saving..."));
+    const auto set = [order](client::OperatorClient& c) { return c.set_account(order); };
+    m_context.executor->run(this, windowTitle(), set, [this](const base::Result<view::AccountRow>& answer) {
+        setBusy(false);
+        if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
+        m_context.navigator->say(tr("The account of %1 was updated.").arg(who(*answer, m_context)));
+        accept();
+    });
+}
+
+ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent)
+    : AccountDialog(context, row, "changeAccountDialog", tr("Change the account of %1"), parent) {
     addWords(tr("The balance is %1, of which %2 is on hold.")
                  .arg(feed::amountText(row.posted_minor, row.currency), feed::amountText(row.held_minor, row.currency)));
     m_state = new widgets::SegmentedControl({tr("Open"), tr("Credits only"), tr("Frozen")}, this);
@@ -102,21 +114,14 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     m_aliases = addField(tr("Aliases, such as a phone number"), false);
     m_aliases->setObjectName(QStringLiteral("account.aliases"));
     m_aliases->setText(qs(row.aliases));
-    beginRow();
-    m_reason = addField(tr("Reason"));
-    m_reason->setObjectName(QStringLiteral("account.reason"));
-    m_reason->setMaxLength(reason_letters);
-    m_ticket = addField(tr("Ticket"), false);
-    m_ticket->setMaximumWidth(220);
-    endRow();
-    setSafeButton(tr("Cancel"));
-    setActButton(tr("Change account"));
-    actButton()->setObjectName(QStringLiteral("account.confirm"));
+    addReasonAndAction(tr("Change account"));
     connect(m_state, &widgets::SegmentedControl::currentChanged, this, &ChangeAccountDialog::review);
     connect(m_alone, &QCheckBox::toggled, this, &ChangeAccountDialog::review);
     for (auto* field : {m_credit, m_ceiling, m_dayLimit, m_paymentLimit, m_aliases})
         connect(field, &QLineEdit::textChanged, this, &ChangeAccountDialog::review);
-    connect(this, &DialogFrame::acted, this, &ChangeAccountDialog::carryOut);
+    connect(this, &DialogFrame::acted, this, [this] {
+        if (const auto settings = wanted()) save(*settings);
+    });
     review();
 }
 
@@ -178,51 +183,22 @@ void ChangeAccountDialog::review() {
     setBlockedWhy(*settings == events::AccountSettings{} ? tr("There are no changes to save.") : QString());
 }
 
-void ChangeAccountDialog::carryOut() {
-    const auto settings = wanted();
-    if (!settings) return;
-    saveAccountSettings(this, m_context, m_row, *settings, m_reason, m_ticket);
-}
-
-// ---- freezing ----
-
 FreezeAccountDialog::FreezeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent)
-    : DialogFrame(
-          context.session->environment(), context.session->cluster(),
-          (row.state == AccountState::frozen ? tr("Unfreeze the account of %1") : tr("Freeze the account of %1")).arg(who(row, context)),
-          parent) {
-    setObjectName(QStringLiteral("freezeAccountDialog"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    setMinimumWidth(640);
+    : AccountDialog(context, row, "freezeAccountDialog",
+                    row.state == AccountState::frozen ? tr("Unfreeze the account of %1") : tr("Freeze the account of %1"), parent) {
     const bool frozen = row.state == AccountState::frozen;
     addWords(frozen ? tr("The account will be able to send and receive payments again.")
                     : tr("The account will neither send nor receive payments until it is unfrozen. Payments in progress will still "
                          "finish, but later card captures may fail."));
-    beginRow();
-    QLineEdit* reason = addField(tr("Reason"));
-    reason->setObjectName(QStringLiteral("account.reason"));
-    reason->setMaxLength(reason_letters);
-    QLineEdit* ticket = addField(tr("Ticket"), false);
-    ticket->setMaximumWidth(220);
-    endRow();
-    setSafeButton(tr("Cancel"));
-    setActButton(frozen ? tr("Unfreeze account") : tr("Freeze account"));
-    actButton()->setObjectName(QStringLiteral("account.confirm"));
+    addReasonAndAction(frozen ? tr("Unfreeze account") : tr("Freeze account"));
     events::AccountSettings settings;
     settings.state = frozen ? AccountState::open : AccountState::frozen;
-    connect(this, &DialogFrame::acted, this, [=, this] { saveAccountSettings(this, context, row, settings, reason, ticket); });
-    connect(reason, &QLineEdit::textEdited, this, [this] { setBlockedWhy({}); });  // A failed attempt may be repeated.
+    connect(this, &DialogFrame::acted, this, [this, settings] { save(settings); });
+    connect(m_reason, &QLineEdit::textEdited, this, [this] { setBlockedWhy({}); });  // A failed attempt may be repeated.
 }
 
-// ---- closing ----
-
 CloseAccountDialog::CloseAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Close the account of %1").arg(who(row, context)), parent),
-      m_context(context),
-      m_row(row) {
-    setObjectName(QStringLiteral("closeAccountDialog"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    setMinimumWidth(640);
+    : AccountDialog(context, row, "closeAccountDialog", tr("Close the account of %1"), parent) {
     const QString left = feed::amountText(row.posted_minor, row.currency);
     addWords(row.posted_minor == 0 ? tr("The balance is zero. A closed account cannot be reopened, and its number is not reused.")
                                    : tr("The balance of %1 will be transferred to the account that you select. A closed account cannot be "
@@ -241,22 +217,12 @@ CloseAccountDialog::CloseAccountDialog(const feed::Context& context, const view:
         m_to->setObjectName(QStringLiteral("account.to"));
         m_to->addItem(QString(), -1);
         m_to->addAccounts(context, m_others);
-        body()->addWidget(new widgets::TextLabel(tr("Transfer the balance to"), theme::TextRole::Body, widgets::Ink::Muted, this));
-        body()->addWidget(m_to);
+        addControl(tr("Transfer the balance to"), m_to);
         connect(m_to, &QComboBox::currentTextChanged, this, &CloseAccountDialog::review);
         connect(m_to, &QComboBox::currentIndexChanged, this, &CloseAccountDialog::review);  // its text has changed before
         connect(m_to->lineEdit(), &QLineEdit::editingFinished, this, &CloseAccountDialog::review);
     }
-    beginRow();
-    m_reason = addField(tr("Reason"));
-    m_reason->setObjectName(QStringLiteral("account.reason"));
-    m_reason->setMaxLength(reason_letters);
-    m_ticket = addField(tr("Ticket"), false);
-    m_ticket->setMaximumWidth(220);
-    endRow();
-    setSafeButton(tr("Cancel"));
-    setActButton(tr("Close account"));
-    actButton()->setObjectName(QStringLiteral("account.confirm"));
+    addReasonAndAction(tr("Close account"));
     connect(this, &DialogFrame::acted, this, &CloseAccountDialog::carryOut);
     review();
     foresee();

@@ -16,7 +16,20 @@ namespace indoubt::console::money {
 // The amount in a field, in minor units. An empty field is 0.
 base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency);
 
-class ChangeAccountDialog : public widgets::DialogFrame {
+class AccountDialog : public widgets::DialogFrame {
+    Q_OBJECT
+  protected:
+    // In `title`, %1 stands for the holder.
+    AccountDialog(const feed::Context& context, const view::AccountRow& row, const char* name, const QString& title, QWidget* parent);
+    void addReasonAndAction(const QString& action);
+    void save(const events::AccountSettings& settings);  // An error keeps the dialog open.
+
+    const feed::Context m_context;
+    const view::AccountRow m_row;
+    QLineEdit *m_reason = nullptr, *m_ticket = nullptr;
+};
+
+class ChangeAccountDialog : public AccountDialog {
     Q_OBJECT
   public:
     ChangeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
@@ -24,25 +37,22 @@ class ChangeAccountDialog : public widgets::DialogFrame {
   private:
     QLineEdit* addBound(const QString& label, const char* name, std::int64_t minor);
     void review();
-    void carryOut();
     base::Result<events::AccountSettings> wanted() const;  // only the changed settings
 
-    feed::Context m_context;
-    const view::AccountRow m_row;
     widgets::SegmentedControl* m_state;
     widgets::TextLabel* m_consequence;
     QCheckBox* m_alone;
-    QLineEdit *m_credit, *m_ceiling, *m_dayLimit, *m_paymentLimit, *m_aliases, *m_reason, *m_ticket;
+    QLineEdit *m_credit, *m_ceiling, *m_dayLimit, *m_paymentLimit, *m_aliases;
 };
 
 // Unfreezes the account if it is frozen.
-class FreezeAccountDialog : public widgets::DialogFrame {
+class FreezeAccountDialog : public AccountDialog {
     Q_OBJECT
   public:
     FreezeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
 };
 
-class CloseAccountDialog : public widgets::DialogFrame {
+class CloseAccountDialog : public AccountDialog {
     Q_OBJECT
   public:
     CloseAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
@@ -53,12 +63,9 @@ class CloseAccountDialog : public widgets::DialogFrame {
     void review();
     void carryOut();
 
-    feed::Context m_context;
-    const view::AccountRow m_row;
     std::vector<view::AccountRow> m_others;
     widgets::TextLabel* m_underWay;
     imports::AccountBox* m_to = nullptr;  // null: the balance is zero
-    QLineEdit *m_reason, *m_ticket;
 };
 
 }  // namespace indoubt::console::money

@@ -10,7 +10,6 @@
 #include "places/money/activity_pane.h"
 #include "places/money/commitments_pane.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "view/fold/accounts/external.h"
@@ -19,20 +18,17 @@
 namespace indoubt::console::money {
 
 AccountPage::AccountPage(const feed::Context& context, QWidget* parent)
-    : QWidget(parent),
+    : Surface(parent),
       m_context(context),
-      m_nothing(new widgets::EmptyState(this)),
-      m_body(new widgets::Surface(this)),
-      m_name(new widgets::ElidedLabel({}, theme::TextRole::Title, widgets::Ink::Text, m_body)),
-      m_number(new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, m_body)),
-      m_balance(new widgets::ElidedLabel({}, theme::TextRole::Parties, widgets::Ink::Text, m_body)),
-      m_reserved(new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Text, m_body)),
-      m_controls(new AccountBar(context, m_body)),
-      m_commitments(new CommitmentsPane(context, m_body)),
-      m_activity(new ActivityPane(context, m_body)) {
+      m_name(new widgets::ElidedLabel({}, theme::TextRole::Title, widgets::Ink::Text, this)),
+      m_number(new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this)),
+      m_balance(new widgets::ElidedLabel({}, theme::TextRole::Parties, widgets::Ink::Text, this)),
+      m_reserved(new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Text, this)),
+      m_controls(new AccountBar(context, this)),
+      m_commitments(new CommitmentsPane(context, this)),
+      m_activity(new ActivityPane(context, this)) {
     setObjectName(QStringLiteral("accountPage"));
     setMinimumWidth(540);  // the activity without its counterparties
-    m_nothing->setText(tr("No account is selected."), tr("Select an account in the list, or click a name above a payment."));
     m_name->setObjectName(QStringLiteral("customerName"));
     m_number->setObjectName(QStringLiteral("accountNumber"));
     m_balance->setObjectName(QStringLiteral("customerBalance"));
@@ -41,21 +37,19 @@ AccountPage::AccountPage(const feed::Context& context, QWidget* parent)
     texts->setContentsMargins(theme::grid::pad, 10, theme::grid::pad, 8);
     texts->setSpacing(4);
     for (widgets::ElidedLabel* label : {m_name, m_number, m_balance}) texts->addWidget(label);
-    auto* lists = widgets::splitter(Qt::Vertical, "accountLists", {m_commitments, m_activity}, {132, 360}, m_body);
+    auto* lists = widgets::splitter(Qt::Vertical, "accountLists", {m_commitments, m_activity}, {132, 360}, this);
     lists->setStretchFactor(1, 1);
     lists->setChildrenCollapsible(false);
-    auto* lines = theme::tight<QVBoxLayout>(m_body);
+    auto* lines = theme::tight<QVBoxLayout>(this);
     lines->addLayout(texts);
     lines->addWidget(m_controls);
     auto* below = new QVBoxLayout;  // This text comes and goes, so it must not move the buttons.
     below->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 8);
     below->addWidget(m_reserved);
     lines->addLayout(below);
-    lines->addWidget(new widgets::Rule(Qt::Horizontal, false, m_body));
+    lines->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     lines->addWidget(lists, 1);
-    auto* outer = theme::tight<QVBoxLayout>(this);
-    outer->addWidget(m_nothing);
-    outer->addWidget(m_body);
+    connect(m_commitments, &CommitmentsPane::loanActivated, this, &AccountPage::loanActivated);
     connect(m_commitments, &CommitmentsPane::reservedChanged, this, &AccountPage::showBalance);
     // The selected node also changes without the account, so it is read only here.
     connect(context.selection, &feed::Selection::accountChanged, this, &AccountPage::select);
@@ -64,8 +58,7 @@ AccountPage::AccountPage(const feed::Context& context, QWidget* parent)
 
 void AccountPage::select() {
     m_account = {m_context.selection->node(), m_context.selection->account().toStdString()};
-    m_nothing->setVisible(m_account.name.empty());
-    m_body->setVisible(!m_account.name.empty());
+    setVisible(!m_account.name.empty());
     refresh();
     emit accountChanged();
 }

@@ -64,6 +64,8 @@ CommitmentsPane::CommitmentsPane(const feed::Context& context, QWidget* parent)
     });
     connect(m_authorised, &feed::PaymentPages::changed, this, &CommitmentsPane::showHolds);
     connect(m_waiting, &feed::PaymentPages::changed, this, &CommitmentsPane::showScheduled);
+    connect(m_lists[Loans].table, &widgets::DataTable::rowActivated, this,
+            [this](const QModelIndex& index) { emit loanActivated(index.siblingAtColumn(0).data().toString()); });
     for (const auto& listed : {std::pair(m_authorised, m_lists[Holds]), std::pair(m_waiting, m_lists[Scheduled])})
         feed::offerCustomersInMenu(listed.second.table, context, [this, listed](int row) {
             const base::Xid& xid = listed.second.model->line(row)->xid;
@@ -151,13 +153,12 @@ void CommitmentsPane::showScheduled() {
 
 void CommitmentsPane::readLoans() {
     if (!m_context.executor->hasClient()) return;
-    m_context.executor->run(
-        this, {}, [](client::OperatorClient& client) { return books::read_loans(client); },
-        m_loanPoller.call([this](const base::Result<books::LoanBook>& book) {
-            m_allLoans = book ? std::optional(book->loans) : std::nullopt;
-            m_loansComplete = book && book->complete_until.exact() && std::ranges::all_of(book->coverage, &client::Coverage::reached);
-            showLoans();
-        }));
+    const auto take = [this](const base::Result<books::LoanBook>& book) {
+        m_allLoans = book ? std::optional(book->loans) : std::nullopt;
+        m_loansComplete = book && book->complete();
+        showLoans();
+    };
+    m_context.executor->run(this, {}, books::read_loans, m_loanPoller.call(take));
 }
 
 void CommitmentsPane::showLoans() {

@@ -24,6 +24,7 @@ class CommitmentsPane : public QWidget {
 
   signals:
     void reservedChanged();
+    void loanActivated(const QString& name);
 
   protected:
     void hideEvent(QHideEvent* event) override;

@@ -4,6 +4,7 @@
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QMenu>
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
@@ -19,13 +20,20 @@
 #include "feed/text/reasons.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/imports/file_page.h"
+#include "places/imports/file_run.h"
+#include "places/money/account_bar.h"
 #include "places/money/account_page.h"
 #include "places/money/accounts_model.h"
+#include "places/money/books_reports.h"
 #include "places/money/list_model.h"
+#include "places/money/loans_page.h"
+#include "places/money/money_commands.h"
 #include "places/money/risk_page.h"
 #include "places/money/scheduled_page.h"
 #include "places/money/open_account_dialog.h"
 #include "places/money/positions_page.h"
+#include "places/money/securities_page.h"
 #include "places/money/waits_pane.h"
 #include "places/money/whose_accounts.h"
 #include "ui/theme/metrics.h"
@@ -45,18 +53,18 @@ namespace {
 
 constexpr std::size_t held_shown_most = 2000;
 
-QWidget* column(std::initializer_list<QWidget*> parts, QWidget* parent) {
-    auto* box = new QWidget(parent);
+// The last part takes the spare height.
+feed::Page* column(std::initializer_list<QWidget*> parts, QWidget* parent) {
+    auto* box = new feed::Page(parent);
     auto* layout = theme::tight<QVBoxLayout>(box);
-    for (auto* part : parts) layout->addWidget(part, qobject_cast<widgets::DataTable*>(part) || qobject_cast<QStackedWidget*>(part) || dynamic_cast<widgets::ListPage*>(part) ? 1 : 0);
+    for (auto* part : parts) layout->addWidget(part, part == *std::prev(parts.end()) ? 1 : 0);
     return box;
 }
 
 }  // namespace
 
-MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent, imports::FileRun*) : Place(context, parent) {
-    setObjectName(QStringLiteral("moneyPlace"));
-    makePages();
+MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : TabbedPlace(context, QStringLiteral("money"), tr("Money"), parent) {
+    makePages(file ? *file : *new imports::FileRun(context, this));
     addCommands();
 
     connect(context.feed, &feed::Feed::advanced, this, [this](const feed::FeedDelta& delta) {
@@ -76,56 +84,41 @@ MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent, imports::F
     });
 }
 
-void MoneyPlace::makePages() {
-    auto* head = new widgets::PaneHead(tr("Money"), this);
-    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Scheduled"), tr("Positions"), tr("Risk"), tr("Totals and locks")}, head);
-    m_pages->setObjectName(QStringLiteral("moneyPages"));
-    m_pages->setAccessibleName(tr("Money tabs"));
-    head->addLeft(m_pages);
+void MoneyPlace::makePages(imports::FileRun& file) {
     m_unmask = new QCheckBox(tr("Show names and accounts in full"), this);
     m_unmask->setObjectName(QStringLiteral("unmask"));
     m_unmask->setChecked(context().session->unmasked());
-    head->addRight(m_unmask);
+    addBesideTabs(m_unmask);
     connect(m_unmask, &QCheckBox::clicked, this, &MoneyPlace::setUnmasked);
     m_account = new AccountPage(context(), this);
     auto* accounts = widgets::splitter(Qt::Horizontal, "moneyAccounts", {makeAccounts(), m_account}, {490, 718}, this);
     accounts->setStretchFactor(0, 2);
     accounts->setStretchFactor(1, 3);
     accounts->setChildrenCollapsible(false);
-    m_scheduled = new ScheduledPage(context(), this);
-    m_stack = new QStackedWidget(this);
-    m_stack->addWidget(accounts);
-    m_stack->addWidget(m_scheduled);
-    m_positions = new PositionsPage(context(), this);
-    m_stack->addWidget(m_positions);
-    m_risk = new RiskPage(context(), this);
-    m_stack->addWidget(m_risk);
-    auto* totals = widgets::splitter(Qt::Vertical, "moneyTotals", {makeSums(), makeHolds()}, {180, 560}, this);
-    totals->setStretchFactor(1, 1);
-    m_stack->addWidget(totals);
-    auto* outer = theme::tight<QVBoxLayout>(this);
-    outer->addWidget(head);
-    outer->addWidget(m_stack, 1);
-    connect(m_pages, &widgets::SegmentedControl::currentChanged, this, [this](int page) {
-        m_stack->setCurrentIndex(page);
-        activate();
-    });
-    connect(m_scheduled, &ScheduledPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Scheduled, waiting == 0 ? tr("Scheduled") : tr("Scheduled %1").arg(feed::countText(waiting))); });
+    auto* books = widgets::splitter(Qt::Vertical, "moneyTotals", {makeSums(), makeHolds()}, {160, 560}, this);
+    books->setStretchFactor(1, 1);
+    auto* loans = new LoansPage(context(), this);
+    connect(m_account, &AccountPage::loanActivated, loans, &LoansPage::showLoan);
+    addTab({"money.customer", tr("Accounts"), tr("Show the selected account")}, column({accounts}, this));
+    addTab({"payment.file.show", tr("Payment files"), tr("Payment files")}, new imports::FilePage(context(), file, this));
+    addTab({"money.parked", tr("Scheduled"), tr("Scheduled payments")}, new ScheduledPage(context(), this));
+    addTab({"money.loans", tr("Loans"), tr("Loans and their schedules")}, loans);
+    addTab({"money.instruments", tr("Securities"), tr("Securities and instruments")}, new SecuritiesPage(context(), this));
+    addTab({"money.positions", tr("Positions"), tr("Interbank positions and settlement")}, new PositionsPage(context(), this));
+    addTab({"money.books", tr("Books"), tr("Books and totals")}, column({books}, this));
+    addTab({"money.risk", tr("Risk"), tr("Risk rules and backtests")}, new RiskPage(context(), this));
 }
 
 void MoneyPlace::addCommands() {
-    const auto opener = [this](Page page) {
-        return [this, page] {
-            openPage(page);
-            if (page == Totals) m_locks->setCurrentIndex(Waits);
-            context().navigator->open(id());
+    const auto opener = [this](Locks list) {
+        return [this, list] {
+            m_locks->setCurrentIndex(list);
+            showPage(Books);
         };
     };
-    context().commands->add(this, {QStringLiteral("money.parked"), tr("Scheduled payments"), tr("Money, Scheduled"), {}, theme::Glyph::Clock, opener(Scheduled), {}});
-    context().commands->add(this, {QStringLiteral("money.positions"), tr("Interbank positions and settlement"), tr("Money, Positions"), {}, theme::Glyph::Clock, opener(Positions), {}});
-    context().commands->add(this, {QStringLiteral("money.risk"), tr("Risk rules and backtests"), tr("Money, Risk"), {}, theme::Glyph::Lab, opener(Risk), {}});
-    context().commands->add(this, {QStringLiteral("money.waits"), tr("Lock waits"), tr("Money, Totals and locks"), {}, theme::Glyph::Lock, opener(Totals), {}});
-    context().commands->add(this, {QStringLiteral("money.customer"), tr("Show the selected account"), tr("Money, Accounts"), {}, theme::Glyph::Person, opener(Accounts), {}});
+    const auto whyNot = [this] { return feed::whyNotRun(context(), QStringLiteral("money.books")); };
+    context().commands->add(this, {QStringLiteral("books.trial"), tr("Trial balance"), tr("Money, Books"), {}, theme::Glyph::None, opener(Trial), whyNot});
+    context().commands->add(this, {QStringLiteral("money.waits"), tr("Lock waits"), tr("Money, Books"), {}, theme::Glyph::Lock, opener(Waits), whyNot});
     for (const feed::Side side : {feed::Side::Payer, feed::Side::Payee}) {
         const bool payer = side == feed::Side::Payer;
         const auto account = [this, side] {
@@ -139,8 +132,6 @@ void MoneyPlace::addCommands() {
     }
 }
 
-void MoneyPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
-
 QWidget* MoneyPlace::makeAccounts() {
     m_accounts = new AccountsModel(context(), this);
     m_accountsHead = new widgets::PaneHead(tr("Accounts"), this);
@@ -152,12 +143,14 @@ QWidget* MoneyPlace::makeAccounts() {
     list->addExport("accounts.export", tr("Export all matching accounts as CSV"), [this] {
         feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
     });
+    addCommandButton(context(), "accounts.import", tr("Import accounts..."), m_accountsHead);
     auto* open = widgets::secondaryButton(tr("New account..."), list, true);
     open->setObjectName(QStringLiteral("accounts.open"));
     m_accountsHead->addRight(open);
+    m_noAccounts = list->emptyState();
     const auto openAccount = [this] { (new OpenAccountDialog(context(), window()))->open(); };
-    connect(open, &QPushButton::clicked, this, openAccount);
-    context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("a current account or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context(), &view::Person::accounts); }});
+    for (auto* button : {open, m_noAccounts->setAction({})}) connect(button, &QPushButton::clicked, this, openAccount);
+    context().commands->add(this, {QStringLiteral("money.open"), tr("New account..."), tr("open a current account or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNotNow(context(), &view::Person::accounts); }});
 
     m_accountsTable->setStretchMinimum(108);
     // The account page shows all of these for the selected account.
@@ -179,6 +172,7 @@ QWidget* MoneyPlace::makeAccounts() {
         m_accounts->setSort(widgets::afterClick(m_accounts->sort(), column));
         m_accountsTable->scrollToTop();
     });
+    connect(m_accountsTable, &widgets::DataTable::cellMenuRequested, this, &MoneyPlace::showAccountMenu);
     connect(m_accounts, &QAbstractItemModel::modelReset, this, &MoneyPlace::markAccount);
     connect(m_accounts, &AccountsModel::scanned, this, &MoneyPlace::showSums);
     m_external = widgets::wrappedLabel("externalAccounts", theme::TextRole::Small, widgets::Ink::Muted, this);
@@ -203,6 +197,16 @@ void MoneyPlace::markAccount() {
     m_accountsTable->setAutoScroll(true);
 }
 
+void MoneyPlace::showAccountMenu(const QModelIndex& index, QPoint at) {
+    m_accountsTable->setCurrentIndex(index);
+    auto* menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("accountMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (QPushButton* button : m_account->controls()->buttons()) menu->addAction(button->text(), button, &QPushButton::click)->setEnabled(button->isEnabled());
+    menu->addAction(tr("Export a statement..."), this, [this] { context().navigator->run(QStringLiteral("statement.export")); });
+    menu->popup(at);
+}
+
 QWidget* MoneyPlace::makeSums() {
     m_sumsModel = new ListModel({{"currency", tr("currency"), 72},
                                   {"posted", tr("posted"), 143, Qt::AlignRight},
@@ -212,7 +216,9 @@ QWidget* MoneyPlace::makeSums() {
                                   {"remark", {}, -1}},
                                  this);
     m_sumsHead = new widgets::PaneHead(tr("Totals"), this);
-    m_sumsHead->setRemark(tr("per currency, all participants"));
+    addCommandButton(context(), "statement.export", tr("Export a statement..."), m_sumsHead);
+    addCommandButton(context(), "statement.reconcile", tr("Reconcile a statement..."), m_sumsHead);
+    addCommandButton(context(), "books.journal", tr("Export the journal..."), m_sumsHead);
     m_sumsTable = new widgets::DataTable("sumsTable", tr("Totals per currency"), m_sumsModel, this);
     m_sumsTable->setStretchMinimum(100);
     m_sumsTable->sortByHead();
@@ -228,15 +234,15 @@ QWidget* MoneyPlace::makeHolds() {
                                    {"age", tr("duration"), 78, Qt::AlignRight},
                                    {"waiting", tr("waiting"), -1}},
                                   this);
-    m_holdsHead = new widgets::PaneHead(tr("Holds and locks"), this);
-    m_locks = new widgets::SegmentedControl({tr("Holds"), tr("Waits")}, m_holdsHead);
+    m_holdsHead = new widgets::PaneHead({}, this);
+    m_locks = new widgets::SegmentedControl({tr("Trial balance"), tr("Holds"), tr("Waits")}, m_holdsHead);
     m_locks->setObjectName(QStringLiteral("moneyLocks"));
-    m_locks->setAccessibleName(tr("Holds or lock waits"));
+    m_locks->setAccessibleName(tr("Trial balance, holds or lock waits"));
     m_holdsHead->addLeft(m_locks);
     m_holdsTable = new widgets::DataTable("holdsTable", tr("Holds and locks"), m_holdsModel, this);
     m_holdsTable->setStretchMinimum(48);
     m_holdsTable->sortByHead();
-    m_holdsTable->setGivingWay({m_holdsTable->columnOf("account"), m_holdsTable->columnOf("age")});
+    m_holdsTable->setGivingWay({m_holdsTable->columnOf("age")});
     m_holdsTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_holdsTable));
     m_holdsTable->setItemDelegateForColumn(3, new widgets::AmountDelegate(m_holdsTable, true, false, true));
     m_noHolds = new widgets::EmptyState(m_holdsTable->viewport());
@@ -256,8 +262,8 @@ QWidget* MoneyPlace::makeHolds() {
     });
     auto* lists = new QStackedWidget(this);
     m_waits = new WaitsPane(context(), this);
-    lists->addWidget(m_holdsTable);
-    lists->addWidget(m_waits);
+    m_trial = new TrialBalancePane(context(), this);
+    for (QWidget* list : std::initializer_list<QWidget*>{m_trial, m_holdsTable, m_waits}) lists->addWidget(list);
     connect(m_locks, &widgets::SegmentedControl::currentChanged, lists, &QStackedWidget::setCurrentIndex);
     connect(m_waits, &WaitsPane::counted, this, [this](std::size_t waiting) {
         m_waiting = waiting;
@@ -267,22 +273,20 @@ QWidget* MoneyPlace::makeHolds() {
     return column({m_holdsHead, lists}, this);
 }
 
-void MoneyPlace::showSettingsColumn() { m_accountsTable->setColumnHidden(AccountsModel::Settings, !m_accounts->anySettings()); }
-
 void MoneyPlace::activate() {
     m_dirty = true;
     refresh();
 }
 
+// No page of Money takes the focus when it is activated, so that also serves to refresh it.
 void MoneyPlace::refresh() {
-    m_scheduled->refresh();
-    if (m_pages->currentIndex() == Scheduled) return;
-    if (m_pages->currentIndex() == Positions) return m_positions->refresh();
-    if (m_pages->currentIndex() == Risk) return m_risk->refresh();
+    const std::size_t waiting = feed().view().scheduled_waiting();
+    tabs()->setLabel(Scheduled, waiting == 0 ? tr("Scheduled") : tr("Scheduled %1").arg(feed::countText(waiting)));
+    if (page() != Accounts && page() != Books) return TabbedPlace::activate();
     m_accounts->refresh();
     if (!m_dirty && feed().isPast()) return;
     m_dirty = false;
-    if (m_pages->currentIndex() == Totals) {
+    if (page() == Books) {
         m_waits->refresh();
         return showHolds();
     }
@@ -356,7 +360,7 @@ void MoneyPlace::showStores() {
 }
 
 void MoneyPlace::showSums() {
-    showSettingsColumn();
+    m_accountsTable->setColumnHidden(AccountsModel::Settings, !m_accounts->anySettings());
     const Sums& sums = m_accounts->sums();
     QStringList absent;  // nobody has seen their accounts: what is left agrees with nothing
     for (const auto& node : feed().view().nodes())
@@ -399,15 +403,15 @@ void MoneyPlace::showSums() {
     m_accountsHead->setRemark(m_accounts->standsStill() ? tr("%1; row order is paused").arg(whose) : whose);
     m_accountsHead->setRight(tr("%1 of %2").arg(feed::countText(static_cast<std::uint64_t>(m_accounts->rowCount())), feed::countText(sums.accounts)));
     m_sumsModel->setLines(std::move(lines));
+    const bool none = sums.accounts == 0 && !external;
+    m_noAccounts->setVisible(m_accounts->rowCount() == 0 && feed().notKnownThen().isEmpty());
+    m_noAccounts->setText(none ? tr("There are no accounts.") : tr("No results."), none ? tr("A payment needs an account for its payer and one for its payee.") : QString());
+    m_noAccounts->setAction(none ? tr("New account...") : QString());
 }
 
 bool MoneyPlace::focusFilter() {
-    if (m_pages->currentIndex() == Positions) return m_positions->focusFilter();
-    if (m_pages->currentIndex() == Risk || m_pages->currentIndex() == Totals) return false;
-    if (m_pages->currentIndex() == Scheduled) {
-        m_scheduled->focusFilter();
-        return true;
-    }
+    if (TabbedPlace::focusFilter()) return true;
+    openPage(Accounts);
     m_field->focusAndSelect();
     return true;
 }
@@ -419,11 +423,8 @@ void MoneyPlace::setFilter(const QString& filter) {
 }
 
 QList<QWidget*> MoneyPlace::regions() const {
-    if (m_pages->currentIndex() == Scheduled) return QList<QWidget*>{m_pages} + m_scheduled->regions();
-    if (m_pages->currentIndex() == Positions) return QList<QWidget*>{m_pages} + m_positions->regions();
-    if (m_pages->currentIndex() == Risk) return QList<QWidget*>{m_pages} + m_risk->regions();
-    if (m_pages->currentIndex() == Totals) return {m_pages, m_sumsTable, m_locks, m_locks->currentIndex() == Waits ? m_waits->table() : m_holdsTable};
-    return QList<QWidget*>{m_pages, m_accountsTable} + m_account->regions();
+    if (page() == Books) return {tabs(), m_sumsTable, m_locks, m_trial, m_holdsTable, m_waits->table()};
+    return page() == Accounts ? QList<QWidget*>{tabs(), m_accountsTable} + m_account->regions() : TabbedPlace::regions();
 }
 
 // In the sandbox nobody is there to be protected. Elsewhere it is written down first, and only then shown.

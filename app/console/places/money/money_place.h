@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Money place: the list of accounts beside the account page, scheduled payments, interbank positions, risk rules, and the totals with
-// the locks of all accounts.
+// The Money place. It builds two of its tabs itself, Accounts and Books, because one scan of the accounts serves both.
 #pragma once
 #include <QCheckBox>
 
-#include "feed/stream/place.h"
+#include "feed/stream/tabbed_place.h"
 #include "ui/widgets/fwd.h"
-
-class QStackedWidget;
 
 namespace indoubt::console::imports {
 class FileRun;
@@ -18,28 +15,23 @@ namespace indoubt::console::money {
 class AccountPage;
 class AccountsModel;
 class ListModel;
-class RiskPage;
-class ScheduledPage;
-class PositionsPage;
 class WaitsPane;
 
-class MoneyPlace : public feed::Place {
+class MoneyPlace : public feed::TabbedPlace {
     Q_OBJECT
   public:
     explicit MoneyPlace(const feed::Context& context, QWidget* parent = nullptr, imports::FileRun* file = nullptr);
-    QString id() const override { return QStringLiteral("money"); }
-    QString title() const override { return tr("Money"); }
     void activate() override;
     bool focusFilter() override;
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
+    bool hasHeightForWidth() const override { return false; }  // Otherwise the window scrolls to give the lists their preferred height.
 
-    enum Page { Accounts, Scheduled, Positions, Risk, Totals };
-    enum Locks { Holds, Waits };  // below the totals
-    void openPage(Page page);
+    enum TabIndex { Accounts, Files, Scheduled, Loans, Securities, Positions, Books, Risk };
+    enum Locks { Trial, Holds, Waits };  // below the totals
 
   private:
-    void makePages();
+    void makePages(imports::FileRun& file);
     void addCommands();
     QWidget* makeAccounts();
     QWidget* makeSums();
@@ -48,16 +40,13 @@ class MoneyPlace : public feed::Place {
     void showHolds();
     void showHeld();  // in numbers
     void markAccount();
-    void showSettingsColumn();
+    void showAccountMenu(const QModelIndex& index, QPoint at);
     void showStores();
     void showSums();
     void setUnmasked(bool on);
-    widgets::SegmentedControl *m_pages = nullptr, *m_locks = nullptr;
-    QStackedWidget* m_stack = nullptr;
-    ScheduledPage* m_scheduled = nullptr;
+    widgets::SegmentedControl* m_locks = nullptr;
+    QWidget* m_trial = nullptr;
     AccountPage* m_account = nullptr;
-    RiskPage* m_risk = nullptr;
-    PositionsPage* m_positions = nullptr;
     WaitsPane* m_waits = nullptr;
     std::size_t m_held = 0;
     std::size_t m_waiting = 0;  // as m_waits has counted them: one number for the head and the switch
@@ -66,7 +55,7 @@ class MoneyPlace : public feed::Place {
     widgets::DataTable *m_accountsTable = nullptr, *m_sumsTable = nullptr, *m_holdsTable = nullptr;
     widgets::FilterField* m_field = nullptr;
     widgets::PaneHead *m_accountsHead = nullptr, *m_holdsHead = nullptr, *m_sumsHead = nullptr;
-    widgets::EmptyState* m_noHolds = nullptr;
+    widgets::EmptyState *m_noAccounts = nullptr, *m_noHolds = nullptr;
     QCheckBox* m_unmask = nullptr;
     bool m_dirty = true;
     widgets::TextLabel* m_external = nullptr;  // says where external accounts are kept

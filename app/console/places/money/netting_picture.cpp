@@ -106,7 +106,8 @@ QString NettingPicture::headline() const {
     const QString after = feed::amountText(left, m_scene.currency);
     if (left == 0 && m_scene.flows.empty()) return tr("Nothing is left to settle.");
     if (m_scene.flows.empty() || clearing::total(m_scene.flows) == left) return tr("%1 remains to be paid.").arg(after);
-    return tr("Netting reduces %1 to %2").arg(feed::amountText(clearing::total(m_scene.flows), m_scene.currency), after);
+    const QString pattern = m_scene.example ? tr("Example: netting reduces %1 to %2") : tr("Netting reduces %1 to %2");
+    return pattern.arg(feed::amountText(clearing::total(m_scene.flows), m_scene.currency), after);
 }
 
 QString NettingPicture::asText() const {
@@ -131,7 +132,7 @@ void NettingPicture::paintEvent(QPaintEvent*) {
     text({all.left(), all.top(), all.width(), 26}, Qt::AlignLeft | Qt::AlignVCenter, theme::TextRole::Title, tokens.text, headline());
     if (m_scene.example)
         text({all.left(), all.top() + 26, all.width(), 18}, Qt::AlignLeft | Qt::AlignVCenter, theme::TextRole::Small, tokens.muted,
-             tr("Example with three banks"));
+             tr("The banks and amounts are invented."));
     const std::int64_t left = clearing::to_pay(m_scene.owes);
     if (left == 0 && m_scene.flows.empty()) return;
 

@@ -24,17 +24,16 @@ using events::AccountKind;
 using feed::qs;
 
 OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Open an account"), parent), m_context(context) {
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("New account"), parent), m_context(context) {
     setObjectName(QStringLiteral("openAccountDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
     addWords(tr("The account opens with a zero balance. Fund it with a payment, a deposit or a top-up."));
-    m_bank = new QComboBox(this);
+    m_bank = addControl(tr("Bank"), new QComboBox(this));
     m_bank->setObjectName(QStringLiteral("open.bank"));
     m_bank->setAccessibleName(tr("Bank"));
     for (const auto& node : context.feed->newest().nodes())
         if (!node.coordinator) m_bank->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
-    body()->addWidget(m_bank);
     m_kind = new widgets::SegmentedControl({tr("Current account"), tr("Wallet")}, this);
     m_kind->setObjectName(QStringLiteral("open.kind"));
     m_kind->setAccessibleName(tr("Account type"));

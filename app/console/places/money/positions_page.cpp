@@ -18,7 +18,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/clearing/bank_filter.h"
-#include "places/money/list_model.h"
+#include "places/money/activity_lines.h"
 #include "places/money/netting_picture.h"
 #include "places/money/position_bar.h"
 #include "places/money/settlement_acts.h"
@@ -59,9 +59,9 @@ PositionsShown count(const view::View& view, base::Currency wanted, std::int64_t
 }
 
 NettingScene exampleScene() {
-    constexpr auto a = base::NodeId::of("A"), b = base::NodeId::of("B"), c = base::NodeId::of("C");
+    constexpr auto a = base::NodeId::of("X"), b = base::NodeId::of("Y"), c = base::NodeId::of("Z");
     NettingScene scene{base::Currency::of("EUR"),
-                       base::NodeId::of("D"),
+                       base::NodeId::of("W"),
                        {{a, b, 90'000}, {a, c, 30'000}, {b, a, 40'000}, {b, c, 70'000}, {c, a, 50'000}, {c, b, 10'000}},
                        {},
                        true};
@@ -72,7 +72,7 @@ NettingScene exampleScene() {
 }  // namespace
 
 PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
-    : QWidget(parent), m_context(context), m_acts(new SettlementActs(context, this)) {
+    : Page(parent), m_context(context), m_acts(new SettlementActs(context, this)) {
     setObjectName(QStringLiteral("positionsPage"));
     m_head = new widgets::PaneHead(tr("Positions"), this);
     m_head->setRemark(tr("what banks owe each other"));
@@ -83,7 +83,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     m_head->addLeft(m_currency);
     connect(m_currency, &QComboBox::activated, this, [this] {
         m_wanted = base::Currency::of(m_currency->currentText().toStdString());
-        refresh();
+        activate();
     });
     makeButtons();
     makeTables();
@@ -120,17 +120,17 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     m_begin = m_none->setAction(tr("Set up settlement..."));
     m_begin->setObjectName(QStringLiteral("positions.begin"));
     connect(m_begin, &QPushButton::clicked, m_acts, &SettlementActs::setUp);
-    m_example = new NettingPicture(start);
-    m_example->setScene(exampleScene());
+    auto* example = new NettingPicture(start);
+    example->setScene(exampleScene());
     words->addWidget(m_none);
-    words->addWidget(m_example, 1);
+    words->addWidget(example, 1);
     m_stack = new QStackedWidget(this);
     m_stack->addWidget(start);
     m_stack->addWidget(both);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
     outer->addWidget(m_stack, 1);
-    connect(m_acts, &SettlementActs::done, this, &PositionsPage::refresh);
+    connect(m_acts, &SettlementActs::done, this, &PositionsPage::activate);
     showActions();
 }
 
@@ -158,7 +158,7 @@ QWidget* PositionsPage::makeStopBar() {
     auto* row = new QHBoxLayout(m_stopBar);
     row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);
     row->setSpacing(8);
-    m_review = widgets::secondaryButton(tr("Review corrections..."), m_stopBar, true);
+    m_review = widgets::secondaryButton(tr("Review corrections"), m_stopBar, true);
     m_review->setObjectName(QStringLiteral("positions.review"));
     connect(m_review, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("recovery.review")); });
     m_adjust = widgets::secondaryButton(tr("Book an adjustment..."), m_stopBar, true);
@@ -237,19 +237,13 @@ void PositionsPage::makeTables() {
                                {"closed", tr("closed"), 130},
                                {"settled", tr("settled"), -1}},
                               this);
-    m_windowsTable = new widgets::DataTable("windowsTable", tr("Closed windows"), m_windows, this);
+    m_windowsTable = makePaymentTable("windowsTable", tr("Closed windows"), m_windows, m_context, this);
     m_windowsTable->setStretchMinimum(120);
     m_windowsTable->setItemDelegateForColumn(1, new widgets::AmountDelegate(m_windowsTable));
-    connect(m_windowsTable, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
-        if (const auto* line = m_windows->line(index.row())) m_context.selection->selectPayment(line->xid);
-    });
-    connect(m_windowsTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        if (const auto* line = m_windows->line(index.row())) m_context.navigator->openPayment(QStringLiteral("desk"), line->xid);
-    });
 }
 
 // This scans all payments of a window, so the work is done off the GUI thread.
-void PositionsPage::refresh() {
+void PositionsPage::activate() {
     if (m_counting) return;
     m_counting = true;
     m_context.executor->background(
@@ -259,7 +253,7 @@ void PositionsPage::refresh() {
             if (wanted == m_wanted)
                 show(shown);
             else
-                refresh();  // The user has chosen another currency.
+                activate();  // The user has chosen another currency.
         });
 }
 

@@ -2,8 +2,6 @@
 // The Positions page of the Money view: what each bank owes or is owed, the effect of netting, the closed windows, and the settlement
 // actions. If settlement is not configured, the page explains it and offers to set it up.
 #pragma once
-#include <QWidget>
-
 #include "client/api/settlement_calls.h"
 #include "feed/stream/place.h"
 #include "payments/clearing/windows.h"
@@ -33,13 +31,13 @@ struct PositionsShown {
     bool alerted = false;  // the alert about a stop of this currency fires
 };
 
-class PositionsPage : public QWidget {
+class PositionsPage : public feed::Page {
     Q_OBJECT
   public:
     PositionsPage(const feed::Context& context, QWidget* parent);
-    void refresh();
-    bool focusFilter();  // false: there is no list yet
-    QList<QWidget*> regions() const;
+    void activate() override;
+    bool focusFilter() override;  // false: there is no list yet
+    QList<QWidget*> regions() const override;
     const PositionsShown& shown() const { return m_shown; }
 
   private:
@@ -66,7 +64,7 @@ class PositionsPage : public QWidget {
     ListModel *m_banks, *m_windows;
     widgets::DataTable *m_banksTable, *m_windowsTable;
     PositionBarDelegate* m_bars;
-    NettingPicture *m_netting, *m_example;
+    NettingPicture* m_netting;
     widgets::EmptyState* m_none;
     PositionSteps* m_steps;
     widgets::PaneHead* m_bankHead;

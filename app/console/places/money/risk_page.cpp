@@ -48,7 +48,7 @@ QString problemsOf(const client::RiskRules& rules) {
 
 }  // namespace
 
-RiskPage::RiskPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+RiskPage::RiskPage(const feed::Context& context, QWidget* parent) : Page(parent), m_context(context) {
     setObjectName(QStringLiteral("riskPage"));
     theme::tight<QVBoxLayout>(this)->addWidget(
         widgets::splitter(Qt::Horizontal, "riskSplit", {makeEditor(), makeResult()}, {560, 800}, this));
@@ -102,19 +102,18 @@ QWidget* RiskPage::makeResult() {
         figures->setColumnStretch(place++, 1);
         return value;
     };
-    m_alerts =
-        figure("risk.alerts", tr("Alerts a day"), tr("Payments that would be reviewed or rejected. A shorter period counts as one day."));
+    m_alerts = figure("risk.alerts", tr("Alerts"), tr("Payments that would be reviewed or rejected."));
     m_precision = figure("risk.precision", tr("Precision"), tr("The share of the alerts that are labelled as fraud."));
     m_recall = figure("risk.recall", tr("Recall"), tr("The share of the known frauds that raise an alert."));
     m_recallByAmount = figure("risk.recallByAmount", tr("Recall by amount"), tr("The share of the fraudulent money that raises an alert."));
     m_summary = widgets::wrappedLabel("risk.summary", theme::TextRole::Small, widgets::Ink::Muted, body);
     figures->addWidget(m_summary, 2, 0, 1, place);
     m_histogram = new ScoreHistogram(body);
-    m_rules = new widgets::CellsModel({{"rule", tr("Rule"), -1},
-                                       {"points", tr("Points"), 64, Qt::AlignRight},
-                                       {"hits", tr("Hits"), 72, Qt::AlignRight},
-                                       {"fraud", tr("Fraud"), 72, Qt::AlignRight},
-                                       {"precision", tr("Precision"), 96, Qt::AlignRight}},
+    m_rules = new widgets::CellsModel({{"rule", tr("rule"), -1},
+                                       {"points", tr("points"), 64, Qt::AlignRight},
+                                       {"hits", tr("hits"), 72, Qt::AlignRight},
+                                       {"fraud", tr("fraud"), 72, Qt::AlignRight},
+                                       {"precision", tr("precision"), 96, Qt::AlignRight}},
                                       this);
     m_table = new widgets::DataTable("riskRulesTable", tr("Results by rule"), m_rules, body);
     auto* column = theme::tight<QVBoxLayout>(body);
@@ -176,10 +175,10 @@ void RiskPage::draftChanged() {
                                                 : tr("draft"));
     m_histogram->setThresholds(m_thresholds);
     showFigures();
-    refresh();
+    activate();
 }
 
-void RiskPage::refresh() {
+void RiskPage::activate() {
     const auto whyNot = [this](const QString& other) { return other.isEmpty() ? m_draftError : other; };
     feed::allow(m_load, whyNot(feed::whyNoOrder(m_context, &view::Person::administer)));
     feed::allow(m_onHistory, whyNot(feed::whyNoAnswer(m_context)));
@@ -247,7 +246,8 @@ void RiskPage::showFigures() {
     QStringList byAmount;
     for (const auto& [currency, share] : m_result->recall_by_amount(alerts))
         byAmount << QStringLiteral("%1 (%2)").arg(riskShare(share), feed::qs(currency.code()));
-    m_alerts->setText(QString::number(m_result->per_day(alerts.payments), 'f', 1));
+    const bool daily = m_result->until_ns - m_result->from_ns >= risk::day_ns;
+    m_alerts->setText(daily ? tr("%1 a day").arg(m_result->per_day(alerts.payments), 0, 'f', 1) : feed::countText(alerts.payments));
     m_precision->setText(riskPrecision(alerts));
     m_recall->setText(riskShare(m_result->recall(alerts)));
     if (!byAmount.isEmpty()) m_recallByAmount->setText(byAmount.join(u'\n'));

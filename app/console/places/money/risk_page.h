@@ -16,12 +16,12 @@ namespace indoubt::console::money {
 
 class ScoreHistogram;
 
-class RiskPage : public QWidget {
+class RiskPage : public feed::Page {
     Q_OBJECT
   public:
     RiskPage(const feed::Context& context, QWidget* parent);
-    void refresh();
-    QList<QWidget*> regions() const;
+    void activate() override;
+    QList<QWidget*> regions() const override;
     void runBacktest(const QString& csvFile);  // empty: on the cluster's history
 
   protected:

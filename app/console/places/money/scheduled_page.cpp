@@ -21,7 +21,7 @@ namespace indoubt::console::money {
 using feed::qs;
 
 ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
-    : QWidget(parent), m_context(context), m_rows(new ScheduledRows(context, this)) {
+    : Page(parent), m_context(context), m_rows(new ScheduledRows(context, this)) {
     setObjectName(QStringLiteral("parkedPage"));
     m_head = new widgets::PaneHead(tr("Scheduled"), this);
     m_head->setRemark(tr("waiting for their execution date; the Desk also finds those that have ended"));
@@ -42,7 +42,7 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
     connect(m_rows, &ScheduledRows::listed, this, &ScheduledPage::showList);
     context.commands->add(
         this, {QStringLiteral("parked.withdraw"),
-               tr("Cancel the selected payment before its execution date"),
+               tr("Cancel the scheduled payment..."),
                {},
                {},
                theme::Glyph::Close,
@@ -52,8 +52,6 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
                                [this](int row) { return m_rows->rowAt(row) ? view::request_row(*m_rows->rowAt(row)) : nullptr; });
     showActions();
 }
-
-ScheduledPage::~ScheduledPage() = default;
 
 void ScheduledPage::setUpTable() {
     m_table->setStretchMinimum(140);
@@ -65,7 +63,7 @@ void ScheduledPage::setUpTable() {
         m_table->setColumnHidden(ScheduledRows::Day, !m_rows->sort());
     });
     m_table->setItemDelegateForColumn(ScheduledRows::Amount, new widgets::AmountDelegate(m_table));
-    m_pay = m_empty->setAction(tr("New payment"));
+    m_pay = m_empty->setAction(tr("New payment..."));
     connect(m_pay, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.new")); });
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         const auto* row = m_rows->rowAt(index.row());
@@ -78,11 +76,10 @@ void ScheduledPage::setUpTable() {
     });
 }
 
-void ScheduledPage::refresh() {
+void ScheduledPage::activate() {
     m_rows->refresh();
     if (m_reading && !m_context.feed->reading()) showList();  // the history is loaded, so an empty list is now known to be empty
     showActions();
-    emit counted(m_context.feed->view().scheduled_waiting());
 }
 
 void ScheduledPage::showList() {
@@ -127,7 +124,10 @@ void ScheduledPage::withdraw() {
     feed::askToCancel(m_context, *row->payment(), row->due(), this);
 }
 
-void ScheduledPage::focusFilter() { m_field->focusAndSelect(); }
+bool ScheduledPage::focusFilter() {
+    m_field->focusAndSelect();
+    return true;
+}
 
 void ScheduledPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Money view's page of scheduled payments, with totals by execution date. A payment can be cancelled here before it is paid.
 #pragma once
-#include <QWidget>
-
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
@@ -12,17 +10,13 @@ namespace indoubt::console::money {
 
 class ScheduledRows;
 
-class ScheduledPage : public QWidget {
+class ScheduledPage : public feed::Page {
     Q_OBJECT
   public:
     ScheduledPage(const feed::Context& context, QWidget* parent);
-    ~ScheduledPage() override;
-    void refresh();
-    void focusFilter();
-    QList<QWidget*> regions() const;
-
-  signals:
-    void counted(std::size_t waiting);  // regardless of the filter
+    void activate() override;
+    bool focusFilter() override;
+    QList<QWidget*> regions() const override;
 
   protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -83,13 +83,12 @@ void SettlementActs::setUp() {
     box->addWords(
         tr("Select the settlement agent: the bank that keeps a settlement account for each of the others. It cannot be changed later. From "
            "then on, each interbank payment updates the banks' positions. This step moves no customer money."));
-    auto* agent = new QComboBox(box);
+    auto* agent = box->addControl(tr("Settlement agent"), new QComboBox(box));
     agent->setObjectName(QStringLiteral("settlementAgent"));
     agent->setAccessibleName(tr("Settlement agent"));
     for (const auto& node : m_context.feed->view().nodes())
         if (!node.coordinator) agent->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
     agent->setCurrentIndex(agent->count() - 1);
-    box->body()->addWidget(agent);
     box->setActButton(tr("Set up"));
     connect(box, &widgets::DialogFrame::acted, this, [this, box, agent] {
         client::SettleOrder wanted;
@@ -214,12 +213,11 @@ void SettlementActs::adjust(const clearing::Standing& standing) {
     box->addWords(
         tr("The amount is added to the account that is wrong, against that bank's suspense account. It may be negative. Above "
            "the approval threshold, another user must release it."));
-    auto* account = new QComboBox(box);
+    auto* account = box->addControl(tr("Account"), new QComboBox(box));
     account->setObjectName(QStringLiteral("adjustedAccount"));
     account->setAccessibleName(tr("Account"));
     account->setPlaceholderText(tr("Choose the account that is wrong"));
     for (const std::string& name : standing.imbalanced_accounts) account->addItem(qs(name));
-    box->body()->addWidget(account);
     box->beginRow();
     auto* amount = box->addField(tr("Amount in %1").arg(qs(currency.code())));
     auto* reason = box->addField(tr("Reason"));

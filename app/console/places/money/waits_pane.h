@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lock waits on the Accounts page of Money, as a sortable list and as a diagram with the longest queues first.
+// The lock waits on the Books page of Money, as a sortable list and as a diagram with the longest queues first.
 #pragma once
 #include <QWidget>
 #include <optional>

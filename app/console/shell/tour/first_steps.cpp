@@ -4,7 +4,7 @@
 #include <QBoxLayout>
 
 #include "feed/actions/may_order.h"
-#include "shell/books/account_list_dialogs.h"
+#include "places/money/account_list_dialogs.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 #include "view/fold/outcomes/result.h"
@@ -30,7 +30,7 @@ FirstSteps::FirstSteps(const feed::Context& context, QWidget* parent)
     lines->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     hide();
 
-    const auto importAccounts = [this] { (new ImportAccountsDialog(m_context, window()))->open(); };
+    const auto importAccounts = [this] { (new money::ImportAccountsDialog(m_context, window()))->open(); };
     context.commands->add(this, {QStringLiteral("accounts.import"),
                                  tr("Import accounts..."),
                                  tr("from a CSV file"),
@@ -40,7 +40,7 @@ FirstSteps::FirstSteps(const feed::Context& context, QWidget* parent)
                                  [this] { return feed::whyNotNow(m_context, &view::Person::accounts); }});
     connect(m_import, &QPushButton::clicked, this, importAccounts);
     connect(m_next, &QPushButton::clicked, this, [this] {
-        if (m_step == Step::Open) return (new FirstAccountsDialog(m_context, window()))->open();
+        if (m_step == Step::Open) return (new money::FirstAccountsDialog(m_context, window()))->open();
         emit paymentWanted(m_step == Step::Fund);
     });
     connect(context.feed, &feed::Feed::arrived, this, &FirstSteps::refresh);

@@ -53,10 +53,10 @@ class PayFileTest : public QObject {
         const QString path =
             files.csv(QStringLiteral("wages.csv"),
                       {{"W-1", tests::velo, "10.00"}, {"W-2", tests::velo, "20.50"}, {"W-3", "LU280019400644750000", "5.00"}});
-        console.go(5);
+        console.go(2);
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(console.window().places()->current(), QStringLiteral("watch"));
+        QCOMPARE(console.window().places()->current(), QStringLiteral("money"));
         QCOMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "To be paid now 2"}));
         QVERIFY2(tests::cellOf(console, QStringLiteral("Bill W-3"), FileRows::Why).contains(QStringLiteral("AC01")),
                  qPrintable(tests::cellOf(console, QStringLiteral("Bill W-3"), FileRows::Why)));
@@ -223,8 +223,8 @@ class PayFileTest : public QObject {
         QVERIFY(refused({QUrl::fromLocalFile(files.path() + QStringLiteral("/gone.csv"))}));
         QVERIFY2(!tests::dropOn(console.window(), {QUrl(QStringLiteral("https://example.org/wages.csv"))}), "no file of this computer");
         QVERIFY(console.press(QStringLiteral("file.close")));
-        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("filePage")));
-        QVERIFY(console.find<console::widgets::SegmentedControl>(QStringLiteral("watchPages"))->label(6).isEmpty());
+        QTRY_COMPARE(message()->accessibleName(), QStringLiteral("No payment file is open."));
+        QCOMPARE(message()->findChild<QAbstractButton*>()->text(), QStringLiteral("Import file..."));
     }
 
     void several_files_are_previewed_one_after_another() {
@@ -239,7 +239,7 @@ class PayFileTest : public QObject {
         QVERIFY(console.press(QStringLiteral("file.next")));
         QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 2"}));
         QVERIFY(console.press(QStringLiteral("file.close")));
-        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("filePage")));
+        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("fileTable")));
     }
 
     void nothing_is_paid_while_the_past_is_shown() {

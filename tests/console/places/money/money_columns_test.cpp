@@ -54,7 +54,8 @@ class MoneyColumnsTest : public QObject {
         console.shoot(QStringLiteral("money-columns-%1").arg(size.width()));
         const QFontMetricsF metrics(theme::font(theme::TextRole::Body));
         for (const char* name : {"accountsTable", "accountHistoryTable", "sumsTable", "holdsTable"}) {
-            if (name == QLatin1String("sumsTable")) console.find<QTabBar>(QStringLiteral("moneyPages"))->setCurrentIndex(money::MoneyPlace::Totals);
+            if (name == QLatin1String("sumsTable")) console.find<QTabBar>(QStringLiteral("moneyPages"))->setCurrentIndex(money::MoneyPlace::Books);
+            if (name == QLatin1String("holdsTable")) console.find<QTabBar>(QStringLiteral("moneyLocks"))->setCurrentIndex(money::MoneyPlace::Holds);
             QTRY_VERIFY(name == QLatin1String("holdsTable") || !console.rows(QLatin1String(name)).isEmpty());
             auto* table = console.find<QTableView>(QLatin1String(name));
             QVERIFY2(table, name);

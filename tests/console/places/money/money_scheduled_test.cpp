@@ -66,10 +66,10 @@ class MoneyScheduledTest : public QObject {
         table->setHandRest(3'600'000);
         QTRY_COMPARE(table->model()->rowCount(), 3);
         const auto* pages = console.find<console::widgets::SegmentedControl>(QStringLiteral("moneyPages"));
-        QTRY_COMPARE(pages->label(1), QStringLiteral("Scheduled 2"));
+        QTRY_COMPARE(pages->label(2), QStringLiteral("Scheduled 2"));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(1, 1)).center());
         console.feed().scrubTo(before);
-        QTRY_COMPARE(pages->label(1), QStringLiteral("Scheduled"));
+        QTRY_COMPARE(pages->label(2), QStringLiteral("Scheduled"));
         QTRY_COMPARE(table->model()->rowCount(), 0);
         QTest::mouseClick(table->viewport(), Qt::LeftButton);
         console.feed().setLive();

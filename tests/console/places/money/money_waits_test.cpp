@@ -72,7 +72,7 @@ class MoneyWaitsTest : public QObject {
         m_place = std::make_unique<money::MoneyPlace>(parts.context);
         m_place->resize(1368, 828);
         m_place->show();
-        m_place->openPage(money::MoneyPlace::Totals);
+        m_place->openPage(money::MoneyPlace::Books);
         m_place->findChild<widgets::SegmentedControl*>(QStringLiteral("moneyLocks"))->setCurrentIndex(money::MoneyPlace::Waits);
         m_place->activate();
         m_table = m_place->findChild<widgets::DataTable*>(QStringLiteral("waitsTable"));

@@ -3,31 +3,32 @@
 #pragma once
 #include "client/books/period.h"
 #include "feed/actions/job_dialog.h"
+#include "feed/session/poller.h"
+#include "ui/widgets/cells_model.h"
 
 class QDateEdit;
 
-namespace indoubt::console::widgets {
-class CellsModel;
-}
-
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 class PeriodField;
 
-class TrialBalanceDialog : public feed::JobDialog {
+class TrialBalancePane : public QWidget {
     Q_OBJECT
   public:
-    TrialBalanceDialog(const feed::Context& context, client::Connection cluster, QWidget* parent);
+    TrialBalancePane(const feed::Context& context, QWidget* parent);
+
+  protected:
+    void showEvent(QShowEvent*) override { m_reader.replace(); }
 
   private:
-    void clear();
     void read();
     void showBalance(const books::TrialBalance& trial);
-    void save(const QString& path);
 
-    const client::Connection m_cluster;
+    const feed::Context m_context;
+    feed::Poller m_reader;  // It reads every posting, so only on request.
     QDateEdit* m_day;
     widgets::CellsModel* m_rows;
+    widgets::TextLabel* m_result;
     QPushButton* m_save;
     std::string m_csv;
 };
@@ -44,4 +45,4 @@ class JournalDialog : public feed::JobDialog {
     PeriodField* m_period;
 };
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

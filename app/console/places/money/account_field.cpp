@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/books/account_field.h"
+#include "places/money/account_field.h"
 
 #include <QCompleter>
 
 #include "feed/text/wording.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 AccountField::AccountField(const feed::Context& context) {
     constexpr std::size_t offeredMax = 2000;
@@ -31,4 +31,4 @@ AccountField::AccountField(const feed::Context& context) {
     if (selected) setText(labels.first());
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

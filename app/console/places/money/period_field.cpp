@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/books/period_field.h"
+#include "places/money/period_field.h"
 
 #include <QDateEdit>
 #include <QHBoxLayout>
@@ -8,7 +8,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 // It has no maximum, which would reject the digits of a date that is only half typed.
 QDateEdit* pastDayField() {
@@ -38,4 +38,4 @@ QString PeriodField::fileName() const {
     return QString::fromStdString(first == last ? last : first + "-to-" + last);
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

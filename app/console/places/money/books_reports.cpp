@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/books/books_dialogs.h"
+#include "places/money/books_reports.h"
 
+#include <QBoxLayout>
 #include <QDateEdit>
-#include <QFormLayout>
 #include <QPushButton>
 
 #include "base/output_file.h"
+#include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "shell/books/period_field.h"
+#include "places/money/period_field.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/labels.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 namespace {
 
 // A spreadsheet follows the settings of the desktop, whatever the language of the console.
@@ -43,56 +43,66 @@ widgets::ExportDialog* askForCsvFile(const QString& title, const QString& name, 
 
 }  // namespace
 
-TrialBalanceDialog::TrialBalanceDialog(const feed::Context& context, client::Connection cluster, QWidget* parent)
-    : JobDialog(context, "trialBalance", tr("Trial balance"), Scope::OpenCluster, parent),
-      m_cluster(std::move(cluster)),
-      m_day(addRow("day", tr("At the end of"), pastDayField())),
+TrialBalancePane::TrialBalancePane(const feed::Context& context, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_reader(0, [this] { read(); }),
+      m_day(pastDayField()),
       m_rows(new widgets::CellsModel({{"node", tr("bank"), 60},
                                       {"account", tr("account"), 210, Qt::AlignLeft, widgets::Tone::MonoMuted},
                                       {"holder", tr("holder"), -1},
                                       {"debit", tr("debit balance"), 160, Qt::AlignRight},
                                       {"credit", tr("credit balance"), 160, Qt::AlignRight}},
                                      this)),
-      m_save(widgets::secondaryButton(tr("Save as CSV..."), this)) {
-    setMinimumWidth(860);
-    m_day->setMaximumWidth(160);
+      m_result(widgets::wrappedLabel("trialBalance.result", theme::TextRole::Body, widgets::Ink::Text, this)),
+      m_save(widgets::secondaryButton(tr("Save as CSV..."), this, true)) {
+    setObjectName(QStringLiteral("trialBalance"));
+    m_day->setObjectName(QStringLiteral("trialBalance.day"));
+    m_day->setAccessibleName(tr("At the end of"));
+    auto* again = widgets::secondaryButton(tr("Refresh"), this, true);
+    auto* controls = new QWidget(this);
+    auto* row = theme::padded<QHBoxLayout>(controls, {theme::grid::pad, 4, theme::grid::pad, 4}, 8);
+    row->addWidget(new widgets::TextLabel(tr("At the end of"), theme::TextRole::Body, widgets::Ink::Muted, this));
+    for (QWidget* one : std::initializer_list<QWidget*>{m_day, m_result, again, m_save}) row->addWidget(one, one == m_result ? 1 : 0);
     auto* table = new widgets::DataTable("trialBalance.table", tr("Trial balance"), m_rows, this);
-    table->setFixedHeight(theme::grid::tableHead + 12 * theme::grid::row + 1);
-    form()->addRow(table);
-    setSafeButton(tr("Close"));
-    setActButton(tr("Show"), false);
-    addButton(m_save);
-    connect(this, &DialogFrame::acted, this, &TrialBalanceDialog::read);
-    connect(m_day, &QDateEdit::dateChanged, this, &TrialBalanceDialog::clear);
-    connect(m_save, &QPushButton::clicked, this, [this] {
-        connect(askForCsvFile(tr("Trial balance"), QStringLiteral("trial-balance-") + m_day->text(), this), &widgets::ExportDialog::chosen,
-                this, &TrialBalanceDialog::save);
+    setFocusProxy(table);
+    auto* column = theme::tight<QVBoxLayout>(this);
+    column->addWidget(controls);
+    column->addWidget(table, 1);
+    connect(again, &QPushButton::clicked, this, [this] { m_reader.replace(); });
+    connect(m_day, &QDateEdit::dateChanged, again, &QPushButton::click);
+    connect(context.session, &feed::Session::preferencesChanged, this, [this] {  // The masking may have changed.
+        if (isVisible()) m_reader.replace();
     });
-    read();
+    connect(m_save, &QPushButton::clicked, this, [this] {
+        connect(askForCsvFile(tr("Save the trial balance"), QStringLiteral("trial-balance-") + m_day->text(), this),
+                &widgets::ExportDialog::chosen, this, [this, csv = m_csv](const QString& path) {
+                    const auto written = writeBooks(path, csv);
+                    m_context.navigator->say(written ? tr("Saved %1.").arg(path) : feed::errorText(written.error()), !written);
+                });
+    });
 }
 
-void TrialBalanceDialog::clear() {
+void TrialBalancePane::read() {
     m_rows->setRows({});
-    m_save->setEnabled(false);
-    showResult({});
+    feed::allow(m_save, tr("There is no trial balance to save"));
+    m_result->setText(tr("Reading the postings..."));
+    const std::string day = m_day->date().toString(Qt::ISODate).toStdString();
+    m_context.executor->run(
+        this, {}, [day](client::OperatorClient& client) { return books::trial_balance(client, day); },
+        m_reader.call([this](const base::Result<books::TrialBalance>& trial) {
+            trial ? showBalance(*trial) : m_result->setText(feed::errorText(trial.error()));
+        }));
 }
 
-void TrialBalanceDialog::read() {
-    clear();
-    const auto work = [cluster = m_cluster, day = m_day->date().toString(Qt::ISODate).toStdString()](feed::Job& job) {
-        return job.withClient(cluster, [&](client::OperatorClient& client) { return books::trial_balance(client, day); });
-    };
-    start(tr("Reading the postings..."), work, [this](const books::TrialBalance& trial) { showBalance(trial); });
-}
-
-void TrialBalanceDialog::showBalance(const books::TrialBalance& trial) {
+void TrialBalancePane::showBalance(const books::TrialBalance& trial) {
     const auto amount = [](base::WideSum minor, base::Currency currency) {
         return widgets::Cell{feed::qs(base::wide_sum_text(minor, currency))};
     };
     QList<widgets::CellRow> rows;
     for (const auto& [account, minor] : trial.lines) {
         rows << widgets::CellRow{{{feed::qs(account.node.name())},
-                                  {feed::accountText(account.account, *context().session)},
+                                  {feed::accountText(account.account, *m_context.session)},
                                   {feed::qs(account.holder)},
                                   {},
                                   {}}};
@@ -102,16 +112,11 @@ void TrialBalanceDialog::showBalance(const books::TrialBalance& trial) {
         rows << widgets::CellRow{{{}, {}, {tr("Opening balances")}, amount(total.opening, currency), {}}};
     for (const auto& [currency, total] : trial.totals)
         rows << widgets::CellRow{{{}, {}, {tr("Total")}, amount(total.debit + total.opening, currency), amount(total.credit, currency)},
-                                 widgets::RowTint::Sum};
+                                 trial.balances() ? widgets::RowTint::Sum : widgets::RowTint::Blocked};
     m_rows->setRows(rows);
     m_csv = books::trial_balance_csv(trial, desktopDecimalMark());
-    m_save->setEnabled(true);
-    showResult(booksRemarks(trial), !trial.balances());
-}
-
-void TrialBalanceDialog::save(const QString& path) {
-    const auto written = writeBooks(path, m_csv);
-    showResult(written ? tr("Saved %1.").arg(path) : feed::errorText(written.error()), !written);
+    feed::allow(m_save, {});
+    m_result->setText(booksRemarks(trial));
 }
 
 JournalDialog::JournalDialog(const feed::Context& context, client::Connection cluster, QWidget* parent)
@@ -140,4 +145,4 @@ void JournalDialog::write(const QString& path) {
     });
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

@@ -12,7 +12,7 @@ class CellsModel;
 class DataTable;
 }  // namespace indoubt::console::widgets
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 class AccountField;
 class PeriodField;
@@ -53,4 +53,4 @@ class ReconcileDialog : public feed::JobDialog {
     enum class Stage : std::uint8_t { Input, Previewed, Recorded } m_stage = Stage::Input;
 };
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

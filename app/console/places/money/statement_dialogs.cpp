@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/books/statement_dialogs.h"
+#include "places/money/statement_dialogs.h"
 
 #include <QDateTime>
 #include <QFormLayout>
@@ -12,14 +12,14 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/camt/statement_writer.h"
-#include "shell/books/account_field.h"
-#include "shell/books/period_field.h"
+#include "places/money/account_field.h"
+#include "places/money/period_field.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/export_dialog.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 using feed::qs;
 
@@ -191,4 +191,4 @@ void ReconcileDialog::showRun(const books::Reconciled& run, bool recorded) {
     actButton()->setVisible(!recorded || !run.open.rows.empty());
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

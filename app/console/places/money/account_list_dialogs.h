@@ -8,7 +8,7 @@
 
 class QComboBox;
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 // Opens the payer and the payee of a first payment. Only their names have to be typed.
 class FirstAccountsDialog : public feed::JobDialog {
@@ -42,4 +42,4 @@ class ImportAccountsDialog : public feed::JobDialog {
     workload::AccountPlan m_plan;
 };
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

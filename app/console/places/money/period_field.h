@@ -7,7 +7,7 @@
 
 class QDateEdit;
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 QDateEdit* pastDayField();  // shows today
 
@@ -22,4 +22,4 @@ class PeriodField : public QWidget {
     QDateEdit *m_first, *m_last;
 };
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

@@ -6,19 +6,14 @@
 #include "feed/actions/job_dialog.h"
 #include "ui/widgets/cells_model.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 class AccountField;
 
-class InstrumentsDialog : public feed::JobDialog {
+class InstrumentDialog : public feed::JobDialog {
     Q_OBJECT
   public:
-    InstrumentsDialog(const feed::Context& context, QWidget* parent);
-
-  private:
-    void read();
-
-    widgets::CellsModel* m_rows;
+    InstrumentDialog(const feed::Context& context, QWidget* parent);
 };
 
 // Its button first shows a preview, and then carries it out. Any edit of the form discards the preview.
@@ -71,4 +66,4 @@ class MarginDialog : public PreviewedDialog {
     securities::MarginRun m_run;
 };
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

@@ -1,62 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/books/securities_dialogs.h"
+#include "places/money/securities_dialogs.h"
 
 #include <QFormLayout>
+#include <QGridLayout>
 #include <QSpinBox>
+#include <memory>
 
 #include "base/instrument.h"
 #include "client/api/instrument_calls.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "shell/books/account_field.h"
+#include "places/money/account_field.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
-static widgets::DataTable* tableOfHeight(widgets::CellsModel* rows, int height, QWidget* dialog) {
-    auto* table = new widgets::DataTable(qPrintable(dialog->objectName() + QStringLiteral(".rows")), dialog->windowTitle(), rows, dialog);
-    table->setFixedHeight(theme::grid::tableHead + height * theme::grid::row + 1);
-    return table;
-}
-
-InstrumentsDialog::InstrumentsDialog(const feed::Context& context, QWidget* parent)
-    : JobDialog(context, "instruments", tr("Instruments"), Scope::OpenCluster, parent),
-      m_rows(new widgets::CellsModel({{"code", tr("code"), 150, Qt::AlignLeft, widgets::Tone::Reference},
-                                      {"name", tr("name"), -1},
-                                      {"decimals", tr("decimals"), 90, Qt::AlignRight}},
-                                     this)) {
+InstrumentDialog::InstrumentDialog(const feed::Context& context, QWidget* parent)
+    : JobDialog(context, "instruments", tr("Add an instrument"), Scope::OpenCluster, parent) {
     auto* code = addLine("code", tr("ISIN or code"));
     auto* name = addLine("name", tr("Name"));
     auto* decimals = addRow("decimals", tr("Decimals"), new QSpinBox);
     decimals->setRange(0, base::instrument_decimals_max);
     decimals->setMaximumWidth(90);
-    form()->addRow(tableOfHeight(m_rows, 6, this));
-    setSafeButton(tr("Close"));
     setActButton(tr("Register"));
     connect(this, &DialogFrame::acted, this, [=, this, session = context.session] {
         const auto add = [code = typed(code), name = typed(name), digits = decimals->value(), actor = session->actor()](
                              client::OperatorClient& client) { return client::add_instrument(client, code, name, digits, actor); };
-        call(tr("Registering..."), add, [=, this](bool) {
-            code->clear();
-            name->clear();
-            read();
-        });
+        call(tr("Registering..."), add, [this](bool) { accept(); });
     });
-    read();
-}
-
-void InstrumentsDialog::read() {
-    call(
-        tr("Reading..."), [](client::OperatorClient& client) { return client::list_instruments(client); },
-        [this](const std::vector<client::Instrument>& instruments) {
-            QList<widgets::CellRow> rows;
-            for (const auto& [code, name, unit] : instruments)
-                rows << widgets::CellRow{{{feed::qs(code)}, {feed::qs(name)}, {QString::number(unit.minor_digits())}}};
-            m_rows->setRows(rows);
-            findChild<QLineEdit*>()->setFocus();
-        });
 }
 
 AccountField* PreviewedDialog::addAccount(const char* name, const QString& label) {
@@ -68,8 +41,17 @@ AccountField* PreviewedDialog::addAccount(const char* name, const QString& label
 void PreviewedDialog::addPreview(widgets::CellsModel* rows, int height) {
     m_rows = rows;
     setMinimumWidth(960);
+    auto* pairs = new QGridLayout;  // Two fields to a row leave room for the preview.
+    for (int i = 0; form()->rowCount() > 0; ++i) {
+        const std::unique_ptr<QLayoutItem> field(form()->takeRow(0).fieldItem);
+        pairs->addWidget(field->widget(), i / 2, i % 2);
+        pairs->setColumnStretch(i % 2, 1);
+    }
+    form()->addRow(pairs);
     for (QLineEdit* field : findChildren<QLineEdit*>()) connect(field, &QLineEdit::textChanged, this, [this] { showRows({}, {}); });
-    form()->addRow(tableOfHeight(rows, height, this));
+    auto* table = new widgets::DataTable(qPrintable(objectName() + QStringLiteral(".rows")), windowTitle(), rows, this);
+    table->setFixedHeight(theme::grid::tableHead + height * theme::grid::row + 1);
+    form()->addRow(table);
     setSafeButton(tr("Close"));
     showRows({}, {});
     connect(this, &DialogFrame::acted, this, [this] {
@@ -107,6 +89,7 @@ TradesDialog::TradesDialog(const feed::Context& context, client::Connection clus
 
 void TradesDialog::addTerms() {
     auto* id = addLine("id", tr("Trade ID"), tr("the same ID never settles twice"));
+    auto* date = addLine("date", tr("Settlement date"), tr("today, or YYYY-MM-DD"));
     auto* instrument = addLine("instrument", tr("ISIN or code"));
     auto* quantity = addLine("quantity", tr("Quantity"));
     auto* price = addLine("price", tr("Price"), tr("of one unit"));
@@ -115,7 +98,6 @@ void TradesDialog::addTerms() {
     auto* receiving = addAccount("buyerSecurities", tr("Buyer's securities"));
     auto* seller = addAccount("seller", tr("Seller's cash"));
     auto* delivering = addAccount("sellerSecurities", tr("Seller's securities"));
-    auto* date = addLine("date", tr("Settlement date"), tr("today, or YYYY-MM-DD"));
     m_order = [=] {
         const events::TradeTerms terms{typed(instrument), typed(quantity), typed(price), receiving->choice().account,
                                        delivering->choice().account};
@@ -220,4 +202,4 @@ void MarginDialog::showRun(const securities::MarginRun& run, bool isPreview) {
     showResult((firstProblems(problems) << feed::localized(run.summary())).join(u'\n'), needsAttention);
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

@@ -8,7 +8,7 @@
 #include "client/books/statements.h"
 #include "feed/stream/place.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 class AccountField : public QLineEdit {
     Q_OBJECT
@@ -20,4 +20,4 @@ class AccountField : public QLineEdit {
     QHash<QString, books::AccountChoice> m_offered;
 };
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/books/account_list_dialogs.h"
+#include "places/money/account_list_dialogs.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -11,7 +11,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::money {
 
 FirstAccountsDialog::FirstAccountsDialog(const feed::Context& context, QWidget* parent)
     : JobDialog(context, "firstAccounts", tr("Open two accounts"), Scope::OpenCluster, parent) {
@@ -103,4 +103,4 @@ void ImportAccountsDialog::proceed() {
     });
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::money
