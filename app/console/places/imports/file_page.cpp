@@ -68,9 +68,8 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     outer->addWidget(m_warning);
     outer->addWidget(new NewPayeesBar(m_context, m_run, this));
     outer->addWidget(m_body, 1);
-    outer->addWidget(new widgets::Rule(Qt::Horizontal, true, this));
-    outer->addWidget(m_detail);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    outer->addWidget(m_detail);
     outer->addWidget(makeFoot());
 
     connect(&run, &FileRun::changed, this, &FilePage::follow);
@@ -243,7 +242,7 @@ void FilePage::setMapping(bool mapping) {
     showMessage();
     const bool rows = m_body->currentWidget() == m_table;
     m_tiles->setVisible(rows);
-    m_detail->setVisible(rows);
+    showRow();
     if (rows) {
         m_tiles->setTotals(m_run.totals(), m_run.doing().day);
         m_tiles->setChosen(m_rows->shownOnly());
@@ -408,9 +407,9 @@ QString FilePage::noteText() const {
 }
 
 void FilePage::showRow() {
-    const auto order = m_rows->orderAt(m_table->currentIndex().row());
-    m_detail->setInk(order ? widgets::Ink::Text : widgets::Ink::Muted);
-    if (!order) return m_detail->setText(tr("Select a row to see its details."));
+    const auto order = m_body->currentWidget() == m_table ? m_rows->orderAt(m_table->currentIndex().row()) : std::nullopt;
+    m_detail->setVisible(order.has_value());
+    if (!order) return;
     const auto& one = m_run.file()->orders[*order];
     QStringList words{m_rows->whyText(*order)};
     if (!words[0].isEmpty()) {

@@ -35,12 +35,12 @@ QList<widgets::CellRow> scheduleRows(const view::Loan& loan, std::optional<std::
 
 OpenLoanDialog::OpenLoanDialog(const feed::Context& context, QWidget* parent)
     : PreviewedDialog(context, "openLoan", tr("Open a loan"), Scope::OpenCluster, parent) {
-    auto* name = addLine("name", tr("Name"), tr("such as CAR-7; the same name never pays twice"));
+    auto* name = addLine("name", tr("Name"), tr("a name never pays twice; for example CAR-7"));
     auto* account = addAccount("account", tr("Account"));
     auto* amount = addLine("amount", tr("Amount"), tr("in the currency of the account"));
     auto* rate = addLine("rate", tr("Annual rate in %"));
-    auto* months = addLine("months", tr("Months"), tr("the first instalment is due a month after the payout"));
-    auto* date = addLine("date", tr("Payout date"), tr("today, or YYYY-MM-DD"));
+    auto* months = addLine("months", tr("Months"), tr("one instalment each month"));
+    auto* date = addLine("date", tr("Payout date"), tr("YYYY-MM-DD; empty for today"));
     m_order = [=] {
         return books::LoanOrder{typed(name), account->choice().account, typed(amount), {}, typed(rate),
                                 typed(date), months->text().toUInt()};
@@ -59,8 +59,8 @@ void OpenLoanDialog::preview() {
         std::int64_t interest = 0;
         for (const events::Instalment& one : events::loan_schedule(loan.series().loan, loan.series().count)) interest += one.interest_minor;
         showRows(scheduleRows(loan, 0), tr("Pay out %1").arg(feed::amountText(payout->amount.minor, loan.currency())));
-        showResult(
-            tr("Payout on %1. Scheduled interest: %2.").arg(feed::qs(payout->execution_date), feed::amountText(interest, loan.currency())));
+        showResult(tr("Payout to %1 on %2. Scheduled interest: %3.")
+                       .arg(feed::qs(loan.borrower().name), feed::qs(payout->execution_date), feed::amountText(interest, loan.currency())));
     });
 }
 

@@ -89,7 +89,7 @@ TradesDialog::TradesDialog(const feed::Context& context, client::Connection clus
 
 void TradesDialog::addTerms() {
     auto* id = addLine("id", tr("Trade ID"), tr("the same ID never settles twice"));
-    auto* date = addLine("date", tr("Settlement date"), tr("today, or YYYY-MM-DD"));
+    auto* date = addLine("date", tr("Settlement date"), tr("YYYY-MM-DD; empty for today"));
     auto* instrument = addLine("instrument", tr("ISIN or code"));
     auto* quantity = addLine("quantity", tr("Quantity"));
     auto* price = addLine("price", tr("Price"), tr("of one unit"));
