@@ -153,8 +153,7 @@ QWidget* MoneyPlace::makeAccounts() {
     context().commands->add(this, {QStringLiteral("money.open"), tr("New account..."), tr("open a current account or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNotNow(context(), &view::Person::accounts); }});
 
     m_accountsTable->setStretchMinimum(108);
-    // The account page shows all of these for the selected account.
-    m_accountsTable->setGivingWay({AccountsModel::Changed, AccountsModel::Settings, AccountsModel::Available, AccountsModel::Held, AccountsModel::Account});
+    fitColumns();
     connect(m_accountsTable, &widgets::DataTable::columnsChanged, this, [this] { m_accounts->setNarrow(m_accountsTable->isColumnHidden(AccountsModel::Available)); });
     m_accountsTable->setColumnHidden(AccountsModel::Currency, true);  // every amount says it
     m_accountsTable->setItemDelegateForColumn(AccountsModel::Node, new widgets::PlateDelegate(m_accountsTable));
@@ -186,6 +185,12 @@ QWidget* MoneyPlace::makeAccounts() {
     m_stores->hide();
     list->addAbove(m_stores);
     return column({m_accountsHead, list}, this);
+}
+
+void MoneyPlace::fitColumns() {
+    m_accountsTable->setColumnHidden(AccountsModel::Settings, !m_accounts->anySettings());
+    // The account page shows all of these for the selected account.
+    m_accountsTable->setGivingWay({AccountsModel::Changed, AccountsModel::Settings, AccountsModel::Available, AccountsModel::Held, AccountsModel::Account});
 }
 
 // The list marks the account that the page shows, also in another order or after a link was followed.
@@ -360,7 +365,7 @@ void MoneyPlace::showStores() {
 }
 
 void MoneyPlace::showSums() {
-    m_accountsTable->setColumnHidden(AccountsModel::Settings, !m_accounts->anySettings());
+    fitColumns();
     const Sums& sums = m_accounts->sums();
     QStringList absent;  // nobody has seen their accounts: what is left agrees with nothing
     for (const auto& node : feed().view().nodes())

@@ -39,6 +39,7 @@ class MoneyPlace : public feed::TabbedPlace {
     void refresh();
     void showHolds();
     void showHeld();  // in numbers
+    void fitColumns();
     void markAccount();
     void showAccountMenu(const QModelIndex& index, QPoint at);
     void showStores();

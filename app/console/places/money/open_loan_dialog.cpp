@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/open_loan_dialog.h"
 
+#include <QCoreApplication>
+
 #include "events/loan.h"
 #include "events/series.h"
 #include "feed/text/localized.h"
@@ -9,14 +11,18 @@
 
 namespace indoubt::console::money {
 
+struct LoanSchedule {
+    Q_DECLARE_TR_FUNCTIONS(LoanSchedule)
+};
+
 widgets::CellsModel* makeScheduleModel(QObject* parent) {
-    return new widgets::CellsModel({{"number", OpenLoanDialog::tr("#"), 40, Qt::AlignRight},
-                                    {"date", OpenLoanDialog::tr("date"), -1},
-                                    {"instalment", OpenLoanDialog::tr("instalment"), 100, Qt::AlignRight},
-                                    {"interest", OpenLoanDialog::tr("interest"), 90, Qt::AlignRight},
-                                    {"principal", OpenLoanDialog::tr("principal"), 100, Qt::AlignRight},
-                                    {"remaining", OpenLoanDialog::tr("remaining"), 112, Qt::AlignRight},
-                                    {"state", OpenLoanDialog::tr("state"), 78}},
+    return new widgets::CellsModel({{"number", LoanSchedule::tr("#"), 40, Qt::AlignRight},
+                                    {"date", LoanSchedule::tr("date"), -1},
+                                    {"instalment", LoanSchedule::tr("instalment"), 100, Qt::AlignRight},
+                                    {"interest", LoanSchedule::tr("interest"), 90, Qt::AlignRight},
+                                    {"principal", LoanSchedule::tr("principal"), 100, Qt::AlignRight},
+                                    {"remaining", LoanSchedule::tr("remaining"), 112, Qt::AlignRight},
+                                    {"state", LoanSchedule::tr("state"), 78}},
                                    parent);
 }
 
@@ -27,7 +33,7 @@ QList<widgets::CellRow> scheduleRows(const view::Loan& loan, std::optional<std::
         QList<widgets::Cell> cells{{QString::number(++number)}, {feed::qs(events::date_in_series(loan.series(), number))}};
         for (const std::int64_t minor : {one.amount_minor(), one.interest_minor, one.principal_minor, one.remaining_minor})
             cells.push_back({feed::amountText(minor, loan.currency())});
-        cells.push_back({paid ? feed::localized(base::term(books::instalment_state(loan, number, *paid))) : OpenLoanDialog::tr("unknown")});
+        cells.push_back({paid ? feed::localized(base::term(books::instalment_state(loan, number, *paid))) : LoanSchedule::tr("unknown")});
         rows.push_back({cells});
     }
     return rows;

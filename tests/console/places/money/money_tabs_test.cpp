@@ -123,9 +123,11 @@ class MoneyTabsTest : public QObject {
 
     void an_account_is_frozen_from_the_palette_or_its_menu() {
         QVERIFY(!run("money.freeze") && run("money.customer") && !m_console->find<QWidget>("accountPage"));
-        QTRY_VERIFY(m_console->click("accountsTable", "A | DE37"));
-        m_console->shoot("money-account");
         auto* table = m_console->find<console::widgets::DataTable>("accountsTable");
+        QTRY_COMPARE(table->model()->rowCount(), 5);
+        QTRY_COMPARE(table->horizontalHeader()->length(), table->viewport()->width());
+        QVERIFY(m_console->click("accountsTable", "A | DE37"));
+        m_console->shoot("money-account");
         QTRY_COMPARE(table->horizontalScrollBar()->maximum(), 0);
         emit table->cellMenuRequested(table->currentIndex(), {});
         auto* menu = m_console->find<QMenu>("accountMenu");
