@@ -16,24 +16,23 @@ PartitionDialog::PartitionDialog(const simulation::Situation& situation, QWidget
     : DialogFrame(tr("Partition the network"), parent) {
     setAttribute(Qt::WA_DeleteOnClose);
     m_move.kind = simulation::PlannedMove::Kind::partition;
-    const QString request = tr("Select the nodes to cut off from the others.");
+    addWords(tr("Select the nodes to cut off from the others."));
+    const QString oneSided = tr("Each side needs at least one node.");
     for (const simulation::NodeSituation& node : situation.nodes) {
         const QString title = feed::localized(events::stored_name(node.title));
         auto* box = new QCheckBox(widgets::buttonText(feed::qs(node.node.name()) + QStringLiteral("  ") + title), this);
         box->setObjectName(QStringLiteral("partition.") + feed::qs(node.node.name()));
-        connect(box, &QCheckBox::toggled, this, [this, request, id = node.node, nodes = situation.nodes.size()](bool checked) {
+        connect(box, &QCheckBox::toggled, this, [this, oneSided, id = node.node, nodes = situation.nodes.size()](bool checked) {
             std::erase(m_move.side, id);
             if (checked) m_move.side.insert(std::ranges::lower_bound(m_move.side, id), id);
-            setBlockedWhy(m_move.side.empty()           ? request
-                          : m_move.side.size() == nodes ? tr("Leave at least one node on the other side.")
-                                                        : QString());
+            setBlockedWhy(m_move.side.empty() || m_move.side.size() == nodes ? oneSided : QString());
         });
         body()->addWidget(box);
     }
     setFirstFocus(findChild<QCheckBox*>());
     setActButton(tr("Cut off"), false);
     actButton()->setObjectName(QStringLiteral("partition.confirm"));
-    setBlockedWhy(request);
+    setBlockedWhy(oneSided);
     for (QWidget* part : findChildren<QWidget*>())
         part->setFont(projectorFont(part->font().weight() > QFont::Medium));  // The class reads it too.
     connect(this, &DialogFrame::acted, this, &QDialog::accept);

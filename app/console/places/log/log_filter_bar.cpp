@@ -95,7 +95,8 @@ void LogFilterBar::showCounts(const widgets::Markup& counts) {
 void LogFilterBar::pinFilter() {
     const QString filter = m_query.text().trimmed();
     if (filter.isEmpty()) return;
-    widgets::askText(this, {"pinFilterDialog", tr("Pin filter"), filter, tr("Pin filter")}, {tr("Name"), filter.left(24)},
+    const QString words = tr("A button beside the filter field will apply \"%1\".").arg(filter);
+    widgets::askText(this, {"pinFilterDialog", tr("Pin filter"), words, tr("Pin filter")}, {tr("Name"), filter.left(24)},
                      [this, filter](const QString& name) { keepFilter(name, filter); });
 }
 

@@ -7,6 +7,7 @@
 
 #include "console/support/barriers.h"
 #include "console/support/story_support.h"
+#include "feed/text/reasons.h"
 #include "places/log/audit_model.h"
 #include "places/log/audit_page.h"
 #include "support/live_cluster.h"
@@ -327,6 +328,30 @@ class LogAuditTest : public QObject {
         QTRY_COMPARE(column(table, 7), (QStringList{"paid", "paid"}));
         QCOMPARE(column(table, 1).front(), QStringLiteral("cem"));
         console.shoot(QStringLiteral("audit-by-hand"));
+    }
+
+    void a_long_user_is_shown_in_full_and_the_tabs_stay_in_place() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        console.window().resize(1280, 720);
+        const char* user = "alexandra.oberhausen-weissenfels";
+        QVERIFY(console.client().add_fault("hold YES from B to T", user).ok());
+        console.context().navigator->run(QStringLiteral("log.events"));
+        const QWidget* tabs = nullptr;
+        QTRY_VERIFY((tabs = console.find<QWidget>(QStringLiteral("logPages"))));
+        const QPoint before = tabs->mapToGlobal(QPoint());
+        console.shoot(QStringLiteral("log-events"));
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTableView* table = nullptr;
+        QTRY_VERIFY((table = console.find<QTableView>(auditTable)));
+        QCOMPARE(console.find<QWidget>(QStringLiteral("logPages"))->mapToGlobal(QPoint()), before);
+        QTRY_COMPARE(column(table, 1).value(0), QLatin1String(user));
+        QTRY_VERIFY(table->columnWidth(1) > table->fontMetrics().horizontalAdvance(QLatin1String(user)));
+        QVERIFY(table->horizontalHeader()->length() <= table->viewport()->width());
+    }
+
+    void the_stored_name_of_the_sample_traffic_is_not_shown() {
+        QCOMPARE(console::feed::actorText({}, "morning traffic"), QStringLiteral("sample traffic"));
     }
 
     void how_a_payment_ended_is_shown_in_the_row_under_the_pointer() {
