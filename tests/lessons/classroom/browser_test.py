@@ -103,7 +103,8 @@ def play_course(room, language, size, names=()):
     if language == "zh_CN":
         student.click("中文")
     student.look(f"contents-{language}")
-    lessons = [room.lesson("run", name, "--language", language) for name in names or [one["name"] for one in room.lesson("list")["lessons"]]]
+    by_topic = [row.split()[0] for row in subprocess.check_output([room.program, "lesson", "list"], text=True).splitlines()[1:]]
+    lessons = [room.lesson("run", name, "--language", language) for name in names or by_topic]
     student.click(lessons[0]["title"])
     for lesson in lessons:
         for page in lesson["pages"]:
