@@ -119,7 +119,7 @@ class ShellSwitchTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().counters(console.feed().liveHlc()).blocked == 1, 30'000);
         QVERIFY(tests::chooseFromMenu(console, Qt::Key_F, {"Close the cluster"}) && tests::appears(console, "closeDialog"));
         QVERIFY(console.window().live());
-        QVERIFY(tests::confirm(console, "closeDialog") && tests::appears(console, "startPage.running.1"));
+        QVERIFY(console.press("close.stop") && tests::appears(console, "startPage.running.1"));
         QVERIFY(console.window().isVisible() && !console.window().live());
     }
 

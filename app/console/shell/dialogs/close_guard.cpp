@@ -117,7 +117,7 @@ void CloseGuard::askAboutBulkAction() {
 }
 
 void CloseGuard::askAboutCluster(std::uint64_t payments) {
-    auto* dialog = newDialog("closeDialog", tr("Keep the cluster running?"), tr("Cancel"), tr("Stop the cluster"));
+    auto* dialog = newDialog("closeDialog", tr("Keep the cluster running?"), tr("Cancel"), tr("Keep it running in the background"));
     if (!dialog) return;
     dialog->addWords(
         tr("The cluster runs in this window. If you stop it, its other clients are disconnected, and it makes no scheduled payments until "
@@ -125,16 +125,15 @@ void CloseGuard::askAboutCluster(std::uint64_t payments) {
     if (payments > 0)
         dialog->addWords(tr("%1 until then. Holds and locks stay in place.")
                              .arg(feed::counted(payments, tr("1 payment stays stuck"), tr("%1 payments stay stuck"))));
-    dialog->setActButton(tr("Stop the cluster"));
-    dialog->setMinimumWidth(640);
-    auto* keep = widgets::primaryButton(tr("Keep it running in the background"), dialog);
-    keep->setObjectName(QStringLiteral("close.keep"));
-    dialog->addButton(keep);
-    connect(keep, &QPushButton::clicked, this, [this, dialog] {
+    dialog->actButton()->setObjectName(QStringLiteral("close.keep"));
+    auto* stop = widgets::secondaryButton(tr("Stop the cluster"), dialog);
+    stop->setObjectName(QStringLiteral("close.stop"));
+    dialog->addButton(stop);
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog] {
         dialog->accept();
         m_cluster.handOver(m_then);
     });
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog] {
+    connect(stop, &QPushButton::clicked, this, [this, dialog] {
         dialog->accept();
         m_then();
     });
