@@ -4,7 +4,6 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QFile>
-#include <QInputDialog>
 #include <QLabel>
 #include <QMenu>
 #include <QSignalSpy>
@@ -17,6 +16,7 @@
 #include "shell/startup/cluster_host.h"
 #include "shell/xa/databases_window.h"
 #include "support/test_main.h"
+#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/export_dialog.h"
 #include "xa/databases/mariadb_connection.h"
 #include "xa/databases/postgres_connection.h"
@@ -260,11 +260,11 @@ class XaWindowTest : public QObject {
     void a_missing_password_is_asked_for_and_the_list_is_incomplete_until_then() {
         QVERIFY(tests::attachServer({"orders", withoutPassword(m_stuck->postgres().uri)}));
         openWindow();
-        const auto question = [&] { return m_user.visible<QInputDialog>("databasePassword"); };
+        const auto question = [&] { return m_user.visible<console::widgets::DialogFrame>("databasePassword"); };
         EVENTUALLY(question());
-        question()->setTextValue("wr0ng");
-        question()->accept();
-        EVENTUALLY(question() && question()->labelText().contains("authentication failed"));
+        m_user.type("databasePassword.text", "wr0ng");
+        QVERIFY(m_user.press("dialog.act"));
+        EVENTUALLY(question() && question()->findChild<QLabel*>("dialog.result")->text().contains("authentication failed"));
         question()->reject();
         QSignalSpy refreshes(&m_window->monitor(), &console::xa::Monitor::changed);
         EVENTUALLY(refreshes.size() >= 2);
@@ -274,8 +274,8 @@ class XaWindowTest : public QObject {
         openPage("servers");
         QVERIFY(m_user.press("xa.password"));
         EVENTUALLY(question());
-        question()->setTextValue(passwordIn(m_stuck->postgres().uri, ':'));
-        question()->accept();
+        m_user.type("databasePassword.text", passwordIn(m_stuck->postgres().uri, ':'));
+        QVERIFY(m_user.press("dialog.act"));
         EVENTUALLY(m_user.rows() == 6);
     }
 

@@ -64,7 +64,6 @@ void SandboxRestart::ask() {
                                             tr("Restart the sandbox with another protocol"), m_window);
     dialog->setObjectName(QStringLiteral("sandboxDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setSafeButton(tr("Cancel"));
     dialog->setActButton(tr("Restart"), false);
     auto* choice = lab::protocolBox(dialog);
     choice->setObjectName(QStringLiteral("sandbox.choice"));
@@ -80,8 +79,7 @@ void SandboxRestart::ask() {
     const auto chosen = [choice] { return choice->currentData().toString().toStdString(); };
     const auto describe = [this, dialog, words, chosen] {
         words->setText(consequences(chosen()));
-        dialog->layout()->activate();  // this discards the height of the previous text
-        if (dialog->isVisible()) dialog->resize(dialog->width(), dialog->layout()->totalHeightForWidth(dialog->width()));
+        dialog->fitHeight();
     };
     describe();
     connect(choice, &QComboBox::currentIndexChanged, this, describe);

@@ -69,6 +69,12 @@ class ShellPaymentDialogTest : public QObject {
             const QSignalSpy paid(d.pay(), &QPushButton::clicked);
             for (auto* field : d.dialog->findChildren<QLineEdit*>()) QTest::keyClick(field, Qt::Key_Return);
             QVERIFY(paid.isEmpty() && d.dialog->isVisible());
+            QVERIFY2(d.problem().contains(QStringLiteral("Ctrl+Enter")), qPrintable(d.problem()));
+            QVERIFY(d.dialog->windowTitle().contains(QStringLiteral("Rhein")));
+            d.dialog->activateWindow();
+            QVERIFY(QTest::qWaitForWindowActive(d.dialog.get()));
+            QTest::keyClick(d.box("newPayment.to"), Qt::Key_Return, Qt::ControlModifier);
+            QCOMPARE(paid.size(), 1);
         }
     }
 
@@ -111,6 +117,7 @@ class ShellPaymentDialogTest : public QObject {
         fee->setFocus();
         QTest::keyClick(fee, Qt::Key_Return);
         QCOMPARE(d.pay()->text(), QStringLiteral("Pay"));
+        QVERIFY(d.pay()->isEnabled());  // It is disabled while it pays.
         QVERIFY(d.dialog->isVisible());
         QCOMPARE(d.dialog->focusWidget(), d.dialog->findChild<QLineEdit*>(QStringLiteral("newPayment.reference")));
     }
@@ -128,11 +135,11 @@ class ShellPaymentDialogTest : public QObject {
     void tab_goes_from_field_to_field_as_they_stand() {
         Dialog d;
         d.box("newPayment.from")->setFocus();
-        int last = -1;
+        std::pair last{-1, -1};
         for (int i = 0; i < 7; ++i) {
-            const int y = d.dialog->focusWidget()->mapTo(d.dialog.get(), QPoint()).y();
-            QVERIFY2(y > last, qPrintable(d.dialog->focusWidget()->objectName()));
-            last = y;
+            const QPoint at = d.dialog->focusWidget()->mapTo(d.dialog.get(), QPoint());
+            QVERIFY2(std::pair(at.y(), at.x()) > last, qPrintable(d.dialog->focusWidget()->objectName()));
+            last = {at.y(), at.x()};
             QTest::keyClick(d.dialog->focusWidget(), Qt::Key_Tab);
         }
     }

@@ -83,7 +83,7 @@ class ShellTimeTest : public QObject {
             if (!QTest::qWaitFor(inDialog, tests::wait_limit_ms)) return false;
             QTest::keyClicks(QApplication::focusWidget(), words);
             QTest::keyClick(QApplication::focusWidget(), end);
-            return QTest::qWaitFor([&] { return !console.find<QWidget>(QStringLiteral("timeDialog")); }, tests::wait_limit_ms);
+            return !console.find<QWidget>(QStringLiteral("timeDialog"));
         };
         const QString typed = feed::timeText(between, console.context().session->zone(), feed::Precision::Seconds);
         QVERIFY(ask(typed, Qt::Key_Escape));
@@ -94,8 +94,9 @@ class ShellTimeTest : public QObject {
         const auto* bar = console.find<widgets::TimeBar>(QString());
         QTRY_VERIFY2(bar->accessibleDescription().contains(typed), qPrintable(bar->accessibleDescription()));
         const std::int64_t shown = console.feed().nowHlc();
-        QVERIFY(ask(QStringLiteral("soon"), Qt::Key_Return));
-        QTRY_VERIFY2(console.said().contains(QStringLiteral("\"soon\" is not a valid time")), qPrintable(console.said()));
+        QVERIFY(!ask(QStringLiteral("soon"), Qt::Key_Return));
+        QCOMPARE(console.text("dialog.result"), QStringLiteral("\"soon\" is not a valid time."));
+        QVERIFY(console.press("dialog.safe"));
         QCOMPARE(console.feed().nowHlc(), shown);  // the time shown is unchanged
         console.keys(Qt::Key_End, {});
         QVERIFY(console.feed().isLive());

@@ -214,7 +214,7 @@ class OneSearchTest : public QObject {
             QCOMPARE(s.find(QString::fromUtf8(typed)), QStringList{"BACK"});
         QVERIFY(!s.desk.model()->near());
         QCOMPARE(s.find("last week"), (QStringList{"OTHER", "BACK", "BOUGHT"}));
-        QCOMPARE(s.words(), QString("\"last week\" means 20 November 2023 to 26 November 2023."));
+        QCOMPARE(s.words(), QString("\"last week\" means 2023-11-20 to 2023-11-26."));
         QCOMPARE(s.find("Lefevre this week"), QStringList{"NEWER"});
         QCOMPARE(s.find("Lefevre last month"), (QStringList{"NEWER", "BACK", "BOUGHT", "OLDER"}));
         QVERIFY(s.desk.model()->near());

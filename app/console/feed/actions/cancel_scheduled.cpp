@@ -2,7 +2,6 @@
 #include "feed/actions/cancel_scheduled.h"
 
 #include <QCoreApplication>
-#include <QLayout>
 #include <QLineEdit>
 
 #include "client/api/closing_calls.h"
@@ -62,8 +61,7 @@ void addWriteOff(const Context& context, widgets::DialogFrame& dialog, const std
                 quote ? localized(events::write_off_text({quote->due_interest_minor, quote->accrued_interest_minor}, quote->currency))
                       : CancelScheduled::tr("Cancelling the loan writes off its interest, whose amount is unknown. %1")
                             .arg(errorText(quote.error())));
-            dialog.layout()->activate();  // The nested layouts have cached the height of the previous text.
-            dialog.setMinimumHeight(dialog.layout()->totalHeightForWidth(dialog.width()));
+            dialog.fitHeight();
         });
 }
 

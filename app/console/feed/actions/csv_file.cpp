@@ -3,14 +3,16 @@
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QProgressDialog>
+#include <QProgressBar>
 #include <QTimer>
+#include <QVBoxLayout>
 #include <atomic>
 
 #include "base/output_file.h"
 #include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/typed_text.h"
 
@@ -55,16 +57,20 @@ Saved writeCsv(const QString& path, const CsvTable& table, client::OperatorClien
     return {{}, *missing};
 }
 
-QProgressDialog* showSaving(QWidget* parent, const std::shared_ptr<Saving>& saving) {
+QWidget* showSaving(QWidget* parent, const std::shared_ptr<Saving>& saving) {
     constexpr int shownAfterMs = 600, againMs = 200;
     const auto words = [saving] { return counted(saving->rows.load(), CsvFile::tr("1 row written"), CsvFile::tr("%1 rows written")); };
-    auto* window = new QProgressDialog(words(), CsvFile::tr("Stop"), 0, 0, parent);
+    auto* window = new widgets::DialogFrame(CsvFile::tr("Exporting"), parent);
     window->setObjectName(QStringLiteral("savingCsv"));
-    window->setWindowTitle(widgets::titleText(CsvFile::tr("Exporting")));
-    QObject::connect(window, &QProgressDialog::canceled, window, [saving] { saving->stop.request_stop(); });
+    window->setSafeButton(CsvFile::tr("Stop"));
+    auto* bar = new QProgressBar;
+    bar->setAccessibleName(CsvFile::tr("Exporting"));
+    bar->setRange(0, 0);
+    window->body()->addWidget(bar);
+    QObject::connect(window, &QDialog::rejected, window, [saving] { saving->stop.request_stop(); });
     QObject::connect(window, &QObject::destroyed, [saving] { saving->stop.request_stop(); });  // stop when the parent window is destroyed
     auto* again = new QTimer(window);
-    QObject::connect(again, &QTimer::timeout, window, [window, words] { window->setLabelText(words()); });
+    QObject::connect(again, &QTimer::timeout, window, [window, words] { window->setHint(words()); });
     again->start(againMs);
     QTimer::singleShot(shownAfterMs, window, [window, saving] {
         if (!saving->stop.stop_requested()) window->show();

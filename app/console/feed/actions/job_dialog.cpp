@@ -11,6 +11,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/export_dialog.h"
 #include "ui/widgets/file_columns.h"
 #include "ui/widgets/labels.h"
 
@@ -67,13 +68,12 @@ QLineEdit* JobDialog::addPath(const char* name, const QString& label, Path kind)
     auto* field = new QLineEdit(row);
     auto* browse = widgets::secondaryButton(tr("Browse..."), row);
     browse->setAccessibleName(tr("Browse: %1").arg(label));
-    browse->setAutoDefault(false);
     auto* line = theme::tight<QHBoxLayout>(row, 8);
     line->addWidget(field, 1);
     line->addWidget(browse);
     placeRow(name, label, field, row);
     connect(browse, &QPushButton::clicked, this, [this, field, label, kind] {
-        auto* dialog = new QFileDialog(this, label, exact(typedPath(field)));
+        auto* dialog = new QFileDialog(this, label, typed(field).empty() ? widgets::ExportDialog::startFolder() : exact(typedPath(field)));
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setFileMode(kind == Path::Directory ? QFileDialog::Directory
                             : kind == Path::File    ? QFileDialog::ExistingFile

@@ -48,7 +48,7 @@ void askToExportPayments(const Context& context, QWidget* parent, const std::fun
 }
 
 QPushButton* exportPaymentsButton(const Context& context, QWidget* parent, const std::function<CsvTable()>& table) {
-    QPushButton* button = widgets::quietButton(PaymentsFile::tr("Export"), parent);
+    QPushButton* button = widgets::quietButton(PaymentsFile::tr("Export..."), parent);
     button->setObjectName(QLatin1String(export_payments_id));
     button->setAccessibleName(PaymentsFile::tr("Export payments"));
     button->setToolTip(PaymentsFile::tr("Export all matching payments as CSV"));

@@ -2,8 +2,6 @@
 #include "feed/invariants/invariants_sheet.h"
 
 #include <QCoreApplication>
-#include <QHBoxLayout>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "feed/invariants/invariants_badge.h"
@@ -11,7 +9,6 @@
 #include "feed/text/wording.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
 #include "verify/checks/invariant_names.h"
 
 namespace indoubt::console::feed {
@@ -85,27 +82,15 @@ QString standingText(const checks::CheckResult& result) {
     return {};
 }
 
-InvariantsSheet::InvariantsSheet(Invariants* invariants, QWidget* parent) : QDialog(parent), m_invariants(invariants) {
+InvariantsSheet::InvariantsSheet(Invariants* invariants, QWidget* parent) : DialogFrame(tr("Invariants"), parent), m_invariants(invariants) {
     setObjectName(QStringLiteral("invariantsSheet"));
-    setWindowTitle(tr("Invariants"));
-    resize(920, 640);
-    m_head = new widgets::TextLabel({}, theme::TextRole::Title, widgets::Ink::Text, this);
-    m_foot = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
-    m_foot->setWordWrap(true);
+    setSafeButton(tr("Close"));
     m_model = new widgets::CellsModel({{"number", tr("#"), 36}, {"invariant", tr("invariant"), 160}, {"demands", tr("requirement"), -1}, {"found", tr("result"), 264}}, this);
-    m_table = new widgets::DataTable("invariantsTable", tr("Invariants and their results"), m_model, this);
-    auto* close = widgets::primaryButton(tr("Close"), this);
-    connect(close, &QPushButton::clicked, this, &QDialog::accept);
-    auto* foot = new QHBoxLayout;
-    foot->addWidget(m_foot, 1);
-    foot->addSpacing(16);
-    foot->addWidget(close, 0, Qt::AlignBottom);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(16, 16, 16, 16);
-    outer->setSpacing(12);
-    outer->addWidget(m_head);
-    outer->addWidget(m_table, 1);
-    outer->addLayout(foot);
+    auto* table = new widgets::DataTable("invariantsTable", tr("Invariants and their results"), m_model, this);
+    setMinimumWidth(920);
+    table->setMinimumHeight(440);
+    body()->addWidget(table);
+    setFirstFocus(table);
     connect(invariants, &Invariants::changed, this, &InvariantsSheet::refresh);
     connect(invariants, &QObject::destroyed, this, &QDialog::reject);
     refresh();
@@ -114,12 +99,12 @@ InvariantsSheet::InvariantsSheet(Invariants* invariants, QWidget* parent) : QDia
 void InvariantsSheet::refresh() {
     const Verdict& verdict = m_invariants->verdict();
     const checks::Summary& summary = verdict.summary;
-    m_head->setText(summary.broken > 0 ? tr("Violated: %1").arg(invariantName(summary.first.name)) : noViolationsText(summary));
+    setHeading(summary.broken > 0 ? tr("Violated: %1").arg(invariantName(summary.first.name)) : noViolationsText(summary));
     QString foot = verdict.payments == 1 ? tr("Based on this console's events for 1 payment.") : tr("Based on this console's events for %1 payments.").arg(countText(verdict.payments));
     if (!summary.except.empty()) foot = InvariantsBadge::tr("Exception: %1.").arg(localized(summary.except)) + u' ' + foot;
     if (verdict.skipped > 0) foot += u' ' + tr("%1 more were skipped because of high load.").arg(countText(verdict.skipped));
     foot += u' ' + tr("Not applicable: no event could have violated it. Not traced: the messages needed to check it were not sampled.");
-    m_foot->setText(foot);
+    setHint(foot);
     QList<widgets::CellRow> rows;
     for (const auto& result : verdict.results) {
         const checks::Standing standing = checks::standing_of(result);

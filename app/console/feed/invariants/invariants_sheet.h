@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The invariants: what each demands, and what was found. Follows what it shows as long as it is open.
 #pragma once
-#include <QDialog>
-
 #include "feed/invariants/invariants.h"
+#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/fwd.h"
 
 namespace indoubt::console::feed {
 
-class InvariantsSheet : public QDialog {
+class InvariantsSheet : public widgets::DialogFrame {
     Q_OBJECT
   public:
     // Goes when `invariants` goes.
@@ -18,8 +17,6 @@ class InvariantsSheet : public QDialog {
     void refresh();
     Invariants* m_invariants;
     widgets::CellsModel* m_model;
-    widgets::DataTable* m_table;
-    widgets::TextLabel *m_head, *m_foot;
 };
 
 }  // namespace indoubt::console::feed

@@ -9,9 +9,9 @@ namespace indoubt::console::feed {
 
 QDate businessToday();  // in the cluster's time zone
 
-// Formats "2027-01-03" as "3 January 2027". Text that is not a date is returned unchanged.
-QString dayText(std::string_view day);
-// The same, without the year if it is less than half a year away: "3 January".
+QString dayText(std::string_view day);  // "2027-01-03"
 QString dayShort(std::string_view day);
+// "3 January 2027", only for asking which of two numbers is the month. Text that is not a date is returned unchanged.
+QString spelledDay(std::string_view day);
 
 }  // namespace indoubt::console::feed

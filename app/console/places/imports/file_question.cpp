@@ -82,7 +82,7 @@ void FileQuestion::ask(const Question& question, const Readings& said) {
                      (dates ? tr("The date format is ambiguous in every row of the file. Your answer applies to all rows.")
                             : tr("The number format is ambiguous in every row of the file. Your answer applies to all rows.")));
     const auto reading = [dates](const std::string& text) {
-        if (dates) return feed::dayText(text);
+        if (dates) return feed::spelledDay(text);
         // "1234.000 KWD", as amounts are written everywhere here.
         const std::size_t blank = std::min(text.find(' '), text.size());
         const auto currency = base::Currency::parse(std::string_view(text).substr(std::min(blank + 1, text.size())));

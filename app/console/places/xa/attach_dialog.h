@@ -2,16 +2,13 @@
 // Attaches a database server, or starts two private ones to practise on. The server is queried first. If it does not answer or has a
 // warning, the user has to confirm it.
 #pragma once
-#include <QDialog>
 #include <QThreadPool>
 #include <memory>
 
+#include "ui/widgets/dialog_frame.h"
 #include "xa/databases/attached.h"
 
 class QComboBox;
-class QFormLayout;
-class QLineEdit;
-class QPushButton;
 
 namespace indoubt::databases {
 struct Candidate;
@@ -19,13 +16,10 @@ struct Candidate;
 namespace indoubt::drill {
 class Stuck;
 }
-namespace indoubt::console::widgets {
-class TextLabel;
-}
 
 namespace indoubt::console::xa {
 
-class AttachDialog : public QDialog {
+class AttachDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:
     explicit AttachDialog(const QString& environment, QWidget* parent = nullptr);  // `environment` is the proposed one
@@ -42,14 +36,12 @@ class AttachDialog : public QDialog {
     void judge(const databases::AttachedServer& server, const databases::Candidate& found);
     void keep(const databases::AttachedServer& server);
     void practise();
-    void say(const QString& text, bool busy);
+    void begin(const QString& what);
+    void refuse(const QString& why, QWidget* field = nullptr);
 
-    QFormLayout* m_form;
     QComboBox *m_method, *m_where;
     QLineEdit *m_address, *m_group, *m_name, *m_password;
-    QPushButton *m_choose, *m_go;
-    widgets::TextLabel* m_said;
-    QList<QPushButton*> m_buttons;
+    QPushButton *m_choose, *m_practise;
     databases::AttachedServer m_allTheSame;  // its warnings were shown, so the next press attaches it
     QString m_environment;
     std::shared_ptr<drill::Stuck> m_practice;

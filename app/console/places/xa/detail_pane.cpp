@@ -219,7 +219,7 @@ void DetailPane::askForText(Entry::Kind kind) {
         add({.kind = kind, .id = key.first, .use = key.second, .by = author}, dialog, [dialog](const base::Result<>& added) {
             if (added) return dialog->accept();
             dialog->setBusy(false);
-            dialog->addWords(feed::errorText(added.error()));
+            dialog->showResult(feed::errorText(added.error()), true);
         });
     });
     dialog->open();

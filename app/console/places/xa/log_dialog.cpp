@@ -26,7 +26,7 @@ LogDialog::LogDialog(Monitor& monitor, QWidget* parent)
     body()->addWidget(browse, 0, Qt::AlignLeft);
     m_copied = addField(tr("If this is a copy from another machine: when was it copied?"), false);
     m_copied->setObjectName(QStringLiteral("log.copied"));
-    m_copied->setPlaceholderText(QStringLiteral("14:05, 2026-11-20 14:05"));
+    m_copied->setPlaceholderText(tr("e.g. 14:05 or 2027-01-04 14:05"));
     setActButton(tr("Add log"), false);
     connect(browse, &QPushButton::clicked, this, [this] {
         if (const QString chosen = QFileDialog::getExistingDirectory(this, tr("Select the transaction manager's log directory"));
@@ -43,7 +43,11 @@ void LogDialog::add() {
     if (!time.isEmpty())
         copiedMs =
             recovery::read_copy_time(time.toStdString(), QDateTime::currentMSecsSinceEpoch(), feed::clockOf(m_monitor.session().zone()));
-    if (!copiedMs) return setBlockedWhy(feed::errorText(copiedMs.error()), m_copied);
+    const auto refuse = [this](const base::Error& error, QLineEdit* field) {
+        setBlockedWhy(feed::errorText(error), field);
+        field->setFocus();
+    };
+    if (!copiedMs) return refuse(copiedMs.error(), m_copied);
     const QDir directory(typed.startsWith(QLatin1String("~/")) ? QDir::home().filePath(typed.mid(2)) : typed);
     const auto job = [path = directory.absolutePath().toStdString(), copied = *copiedMs](recovery::Recovery&) -> base::Result<> {
         if (const auto logs = databases::Decisions::read(path, copied); !logs) return logs.error();
@@ -53,9 +57,9 @@ void LogDialog::add() {
         return attached->write();
     };
     setBusy(true, tr("Reading the directory..."));
-    m_monitor.run(Monitor::Queue::Actions, this, job, [this](const base::Result<>& added) {
+    m_monitor.run(Monitor::Queue::Actions, this, job, [this, refuse](const base::Result<>& added) {
         setBusy(false);
-        if (!added) return setBlockedWhy(feed::errorText(added.error()), m_directory);
+        if (!added) return refuse(added.error(), m_directory);
         m_monitor.refresh();
         accept();
     });

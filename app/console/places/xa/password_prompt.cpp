@@ -2,11 +2,10 @@
 #include "places/xa/password_prompt.h"
 
 #include <QApplication>
-#include <QInputDialog>
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "ui/widgets/typed_text.h"
+#include "ui/widgets/questions.h"
 #include "xa/databases/typed_passwords.h"
 
 namespace indoubt::console::xa {
@@ -31,21 +30,19 @@ void PasswordPrompt::askIfWanted() {
 }
 
 void PasswordPrompt::ask(const databases::AttachedServer& server, const QString& whose, const QString& refused) {
-    m_dialog = new QInputDialog(m_window);
-    m_dialog->setObjectName(QStringLiteral("databasePassword"));
-    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
-    m_dialog->setWindowTitle(widgets::titleText(tr("Password for %1").arg(feed::qs(server.name))));
-    m_dialog->setTextEchoMode(QLineEdit::Password);
-    const QString question = tr("Enter the password for %1.\nIt is kept in memory only.").arg(whose);
-    m_dialog->setLabelText(widgets::buttonText(refused.isEmpty() ? question : refused + QStringLiteral("\n\n") + question));
-    m_dialog->setOkButtonText(tr("Connect"));
-    m_dialog->setCancelButtonText(tr("Not now"));
-    connect(m_dialog, &QInputDialog::textValueSelected, this, [this, uri = server.uri](const QString& typed) {
+    const auto give = [this, uri = server.uri](const QString& typed) {
         TypedPasswords::here().give(uri, typed.toStdString());
         m_monitor.refresh();
-    });
+    };
+    m_dialog = widgets::askText(m_window,
+                                {.name = "databasePassword",
+                                 .title = tr("Password for %1").arg(feed::qs(server.name)),
+                                 .words = tr("Enter the password for %1. It is kept in memory only.").arg(whose),
+                                 .action = tr("Connect")},
+                                {.label = tr("Password"), .password = true}, give);
+    m_dialog->setSafeButton(tr("Not now"));
+    m_dialog->showResult(refused, true);
     connect(m_dialog, &QDialog::rejected, this, [this, uri = server.uri] { m_postponed.insert(uri); });
-    m_dialog->open();
 }
 
 }  // namespace indoubt::console::xa

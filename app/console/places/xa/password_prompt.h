@@ -6,8 +6,7 @@
 #include <set>
 
 #include "places/xa/monitor.h"
-
-class QInputDialog;
+#include "ui/widgets/dialog_frame.h"
 
 namespace indoubt::console::xa {
 
@@ -24,7 +23,7 @@ class PasswordPrompt : public QObject {
     Monitor& m_monitor;
     QWidget* m_window;
     std::set<std::string> m_postponed;  // URIs
-    QPointer<QInputDialog> m_dialog;
+    QPointer<widgets::DialogFrame> m_dialog;
 };
 
 }  // namespace indoubt::console::xa

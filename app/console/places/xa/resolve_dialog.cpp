@@ -241,11 +241,6 @@ void ResolveDialog::showOutcomes(const Outcomes& outcomes) {
     fitHeight();
 }
 
-void ResolveDialog::fitHeight() {
-    layout()->activate();
-    resize(width(), layout()->totalHeightForWidth(width()));
-}
-
 void ResolveDialog::reject() {
     if (m_stage == Stage::Resolving)
         m_progress->stop = true;

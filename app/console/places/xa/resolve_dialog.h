@@ -44,7 +44,6 @@ class ResolveDialog : public widgets::DialogFrame {
     void resolve();
     void showResult(const base::Result<Outcomes>& result);
     void showOutcomes(const Outcomes& outcomes);
-    void fitHeight();
 
     Monitor& m_monitor;
     const bool m_byFilter;  // This makes even one transaction a bulk action.

@@ -13,9 +13,9 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
+#include "ui/widgets/questions.h"
 #include "xa/databases/typed_passwords.h"
 
 namespace indoubt::console::xa {
@@ -159,19 +159,16 @@ void ServersPage::showActions() {
 void ServersPage::confirmDetach() {
     const recovery::ServerStatus& status = *selectedServer();
     const feed::Session& session = m_monitor.session();
-    auto* dialog = new widgets::DialogFrame(session.environment(), session.cluster(), tr("Detach %1").arg(qs(status.attached.name)), this);
-    dialog->setObjectName(QStringLiteral("xa.detachDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addWords(tr("The server is not modified, and the recorded decisions are kept."));
+    widgets::Markup words = tr("The server is not modified, and the recorded decisions are kept.");
     if (status.prepared > 0 || !status.checked)
-        dialog->addWords(tr("Its prepared branches keep their locks, and cannot be resolved here until you attach it again."));
-    dialog->setActButton(tr("Detach"), false);
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, server = status.attached] {
-        dialog->accept();
+        words.add(tr("Its prepared branches keep their locks, and cannot be resolved here until you attach it again."));
+    const widgets::Question question{
+        "xa.detachDialog", tr("Detach %1").arg(qs(status.attached.name)), words, tr("Detach"), false, session.environment(),
+        session.cluster()};
+    widgets::confirm(this, question, [this, server = status.attached] {
         change([server](Attached& attached) { return attached.remove(server.name); },
                [server] { databases::TypedPasswords::here().forget(server.uri); });
     });
-    dialog->open();
 }
 
 void ServersPage::change(const std::function<base::Result<>(Attached&)>& edit, const std::function<void()>& done) {

@@ -64,8 +64,9 @@ ConnectDialog::ConnectDialog(const feed::Context& context, const QString& target
 }
 
 void ConnectDialog::tryConnection() {
-    if (typed(m_target).empty()) return showResult(tr("Enter an invitation, or the cluster's directory, file or address."), true);
-    if (!typed(m_tokenFile).empty() && !typed(m_token).empty()) return showResult(tr("Enter either a token file or a token."), true);
+    if (typed(m_target).empty()) return showResult(tr("Enter an invitation, or the cluster's directory, file or address."), true, m_target);
+    if (!typed(m_tokenFile).empty() && !typed(m_token).empty())
+        return showResult(tr("Enter either a token file or a token."), true, m_token);
     const auto work = [name = typed(m_name), target = typedPath(m_target), file = typedPath(m_tokenFile),
                        token = typed(m_token)](feed::Job& job) -> base::Result<client::SavedContext> {
         const bool hasToken = !file.empty() || !token.empty();

@@ -24,7 +24,7 @@ namespace indoubt::console::shell {
 
 NewClusterDialog::NewClusterDialog(const feed::Context& context, QWidget* parent)
     : JobDialog(context, "newCluster", tr("New cluster"), Scope::Application, parent) {
-    setMinimumWidth(820);
+    setMinimumWidth(840);
     addSettings();
     addBanks();
     m_demo = addRow("demo", {}, new QCheckBox(tr("Open demo accounts with invented balances")));
@@ -49,8 +49,9 @@ void NewClusterDialog::addSettings() {
     m_environment = addRow("environment", tr("Environment"), new QComboBox);
     for (const char* name : {"sandbox", "drill", "test", "production"})
         m_environment->addItem(widgets::EnvironmentBand::environmentWord(environmentOf(name)), QLatin1String(name));
+    putSideBySide({m_name, m_environment});
     auto* meaning = widgets::wrappedLabel("newCluster.meaning", theme::TextRole::Small, widgets::Ink::Muted, this);
-    form()->addRow(QString(), meaning);
+    form()->addRow(meaning);
     const auto explain = [this, meaning] {
         const QStringList meanings{tr("For trying things out. You can inject faults and act as any user."),
                                    tr("For training. It looks like production, but you can inject faults."),
@@ -76,6 +77,7 @@ void NewClusterDialog::addSettings() {
             m_protocol->addItem(QStringLiteral("%1  (%2)").arg(feed::localized(base::term(one.title)), feed::qs(one.name)),
                                 feed::exact(one.name));
     m_protocol->setCurrentIndex(m_protocol->findData(feed::exact(hosts::Configuration().protocol)));
+    putSideBySide({m_zone, m_protocol});
 }
 
 void NewClusterDialog::addBanks() {
@@ -90,14 +92,18 @@ void NewClusterDialog::addBanks() {
     line->addWidget(new widgets::TextLabel(tr("For your own accounts, enter a postgresql://, mysql://, mariadb:// or grpc:// address."),
                                            theme::TextRole::Small, widgets::Ink::Muted),
                     1);
-    form()->addRow(tr("Banks"), head);
+    auto* button = widgets::secondaryButton(tr("Test the connections"));
+    button->setObjectName("newCluster.test");
+    connect(button, &QPushButton::clicked, this, &NewClusterDialog::test);
+    line->addWidget(button);
+    form()->addRow(widgets::labelled(tr("Banks"), head));
 
     auto* room = new QScrollArea;
     room->setFrameShape(QFrame::NoFrame);
     room->setWidgetResizable(true);
     room->setFocusPolicy(Qt::NoFocus);
-    m_bankList = new QWidget;
-    auto* grid = theme::tight<QGridLayout>(m_bankList, 6);
+    auto* list = new QWidget;
+    auto* grid = theme::tight<QGridLayout>(list, 6);
     const hosts::Configuration largest{.participants = base::limits::participants_max};
     for (const base::NodeId node : largest.participant_ids()) {
         const int row = static_cast<int>(m_banks.size());
@@ -121,16 +127,11 @@ void NewClusterDialog::addBanks() {
     }
     for (const auto& [column, stretch] : {std::pair{1, 3}, {2, 2}, {3, 5}, {4, 2}}) grid->setColumnStretch(column, stretch);
     grid->setRowStretch(grid->rowCount(), 1);
-    room->setWidget(m_bankList);
-    m_bankList->setAutoFillBackground(false);
+    room->setWidget(list);
+    list->setAutoFillBackground(false);
     room->viewport()->setAutoFillBackground(false);
     room->setFixedHeight(4 * (m_banks.front().name->sizeHint().height() + grid->spacing()) + 2);
-    form()->addRow(QString(), room);
-    auto* button = addRow("test", {}, widgets::secondaryButton(tr("Test the connections")));
-    button->setAccessibleName(button->text());
-    button->setAutoDefault(false);
-    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    connect(button, &QPushButton::clicked, this, &NewClusterDialog::test);
+    form()->addRow(room);
     connect(m_count, &QSpinBox::valueChanged, this, &NewClusterDialog::showBanks);
     showBanks();
 }
@@ -144,7 +145,7 @@ void NewClusterDialog::showBanks() {
     }
 }
 
-base::Result<hosts::Configuration> NewClusterDialog::configuration() const {
+base::Result<hosts::Configuration> NewClusterDialog::configuration(QWidget*& wrong) const {
     hosts::Configuration wanted{.name = typed(m_name),
                                 .environment = m_environment->currentData().toString().toStdString(),
                                 .time_zone = m_zone->currentText().trimmed().toStdString(),
@@ -152,10 +153,12 @@ base::Result<hosts::Configuration> NewClusterDialog::configuration() const {
                                 .participants = m_count->value(),
                                 .demo_accounts = m_demo->isChecked()};
     if (commit::declared_of(wanted.protocol).keepers == commit::Keepers::managers) wanted.faults = 1;
-    if (const auto zone = base::check_time_zone(wanted.time_zone); !zone) return zone.error();
+    wrong = wanted.name.empty() ? static_cast<QWidget*>(m_name) : m_zone;
     if (wanted.name.empty()) return base::invalid_argument(msg("enter a name for the cluster"));
+    if (const auto zone = base::check_time_zone(wanted.time_zone); !zone) return zone.error();
     for (std::size_t i = 0; const base::NodeId node : wanted.participant_ids()) {
         const BankRow& row = m_banks[i++];
+        wrong = row.name;
         hosts::Bank bank = hosts::typed_bank(typed(row.bic), typed(row.name));
         // ISO 3166 leaves the country code ZZ to its users, so no real bank has this BIC.
         if (!bank.name.empty() && bank.bic.empty()) bank.bic = "BNK" + node.name() + "ZZZ1XXX";
@@ -188,8 +191,9 @@ void NewClusterDialog::test() {
 }
 
 void NewClusterDialog::createCluster() {
-    const auto wanted = configuration();
-    if (!wanted) return showResult(feed::errorText(wanted.error()), true);
+    QWidget* wrong = nullptr;
+    const auto wanted = configuration(wrong);
+    if (!wanted) return showResult(feed::errorText(wanted.error()), true, wrong);
     const std::string directory = typed(m_directory).empty() ? m_directory->placeholderText().toStdString() : typedPath(m_directory);
     start(
         tr("Creating the cluster..."),

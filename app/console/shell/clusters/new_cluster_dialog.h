@@ -9,7 +9,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QGridLayout;
 class QSpinBox;
 
 namespace indoubt::console::shell {
@@ -30,7 +29,7 @@ class NewClusterDialog : public feed::JobDialog {
     void addSettings();
     void addBanks();
     void showBanks();
-    base::Result<hosts::Configuration> configuration() const;
+    base::Result<hosts::Configuration> configuration(QWidget*& wrong) const;  // On an error, `wrong` is its field.
     maintenance::Passwords passwords() const;
     void test();
     void createCluster();
@@ -39,7 +38,6 @@ class NewClusterDialog : public feed::JobDialog {
     QComboBox *m_environment = nullptr, *m_zone = nullptr, *m_protocol = nullptr;
     QSpinBox* m_count = nullptr;
     QCheckBox* m_demo = nullptr;
-    QWidget* m_bankList = nullptr;
     std::vector<BankRow> m_banks;
 };
 

@@ -16,7 +16,7 @@ DayField::DayField(QWidget* parent) : QDateEdit(feed::businessToday(), parent) {
     setMinimumDate(today);
     setCalendarPopup(true);
     setLocale(QLocale::c());
-    setDisplayFormat(tr("d MMMM yyyy", "a date as Qt writes it: 3 January 2027"));
+    setDisplayFormat(QStringLiteral("yyyy-MM-dd"));
     auto* calendar = calendarWidget();
     calendar->setVerticalHeaderFormat(QCalendarWidget::NoVerticalHeader);
     const auto& tokens = theme::tokensOf(parent);

@@ -3,11 +3,9 @@
 
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::shell {
 
@@ -36,11 +34,9 @@ QWidget* block(const QString& title, const QList<KeyLine>& lines, QWidget* paren
 
 }  // namespace
 
-KeysSheet::KeysSheet(QWidget* parent) : QDialog(parent) {
+KeysSheet::KeysSheet(QWidget* parent) : DialogFrame(tr("Keyboard shortcuts"), parent) {
     setObjectName(QStringLiteral("keysSheet"));
-    setWindowTitle(tr("Keyboard shortcuts"));
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(24, 20, 24, 16);
+    setSafeButton(tr("Close"));
     auto* columns = new QHBoxLayout;
     columns->setSpacing(32);
     auto* left = new QVBoxLayout;
@@ -55,19 +51,14 @@ KeysSheet::KeysSheet(QWidget* parent) : QDialog(parent) {
     right->addWidget(block(tr("Timeline and lists (when focused)"), {{tr("j k"), tr("Next or previous row")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
                                                                             {tr("x"), tr("Axis: folded, order, clock")}, {tr("m"), tr("Mark")}, {tr("Enter"), tr("Open the timeline")}}, this));
     right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("Go from the list to the recommended action")}, {tr("Ctrl+Shift+K"), tr("Claim, release or take over the selection")}}, this));
-    right->addWidget(block(tr("Faults"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
+    left->addWidget(block(tr("Faults"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
+    right->addWidget(block(tr("Dialogs"), {{tr("Ctrl+Enter"), tr("Press the highlighted button")}}, this));
     left->addStretch();
     right->addStretch();
     columns->addLayout(left);
     columns->addLayout(right);
-    outer->addLayout(columns);
-    auto* foot = new QHBoxLayout;
-    foot->addStretch();
-    auto* close = widgets::primaryButton(tr("Close"), this);
-    connect(close, &QPushButton::clicked, this, &QDialog::accept);
-    foot->addWidget(close);
-    outer->addSpacing(8);
-    outer->addLayout(foot);
+    body()->addLayout(columns);
+    setMinimumWidth(layout()->totalMinimumSize().width());
 }
 
 }  // namespace indoubt::console::shell

@@ -3,11 +3,8 @@
 
 #include <QComboBox>
 #include <QDateTime>
-#include <QFormLayout>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
 #include "base/account_number.h"
@@ -27,9 +24,7 @@
 #include "places/timeline/legs_preview.h"
 #include "payments/types/words.h"
 #include "shell/dialogs/repeat_field.h"
-#include "ui/theme/metrics.h"
 #include "view/filter/written_due.h"
-#include "ui/widgets/environment_band.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
 #include "view/fold/accounts/external.h"
@@ -102,108 +97,70 @@ static base::Result<events::Payment> filledIn(events::Payment payment, const Pay
 
 constexpr std::size_t transfer_legs = 3;  // with a fee
 
-NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last) : QDialog(parent), m_context(context), m_usual(usual) {
-    setObjectName(QStringLiteral("newPayment"));
-    const auto* session = context.session;
-    setWindowTitle(widgets::titleText(tr("New payment: %1 %2").arg(widgets::EnvironmentBand::environmentWord(session->environment()), session->cluster())));
-    m_type = new QComboBox(this);
-    m_type->setObjectName(QStringLiteral("newPayment.type"));
+void NewPaymentDialog::addFields() {
+    const auto add = [this](const QString& name, const QString& label, auto* field) {
+        field->setObjectName(QStringLiteral("newPayment.") + name);
+        return addControl(label, field);
+    };
+    const auto addLine = [&](const QString& name, const QString& label, const QString& hint) {
+        auto* line = add(name, label, new QLineEdit);
+        line->setPlaceholderText(hint);
+        return line;
+    };
+    const auto addAccount = [&](const QString& name, const QString& label, const QString& spoken) {
+        auto* box = add(name, label, new imports::AccountBox(spoken, this));
+        m_externalNames[box] = addLine(name + QStringLiteral(".external"), tr("Account"), tr("its name in the service or database"));
+        m_externalNames[box]->setAccessibleName(spoken);
+        return box;
+    };
+    beginRow();
+    m_type = add("type", tr("T&ype"), new QComboBox);
     m_type->setAccessibleName(tr("Payment type"));
     m_type->addItem(feed::localized(types::title("transfer")));
-    m_from = new imports::AccountBox(tr("From account"), this);
-    m_from->setObjectName(QStringLiteral("newPayment.from"));
-    m_to = new imports::AccountBox(tr("To account"), this);
-    m_to->setObjectName(QStringLiteral("newPayment.to"));
-    m_feeTo = new imports::AccountBox(tr("Fee account"), this);
-    m_feeTo->setObjectName(QStringLiteral("newPayment.feeTo"));
-    for (const auto* box : {m_from, m_to, m_feeTo}) {
-        auto* name = m_externalNames[box] = new QLineEdit(this);
-        name->setObjectName(box->objectName() + QStringLiteral(".external"));
-        name->setAccessibleName(box->accessibleName());
-        name->setPlaceholderText(tr("its name in the service or database"));
-    }
-    m_payeeName = new QLineEdit(this);
-    m_payeeName->setObjectName(QStringLiteral("newPayment.payeeName"));
-    m_payeeName->setPlaceholderText(tr("optional; it is compared with the account's holder"));
-    m_nameCheck = widgets::wrappedLabel("newPayment.nameCheck", theme::TextRole::Small, widgets::Ink::Text, this);
-    m_currency = new QLineEdit(QStringLiteral("EUR"), this);
-    m_currency->setObjectName(QStringLiteral("newPayment.currency"));
-    m_amount = new QLineEdit(this);
-    m_amount->setObjectName(QStringLiteral("newPayment.amount"));
-    m_amount->setPlaceholderText(QStringLiteral("120.00"));
-    m_fee = new QLineEdit(this);
-    m_fee->setObjectName(QStringLiteral("newPayment.fee"));
-    m_fee->setPlaceholderText(tr("none"));
-    m_reference = new QLineEdit(this);
-    m_reference->setObjectName(QStringLiteral("newPayment.reference"));
-    m_reference->setMaxLength(35);
-    m_reference->setPlaceholderText(tr("e.g. INV-2043"));
-    m_expires = new QLineEdit(this);
-    m_expires->setObjectName(QStringLiteral("newPayment.expires"));
-    m_expires->setPlaceholderText(tr("optional, e.g. 7d or tomorrow 9:00"));
-    m_day = new DayField(this);
-    m_day->setObjectName(QStringLiteral("newPayment.day"));
-    m_day->setAccessibleName(tr("Execution date"));
-    m_repeat = new RepeatField(this);
-    m_protocol = new QComboBox(this);
-    m_protocol->setObjectName(QStringLiteral("newPayment.protocol"));
+    m_protocol = add("protocol", tr("&Protocol"), new QComboBox);
     m_protocol->setAccessibleName(tr("Commit protocol"));
-    m_problem = widgets::wrappedLabel("newPayment.problem", theme::TextRole::Small, widgets::Ink::Muted, this);
-    m_problem->setMinimumHeight(32);
-    m_sum = new widgets::TextLabel({}, theme::TextRole::Reference, widgets::Ink::Text, this);
-    m_sum->setObjectName(QStringLiteral("newPayment.sum"));
-    m_pay = widgets::primaryButton(tr("Pay"), this);
-    m_pay->setObjectName(QStringLiteral("newPayment.pay"));
-    m_pay->setDefault(session->isPractice());
-    auto* cancel = widgets::secondaryButton(tr("Cancel"), this);
-
-    auto* outer = theme::padded<QVBoxLayout>(this, {20, 16, 20, 16}, 12);
-    outer->addWidget(m_title = new widgets::TextLabel(tr("New payment"), theme::TextRole::Title, widgets::Ink::Text, this));
-    auto* form = m_form = new QFormLayout;
-    form->setHorizontalSpacing(16);
-    form->setVerticalSpacing(8);
-    form->addRow(tr("T&ype"), m_type);
-    form->addRow(tr("&From"), m_from);
-    form->addRow(tr("Account"), m_externalNames.at(m_from));
-    form->addRow(tr("&To"), m_to);
-    form->addRow(tr("Account"), m_externalNames.at(m_to));
-    form->addRow(tr("&Amount"), m_amount);
-    form->addRow(tr("&Currency"), m_currency);
-    form->addRow(tr("F&ee"), m_fee);
-    form->addRow(tr("Fee t&o"), m_feeTo);
-    form->addRow(tr("Account"), m_externalNames.at(m_feeTo));
-    form->addRow(tr("&Reference"), m_reference);
-    form->addRow(tr("Payee's na&me"), m_payeeName);
-    form->addRow(QString(), m_nameCheck);
-    form->addRow(tr("E&xpires"), m_expires);
-    form->setRowVisible(m_expires, false);
-    form->addRow(tr("Executio&n date"), m_day);
-    form->addRow(tr("Repeat"), m_repeat);
-    form->addRow(tr("&Protocol"), m_protocol);
-    outer->addLayout(form);
-    auto* legs = new timeline::LegsPreview(context, this);
+    beginRow();
+    m_from = addAccount("from", tr("&From"), tr("From account"));
+    beginRow();
+    m_to = addAccount("to", tr("&To"), tr("To account"));
+    beginRow();
+    m_amount = addLine("amount", tr("&Amount"), tr("e.g. 120.00"));
+    m_currency = add("currency", tr("&Currency"), new QLineEdit(QStringLiteral("EUR")));
+    m_fee = addLine("fee", tr("F&ee"), tr("none"));
+    m_feeTo = addAccount("feeTo", tr("Fee t&o"), tr("Fee account"));
+    beginRow();
+    m_reference = addLine("reference", tr("&Reference"), tr("e.g. INV-2043"));
+    m_reference->setMaxLength(35);
+    m_payeeName = addLine("payeeName", tr("Payee's na&me"), tr("optional; compared with the holder"));
+    m_nameCheck = addControl({}, widgets::wrappedLabel("newPayment.nameCheck", theme::TextRole::Small, widgets::Ink::Text, this));
+    beginRow();
+    m_day = add("day", tr("Executio&n date"), new DayField(this));
+    m_repeat = addControl(tr("Repeat"), new RepeatField(this));
+    m_expires = addLine("expires", tr("E&xpires"), tr("optional, e.g. 7d or tomorrow 9:00"));
+    m_expires->hide();
+    auto* legs = new timeline::LegsPreview(m_context, this);
     legs->keepRoomFor(transfer_legs);
-    outer->addWidget(legs);
-    outer->addWidget(m_sum);
-    outer->addWidget(m_problem);
+    body()->addWidget(legs);
+    body()->addWidget(m_sum = widgets::wrappedLabel("newPayment.sum", theme::TextRole::Reference, widgets::Ink::Text, this));
+}
+
+NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("New payment"), parent), m_context(context), m_usual(usual) {
+    setObjectName(QStringLiteral("newPayment"));
+    setMinimumWidth(780);
+    const auto* session = context.session;
+    addFields();
+    noteLabel()->setObjectName(QStringLiteral("newPayment.problem"));
+    actButton()->setObjectName(QStringLiteral("newPayment.pay"));
+    setEnterActs(session->isPractice());
     auto* file = widgets::secondaryButton(tr("Import a file..."), this);
     file->setObjectName(QStringLiteral("newPayment.file"));
     file->setToolTip(tr("Import payments from a pain.001, CSV or Excel file. A preview is shown first"));
-    file->setAutoDefault(false);
     connect(file, &QPushButton::clicked, this, [this] {
         reject();
         emit fileWanted();
     });
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(file);
-    buttons->addStretch();
-    buttons->addWidget(cancel);
-    buttons->addWidget(m_pay);
-    outer->addLayout(buttons);
-    // As they stand there, whatever was made first.
-    const std::initializer_list<QWidget*> order{m_type, m_from, m_externalNames.at(m_from), m_to, m_externalNames.at(m_to), m_amount, m_currency, m_fee,
-                                                m_feeTo, m_externalNames.at(m_feeTo), m_reference, m_payeeName, m_expires, m_day, m_repeat->period(), m_repeat->count(), m_protocol, file, cancel, m_pay};
-    for (auto next = order.begin() + 1; next != order.end(); ++next) setTabOrder(*(next - 1), *next);
+    addButton(file);
 
     fillAccounts(last);
     addExternalBanks(last);
@@ -233,11 +190,9 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::review);
     connect(m_day, &QDateEdit::dateChanged, this, &NewPaymentDialog::review);
     connect(m_repeat, &RepeatField::changed, this, &NewPaymentDialog::review);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(m_pay, &QPushButton::clicked, this, &NewPaymentDialog::submit);
+    connect(this, &DialogFrame::acted, this, &NewPaymentDialog::submit);
     m_key = "console-" + feed::newKey();
-    if (session->isPractice()) m_amount->setFocus();
-    else m_from->setFocus();
+    setFirstFocus(session->isPractice() ? static_cast<QWidget*>(m_amount) : m_from);
     review();
 }
 
@@ -372,9 +327,9 @@ view::AccountRow NewPaymentDialog::chosen(const QComboBox* box) const {
 }
 
 void NewPaymentDialog::showExternalFields() {
-    for (const auto& [box, name] : m_externalNames) m_form->setRowVisible(name, isExternal(box));
+    for (const auto& [box, name] : m_externalNames) name->setVisible(isExternal(box));
     const auto inLedger = [this](const QComboBox* box) { return !box->isHidden() && !isExternal(box); };
-    m_form->setRowVisible(m_currency, (isExternal(m_from) || isExternal(m_to)) && !inLedger(m_from) && !inLedger(m_to));
+    m_currency->setVisible((isExternal(m_from) || isExternal(m_to)) && !inLedger(m_from) && !inLedger(m_to));
 }
 
 QString NewPaymentDialog::externalProblem() const {
@@ -425,21 +380,20 @@ void NewPaymentDialog::askTypes() {
 void NewPaymentDialog::shorten(bool deposit) {
     m_depositOnly = deposit;
     m_fee->clear();
-    for (QWidget* field : std::initializer_list<QWidget*>{m_type, m_fee, m_feeTo, m_payeeName, m_day, m_repeat, m_protocol}) m_form->setRowVisible(field, false);
+    for (QWidget* field : std::initializer_list<QWidget*>{m_type, m_fee, m_feeTo, m_payeeName, m_day, m_repeat, m_protocol}) field->setVisible(false);
     findChild<QWidget*>(QStringLiteral("newPayment.file"))->hide();
-    m_title->setText(deposit ? tr("Fund an account") : tr("Make the first payment"));
+    setHeading(deposit ? tr("Fund an account") : tr("Make the first payment"));
     m_reference->setText(QLatin1String(deposit ? "FIRST-DEPOSIT" : "FIRST-PAYMENT"));
     // Among more than two accounts, the user must choose. Without a payer, a deposit cannot be sent as a transfer before its type is loaded.
     const bool obvious = m_accounts.size() == 2;
     const int richer = obvious && m_accounts[1].available_minor() > m_accounts[0].available_minor() ? 1 : 0;
     m_from->setCurrentIndex(obvious && !deposit ? richer : -1);
     m_to->setCurrentIndex(!obvious ? -1 : deposit ? 0 : 1 - richer);
-    m_form->setRowVisible(m_from, !deposit);
+    m_from->setVisible(!deposit);
     if (obvious) m_amount->setFocus();
     review();
-    layout()->activate();
     const QPoint centre = geometry().center();
-    resize(width(), sizeHint().height());
+    fitHeight();
     move(pos() + centre - geometry().center());
 }
 
@@ -493,11 +447,11 @@ QString NewPaymentDialog::warning(const PaymentDraft& draft) const {
 void NewPaymentDialog::showType() {
     proposeWallet();
     const auto* chosen = type();
-    m_form->setRowVisible(m_from, !chosen || chosen->asks_payer);
-    m_form->setRowVisible(m_to, !chosen || chosen->asks_payee);
-    m_form->setRowVisible(m_payeeName, !m_to->isHidden() && !m_type->isHidden());
-    m_form->setRowVisible(m_fee, !chosen);  // the type says what it costs
-    m_form->setRowVisible(m_feeTo, !chosen);
+    m_from->setVisible(!chosen || chosen->asks_payer);
+    m_to->setVisible(!chosen || chosen->asks_payee);
+    m_payeeName->setVisible(!m_to->isHidden() && !m_type->isHidden());
+    m_fee->setVisible(!chosen);  // the type says what it costs
+    m_feeTo->setVisible(!chosen);
     std::size_t legs = transfer_legs;
     bool reserves = false;
     if (chosen)
@@ -505,11 +459,10 @@ void NewPaymentDialog::showType() {
             legs = read->legs.size();
             reserves = read->reserves();
         }
-    m_form->setRowVisible(m_expires, reserves);
+    m_expires->setVisible(reserves);
     findChild<timeline::LegsPreview*>()->keepRoomFor(legs);
     review();
-    layout()->activate();
-    resize(width(), sizeHint().height());
+    fitHeight();
 }
 
 void NewPaymentDialog::showNameCheck() {
@@ -518,8 +471,9 @@ void NewPaymentDialog::showNameCheck() {
     const QString results[] = {tr("Not checked: the account's holder is unknown."), tr("Match."),
                                tr("Close match: the account belongs to %1.").arg(qs(payee.holder)),
                                tr("No match: the account belongs to %1.").arg(qs(payee.holder))};
-    m_nameCheck->setText(results[static_cast<std::size_t>(statements::check_name(name, isExternal(m_to) ? std::string() : payee.holder))]);
-    m_form->setRowVisible(m_nameCheck, !m_payeeName->isHidden() && !name.empty() && !payee.account.empty());
+    const auto result = statements::check_name(name, isExternal(m_to) ? std::string() : payee.holder);
+    m_nameCheck->setText(name.empty() || payee.account.empty() ? QString() : results[static_cast<std::size_t>(result)]);
+    m_nameCheck->setVisible(!m_payeeName->isHidden());
 }
 
 void NewPaymentDialog::review() {
@@ -553,7 +507,7 @@ void NewPaymentDialog::review() {
     base::Result<events::Payment> payment = base::invalid_argument({});
     events::Payment withLegs;
     if (problem.isEmpty()) {
-        if (m_accounts.empty()) problem = tr("No accounts yet. Open or import some from the Books menu.");
+        if (m_accounts.empty()) problem = tr("No accounts yet. Open or import some in Money.");
         else if (m_amount->text().trimmed().isEmpty()) problem = tr("Enter an amount.");
         else {
             payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);
@@ -577,28 +531,27 @@ void NewPaymentDialog::review() {
         sum = fees == 0 ? tr("No fees.") : tr("Total fees: %1.").arg(feed::amountText(fees, withLegs.amount.currency));
     }
     m_sum->setText(sum);
-    const QString warned = warning(draft);
-    m_problem->setInk(warned.isEmpty() ? widgets::Ink::Muted : widgets::Ink::Text);
-    if (!warned.isEmpty()) m_problem->setText((warned + u' ' + problem).trimmed());
+    QString warned = warning(draft);
     // Refused for want of money is for the participant to say: the balance here may be a moment old.
-    else if (problem.isEmpty() && !isExternal(m_from) && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
-        m_problem->setText(tr("%1 has %2 available: the bank will probably vote NO.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
-    else if (!other && !m_fee->text().isEmpty() && m_fee->text() == m_fee->property("proposed").toString())
-        m_problem->setText((tr("A fee is proposed so that the armed fault is shown with three banks.") + u' ' + problem).trimmed());
-    else m_problem->setText(problem);
-    if (!m_busy) m_pay->setText(m_repeat->series() ? tr("Create the standing order") : !draft.day.empty() ? tr("Schedule for %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::localized(types::title(other->name))) : tr("Pay"));
-    m_pay->setEnabled(problem.isEmpty() && !m_busy);
-    m_pay->setProperty("payment", QVariant());
-    if (payment.ok() && problem.isEmpty()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));
+    if (warned.isEmpty() && problem.isEmpty() && !isExternal(m_from) && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
+        warned = tr("%1 has %2 available: the bank will probably vote NO.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency));
+    if (warned.isEmpty() && !other && !m_fee->text().isEmpty() && m_fee->text() == m_fee->property("proposed").toString())
+        warned = tr("A fee is proposed so that the armed fault is shown with three banks.");
+    const bool real = !m_context.session->isPractice();
+    setActButton(m_repeat->series() ? tr("Create the standing order") : !draft.day.empty() ? tr("Schedule for %1").arg(feed::dayText(draft.day)) : other ? feed::localized(types::title(other->name)) : tr("Pay"), real);
+    showResult({});
+    setHint(real ? (warned + u' ' + tr("To pay, press Ctrl+Enter or click the button. Enter does not pay.")).trimmed() : warned);
+    setBlockedWhy(problem.isEmpty() ? problem : (warned + u' ' + problem).trimmed());
+    if (!warned.isEmpty()) noteLabel()->setInk(widgets::Ink::Text);
+    actButton()->setProperty("payment", payment.ok() && problem.isEmpty() ? QVariant::fromValue(std::make_shared<events::Payment>(*payment)) : QVariant());
 }
 
 void NewPaymentDialog::submit() {
-    const auto payment = m_pay->property("payment").value<std::shared_ptr<events::Payment>>();
-    if (!payment || m_busy) return;
-    m_busy = true;
+    const auto payment = actButton()->property("payment").value<std::shared_ptr<events::Payment>>();
+    if (!payment) return;
     payment->by = m_context.session->actor();
-    m_pay->setEnabled(false);
-    m_pay->setText(tr("Paying"));
+    showResult({});
+    setBusy(true, tr("Paying"));
     std::optional<events::ProtocolChoice> protocol;
     if (const QString chosen = m_protocol->currentData().toString(); !chosen.isEmpty()) protocol = events::ProtocolChoice{chosen.toStdString(), m_usual.cooperative};
     m_context.executor->run(this, tr("pay"), [payment, protocol](client::OperatorClient& c) -> base::Result<client::SubmitReply> {
@@ -607,17 +560,10 @@ void NewPaymentDialog::submit() {
                                 return c.submit(*payment, protocol, client::Wait::none);
                             },
                             [this, payment](const base::Result<client::SubmitReply>& answer) {
-                                m_busy = false;
-                                if (!answer.ok()) {
-                                    review();
-                                    m_problem->setText(feed::errorText(answer.error()));
-                                    return;
-                                }
-                                if (answer->xid.empty() && answer->outcome == events::Outcome::abort) {
-                                    review();
-                                    m_problem->setText(feed::errorText(base::failed_precondition(answer->text)));
-                                    return;
-                                }
+                                setBusy(false);
+                                if (!answer.ok()) return showResult(feed::errorText(answer.error()), true);
+                                if (answer->xid.empty() && answer->outcome == events::Outcome::abort)
+                                    return showResult(feed::errorText(base::failed_precondition(answer->text)), true);
                                 if (answer->held) {
                                     emit heldForReview(qs(events::best_reference(*payment)));
                                 } else if (answer->parked_until.empty()) {

@@ -2,7 +2,6 @@
 // Ctrl+N: what kind of payment, from whom, to whom, how much, fee, reference, on which day, and by which protocol. Checks as one types; submits off the GUI thread and then selects the
 // payment. It names cluster and environment, as every dialog that acts.
 #pragma once
-#include <QDialog>
 #include <array>
 #include <map>
 #include <string>
@@ -11,12 +10,9 @@
 
 #include "client/api/type_calls.h"
 #include "feed/stream/place.h"
-#include "ui/widgets/fwd.h"
+#include "ui/widgets/dialog_frame.h"
 
 class QComboBox;
-class QFormLayout;
-class QLineEdit;
-class QPushButton;
 
 namespace indoubt::console::imports {
 class AccountBox;
@@ -37,7 +33,7 @@ base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client:
 // The payment a draft becomes: debit amount; credit amount minus fee; fee. Same participant twice makes one branch.
 base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::View& view, const std::string& key);
 
-class NewPaymentDialog : public QDialog {
+class NewPaymentDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:
     // Who pays and who is paid.
@@ -55,6 +51,7 @@ class NewPaymentDialog : public QDialog {
     void fileWanted();                     // many at once: the dialog has closed
 
   private:
+    void addFields();
     void fillAccounts(const Accounts& last);
     void proposeForFault(const std::vector<int>& items);
     void addExternalBanks(const Accounts& last);
@@ -76,18 +73,16 @@ class NewPaymentDialog : public QDialog {
     std::vector<view::AccountRow> m_accounts;
     imports::AccountBox *m_from, *m_to, *m_feeTo;
     QComboBox *m_type, *m_protocol;
-    QFormLayout* m_form;
     std::vector<client::PaymentType> m_types;  // those in m_type behind the transfer
     QLineEdit *m_amount, *m_fee, *m_reference, *m_expires;
     std::map<const QComboBox*, QLineEdit*> m_externalNames;  // External accounts cannot be listed, so their names are typed.
     QLineEdit* m_currency;                                   // needed if both accounts are external
     DayField* m_day;
     RepeatField* m_repeat;
-    widgets::TextLabel *m_title, *m_problem, *m_sum, *m_nameCheck;
+    widgets::TextLabel *m_sum, *m_nameCheck;
     QLineEdit* m_payeeName;
-    QPushButton* m_pay;
     std::string m_key;                     // one intent, one key: a second press after a time-out pays once
-    bool m_busy = false, m_depositOnly = false;
+    bool m_depositOnly = false;
 };
 
 }  // namespace indoubt::console::shell

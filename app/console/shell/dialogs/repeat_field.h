@@ -16,8 +16,6 @@ class RepeatField : public QWidget {
   public:
     explicit RepeatField(QWidget* parent);
     std::shared_ptr<const events::Recurrence> series() const;  // null: the payment is made once
-    QComboBox* period() const { return m_period; }
-    QSpinBox* count() const { return m_count; }
 
   signals:
     void changed();

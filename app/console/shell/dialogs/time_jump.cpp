@@ -2,11 +2,10 @@
 #include "shell/dialogs/time_jump.h"
 
 #include <QCoreApplication>
-#include <QInputDialog>
 #include <QRegularExpression>
 
 #include "feed/text/wording.h"
-#include "ui/widgets/typed_text.h"
+#include "ui/widgets/questions.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::console::shell {
@@ -43,24 +42,22 @@ std::optional<std::int64_t> momentOf(const QString& text, std::int64_t nowHlc, f
 }
 
 void askForTime(const feed::Context& context, QWidget* parent) {
-    auto* dialog = new QInputDialog(parent);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setObjectName(QStringLiteral("timeDialog"));
-    dialog->setWindowTitle(widgets::titleText(TimeJump::tr("Go to a time")));
-    const std::int64_t first = context.feed->firstHlc(), now = context.feed->liveHlc();
-    const auto zone = context.session->zone();
-    dialog->setLabelText(TimeJump::tr("Enter a time, such as 09:15, 18 Dec 09:15, 2026-12-18 09:15, or 20 min (ago).\n"
-                                      "All views will show that point in time. The history starts at %1.")
-                             .arg(feed::momentText(first, now, zone, feed::Precision::Minutes)));
-    QObject::connect(dialog, &QInputDialog::textValueSelected, context.feed, [context](const QString& text) {
-        if (text.trimmed().isEmpty()) return;
-        const auto moment = momentOf(text, context.feed->liveHlc(), context.session->zone());
-        if (!moment)
-            return context.navigator->say(TimeJump::tr("\"%1\" is not a valid time. Examples: 09:15, 18 Dec 09:15.").arg(text), true);
-        if (*moment >= context.feed->liveHlc()) return context.feed->setLive();
-        context.feed->scrubToTime(*moment);
-    });
-    dialog->open();
+    const QString first =
+        feed::momentText(context.feed->firstHlc(), context.feed->liveHlc(), context.session->zone(), feed::Precision::Minutes);
+    const auto read = [context](const QString& text) { return momentOf(text, context.feed->liveHlc(), context.session->zone()); };
+    const auto problem = [read](const QString& text) {
+        return read(text) ? QString() : TimeJump::tr("\"%1\" is not a valid time.").arg(text);
+    };
+    widgets::askText(parent,
+                     {.name = "timeDialog",
+                      .title = TimeJump::tr("Go to a time"),
+                      .words = TimeJump::tr("All views will show that point in time. The history starts at %1.").arg(first),
+                      .action = TimeJump::tr("Go")},
+                     {.label = TimeJump::tr("Time, such as 09:15, 2027-01-04 09:15, or 20 min (ago)"), .problem = problem},
+                     [feed = context.feed, read](const QString& text) {
+                         if (const auto moment = read(text); moment && *moment < feed->liveHlc()) return feed->scrubToTime(*moment);
+                         feed->setLive();
+                     });
 }
 
 }  // namespace indoubt::console::shell

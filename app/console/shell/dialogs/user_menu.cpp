@@ -2,10 +2,9 @@
 #include "shell/dialogs/user_menu.h"
 
 #include <QActionGroup>
-#include <QInputDialog>
 #include <algorithm>
 
-#include "ui/widgets/typed_text.h"
+#include "ui/widgets/questions.h"
 
 namespace indoubt::console::shell {
 
@@ -45,17 +44,10 @@ UserMenu::UserMenu(const feed::Context& context, QWidget* window) : QMenu(window
 
 void UserMenu::askForName() {
     constexpr int max_name_length = 60;
-    auto* dialog = new QInputDialog(parentWidget());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setObjectName(QStringLiteral("personDialog"));
-    dialog->setWindowTitle(tr("Switch user"));
-    dialog->setLabelText(tr("Name under which your actions in this sandbox are logged:"));
-    dialog->setTextValue(m_context.session->person());
-    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& text) {
-        if (const QString name = text.simplified().left(max_name_length); !name.isEmpty())
-            m_context.session->setPerson(name, feed::Role::Owner);
-    });
-    dialog->open();
+    auto* session = m_context.session;
+    widgets::askText(parentWidget(), {.name = "personDialog", .title = tr("Switch user"), .action = tr("Switch user")},
+                     {.label = tr("Name under which your actions in this sandbox are logged"), .text = session->person()},
+                     [session](const QString& name) { session->setPerson(name.simplified().left(max_name_length), feed::Role::Owner); });
 }
 
 void UserMenu::addCommandEntries(std::initializer_list<const char*> ids) {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/frame/hosts_bar.h"
 
-#include <QMessageBox>
 #include <QPushButton>
 
 #include "alerts/rules/findings.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/questions.h"
 
 namespace indoubt::console::shell {
 
@@ -41,11 +41,9 @@ void HostsBar::refresh() {
 }
 
 void HostsBar::showAll() {
-    auto* box = new QMessageBox(QMessageBox::NoIcon, tr("Host problems"), {}, QMessageBox::NoButton, window());
-    box->setText(m_problems.join(QStringLiteral("\n\n")));
-    box->addButton(tr("Close"), QMessageBox::RejectRole);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->open();
+    auto* dialog = widgets::inform(window(), "hostsDialog", tr("Host problems"), {});
+    for (const QString& problem : std::as_const(m_problems)) dialog->addWords(problem)->show();
+    dialog->fitHeight();
 }
 
 }  // namespace indoubt::console::shell

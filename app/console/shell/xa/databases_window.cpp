@@ -234,7 +234,7 @@ QMenu* DatabasesWindow::makeMenu() {
 }
 
 void DatabasesWindow::showShortcuts() {
-    auto* dialog = new widgets::DialogFrame(m_session.environment(), m_session.cluster(), tr("Keyboard shortcuts"), this);
+    auto* dialog = new widgets::DialogFrame(tr("Keyboard shortcuts"), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     auto* list = new xa::FactList("xa.shortcuts", dialog);
     list->layout()->setContentsMargins({});

@@ -8,6 +8,7 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScreen>
+#include <QScrollArea>
 #include <QShortcut>
 #include <QVBoxLayout>
 #include <QWindow>
@@ -82,17 +83,14 @@ DialogFrame::DialogFrame(theme::Environment environment, const QString& cluster,
     auto* foot = new QVBoxLayout;
     foot->setSpacing(8);
     outer->addLayout(foot);
-    auto* line = new QHBoxLayout;
-    line->setSpacing(0);
-    line->addStrut(2 * m_result->fontMetrics().lineSpacing());  // A message of two lines does not move the buttons.
-    line->addLayout(m_messages = new QVBoxLayout);
-    foot->addLayout(line);
-    auto* outcome = new QHBoxLayout;
-    outcome->setSpacing(8);
-    outcome->addWidget(m_success, 0, Qt::AlignVCenter);
-    outcome->addWidget(m_result, 1);
+    auto* line = new QWidget;
+    line->setMinimumHeight(36);  // A message of two lines does not move the buttons.
+    foot->addWidget(line);
+    auto* parts = theme::tight<QHBoxLayout>(line, 8);
+    parts->addWidget(m_success, 0, Qt::AlignVCenter);
+    parts->addLayout(m_messages = new QVBoxLayout, 1);
     m_messages->setSpacing(2);
-    m_messages->addLayout(outcome);
+    m_messages->addWidget(m_result);
     m_messages->addWidget(m_note);
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
     foot->addLayout(m_buttonRow);
@@ -215,6 +213,8 @@ void DialogFrame::showResult(const QString& text, bool problem, QWidget* field) 
     m_result->setVisible(!text.isEmpty());
     m_success->setVisible(!text.isEmpty() && !problem);
     if (field) field->setFocus(Qt::TabFocusReason);
+    for (QWidget* around = field; around && around != this; around = around->parentWidget())
+        if (auto* area = qobject_cast<QScrollArea*>(around)) area->ensureWidgetVisible(field);
     for (const QLineEdit* input : findChildren<QLineEdit*>()) {  // A result is about the input that it was given.
         disconnect(input, nullptr, m_result, nullptr);
         if (!text.isEmpty()) connect(input, &QLineEdit::textEdited, m_result, [this] { showResult({}); });
@@ -273,10 +273,13 @@ void DialogFrame::review() {
 }
 
 void DialogFrame::showEvent(QShowEvent* event) {
+    setMinimumWidth(std::max(minimumWidth(), m_buttonRow->minimumSize().width() + 40));
     // Wrapped words know their height only for a width; without this the dialog opens with holes between them.
-    if (layout()->hasHeightForWidth()) resize(width(), layout()->totalHeightForWidth(width()));
+    if (m_heading->parentWidget() == this) resize(width(), layout()->totalHeightForWidth(width()));
     QDialog::showEvent(event);
     if (event->spontaneous()) return;
+    // A list or a table takes the room of an enlarged dialog.
+    if (m_body->expandingDirections() & Qt::Vertical) static_cast<QVBoxLayout*>(layout())->setStretchFactor(m_body, 1000);
     tabAsRead(this);
     if (m_first) return m_first->setFocus(Qt::OtherFocusReason);
     // People begin to type: the space of the first word must not press Cancel. From a field no key acts, either.
@@ -304,14 +307,14 @@ void DialogFrame::keyPressEvent(QKeyEvent* event) {
     QDialog::keyPressEvent(event);
 }
 
-// From a field that is right to the next one, or to the act. Never to the safe button: the next Enter would throw away what was typed.
+// From a field that is right to the next one, or to the act. Never to another button: the next Enter could throw away what was typed.
 void DialogFrame::moveOn() {
     QWidget* const from = focusWidget();
     const auto unmet = std::find_if(m_needs.begin(), m_needs.end(), [](const Need& need) { return !need.met(); });
     const bool stays = from && (from == m_wrong || std::any_of(unmet, m_needs.end(), [from](const Need& need) { return need.field == from && !need.met(); }));
     if (!from || stays) return;
     focusNextChild();
-    if (focusWidget() != m_safe) return;
+    if (focusWidget() == m_act || m_buttonRow->indexOf(focusWidget()) < 0) return;
     QWidget* const wrong = m_wrong ? m_wrong.data() : unmet != m_needs.end() ? unmet->field : from;
     wrong->setFocus(Qt::OtherFocusReason);
 }

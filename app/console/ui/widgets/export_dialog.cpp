@@ -2,13 +2,12 @@
 #include "ui/widgets/export_dialog.h"
 
 #include <QDir>
-#include <QMessageBox>
 #include <QRegularExpression>
 #include <QSettings>
 #include <QStandardPaths>
 
 #include "ui/widgets/file_columns.h"
-#include "ui/widgets/typed_text.h"
+#include "ui/widgets/questions.h"
 
 namespace indoubt::console::widgets {
 
@@ -23,8 +22,7 @@ ExportDialog::ExportDialog(const QString& title, const QString& name, const QLis
     widenColumns(*this);
     for (const auto& kind : kinds) m_filters << QStringLiteral("%1 (*.%2)").arg(kind.label, kind.ending);
     setNameFilters(m_filters);
-    const QString last = QSettings().value(folderKey()).toString();
-    setDirectory(!last.isEmpty() && QDir(last).exists() ? last : QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
+    setDirectory(startFolder());
     static const QRegularExpression unfit(QStringLiteral("[/\\\\:*?\"<>|\\x00-\\x1f]+"));
     QString fit = withoutIsolates(name);
     selectFile(fit.replace(unfit, QStringLiteral("-")) + u'.' + endingNow());
@@ -36,17 +34,25 @@ ExportDialog::ExportDialog(const QString& title, const QString& name, const QLis
     });
 }
 
+// Given a folder that does not exist, Qt would show the one that any file chooser showed last, such as the hidden data folder.
+QString ExportDialog::startFolder() {
+    for (const QString& folder : {QSettings().value(folderKey()).toString(), QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation)})
+        if (!folder.isEmpty() && !folder.contains(QLatin1String("/.")) && QDir(folder).exists()) return folder;
+    return QDir::homePath();
+}
+
 // Completed before it is asked whether a file of that name may be written over.
 void ExportDialog::accept() {
     const QString typed = selectedFiles().value(0);
     if (typed.isEmpty() || QFileInfo(typed).isDir()) return QFileDialog::accept();  // goes there
     const QString path = completed(typed, endingNow(), m_kinds);
-    if (QFileInfo::exists(path) &&
-        QMessageBox::warning(this, windowTitle(), tr("%1 already exists. Replace it?").arg(QFileInfo(path).fileName()), QMessageBox::Yes | QMessageBox::No, QMessageBox::No) != QMessageBox::Yes)
-        return;
-    QSettings().setValue(folderKey(), QFileInfo(path).absolutePath());
-    QDialog::accept();
-    emit chosen(path);
+    const auto choose = [this, path] {
+        QSettings().setValue(folderKey(), QFileInfo(path).absolutePath());
+        QDialog::accept();
+        emit chosen(path);
+    };
+    if (!QFileInfo::exists(path)) return choose();
+    confirm(this, {"replaceFile", tr("Replace the file?"), tr("%1 already exists.").arg(QFileInfo(path).fileName()), tr("Replace"), true}, choose);
 }
 
 QString ExportDialog::endingNow() const { return m_kinds.value(std::max<qsizetype>(0, m_filters.indexOf(selectedNameFilter()))).ending; }

@@ -19,6 +19,7 @@ class ExportDialog : public QFileDialog {
     ExportDialog(const QString& title, const QString& name, const QList<ExportKind>& kinds, QWidget* parent);
     // `path` as it is if it ends as one of the kinds does, else with `ending` added.
     static QString completed(const QString& path, const QString& ending, const QList<ExportKind>& kinds);
+    static QString startFolder();  // the last one used, or Documents; never a hidden one
 
   signals:
     void chosen(const QString& path);

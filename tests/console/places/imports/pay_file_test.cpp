@@ -156,8 +156,7 @@ class PayFileTest : public QObject {
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
         QCOMPARE(tests::kindsOf(console), (QStringList{"To be scheduled for their execution date 1", "To be paid now 1"}));
-        QCOMPARE(payButton(console)->text(),
-                 QStringLiteral("Pay 1 now, schedule 1 for ") + QLocale::c().toString(day, QStringLiteral("d MMMM")));
+        QCOMPARE(payButton(console)->text(), QStringLiteral("Pay 1 now, schedule 1 for ") + day.toString(Qt::ISODate));
         QVERIFY(console.press(QStringLiteral("file.pay")) && untilDone(console));
         QCOMPARE(tests::kindsOf(console), (QStringList{"Scheduled 1", "Paid 1"}));
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments saved as a table: all that match over the whole history, streamed, and complete or not saved.
 #include <QHeaderView>
-#include <QProgressDialog>
+#include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 
@@ -116,14 +116,15 @@ class WatchSaveTest : public QObject {
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
         console::feed::saveCsv(m_parts->context, &m_window, m_path, console::feed::paymentsTable(m_parts->context, {}));
         QTRY_COMPARE(m_cluster->asked, 1);
-        auto* window = m_window.findChild<QProgressDialog*>(QStringLiteral("savingCsv"));
+        auto* window = m_window.findChild<QDialog*>(QStringLiteral("savingCsv"));
         QVERIFY(window);
         QTRY_VERIFY(window->isVisible());
-        QTRY_VERIFY2(window->labelText().contains(QStringLiteral("40")), qPrintable(window->labelText()));
-        window->findChild<QPushButton*>()->click();
+        const auto* count = window->findChild<QLabel*>("dialog.note");
+        QTRY_VERIFY2(count->text().contains(QStringLiteral("40")), qPrintable(count->text()));
+        window->findChild<QPushButton*>("dialog.safe")->click();
         QTRY_COMPARE(said.size(), 1);
         QVERIFY(!QFile::exists(m_path));
-        QTRY_VERIFY(!m_window.findChild<QProgressDialog*>());
+        QTRY_VERIFY(!m_window.findChild<QDialog*>(QStringLiteral("savingCsv")));
     }
 
     void without_a_cluster_it_exports_the_view_and_says_if_payments_have_left_it() {
