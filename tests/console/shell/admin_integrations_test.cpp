@@ -5,6 +5,7 @@
 #include "client/api/feed_calls.h"
 #include "client/api/rule_calls.h"
 #include "console/support/desktop.h"
+#include "console/support/pictures.h"
 #include "messaging/subscriptions/file.h"
 #include "net/security/files.h"
 #include "support/live_cluster.h"
@@ -53,6 +54,9 @@ class AdminIntegrationsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(console.find<QWidget>("subscriptions.empty"), patience_ms);
         console.find<QWidget>("subscriptions.empty")->findChild<QAbstractButton*>()->click();
         QVERIFY(tests::appears(console, "subscription.name"));
+        console.find<QAbstractButton>("subscription.webhook")->click();
+        QTest::qWait(100);
+        tests::keepPicture(console.find<QWidget>("subscription")->grab().toImage(), "subscription");
     }
 
     void a_button_enables_the_notifications_of_a_restored_copy() {

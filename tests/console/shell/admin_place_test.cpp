@@ -75,8 +75,7 @@ class AdminPlaceTest : public QObject {
 
     void the_banks_are_listed_with_their_state() {
         QVERIFY(open("admin.banks"));
-        QTRY_VERIFY2(m_console->row("banksTable", "Hafenbank").endsWith("built-in ledger | single host | up"),
-                     qPrintable(m_console->rows("banksTable").join('\n')));
+        QTRY_COMPARE(m_console->row("banksTable", "A"), QString("A | Hafenbank | HAFBDEH0XXX | built-in ledger | single host | up"));
         QCOMPARE(m_console->rows("banksTable").size(), 3);
         QVERIFY(m_console->click("banksTable", "A | ") && open("node.crash.A"));
         QTRY_VERIFY(m_console->rows("banksTable").first().endsWith("down"));
@@ -134,7 +133,7 @@ class AdminPlaceTest : public QObject {
             QVERIFY(tests::confirm(*m_console, "user") && tests::resultOf(*m_console).contains(m_home.file(name + ".invitation")));
             keep("user");
             QVERIFY(m_console->press("dialog.safe"));
-            QTRY_VERIFY2(m_console->row("peopleTable", name).contains("view | invited"), qPrintable(m_console->row("peopleTable", name)));
+            QTRY_COMPARE(m_console->row("peopleTable", name), name + " | view | invited");
         }
         QVERIFY(client::accept_invitation(m_home.file("Ben.invitation").toStdString(), {}).ok());
         QTRY_COMPARE(m_console->row("peopleTable", "Ben"), QString("Ben | view | active"));

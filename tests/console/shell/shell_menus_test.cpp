@@ -200,8 +200,9 @@ class ShellMenusTest : public QObject {
                 tests::confirm(*m_console, "subscription") && tests::resultOf(*m_console).contains("needs a URL"));
         QVERIFY(m_console->type("subscription.url", "https://shop.invalid/events") && tests::confirm(*m_console, "subscription"));
         QTRY_VERIFY_WITH_TIMEOUT(listed().at(0).webhook == "https://shop.invalid", patienceMs);
-        QVERIFY(begin(Action::set_webhook) && m_console->press("subscription.webhook", patienceMs) &&
-                tests::confirm(*m_console, "subscription"));
+        QVERIFY(begin(Action::set_webhook));
+        m_console->find<QCheckBox>("subscription.webhook")->click();
+        QVERIFY(tests::confirm(*m_console, "subscription"));
         QTRY_VERIFY_WITH_TIMEOUT(listed().at(0).webhook.empty(), patienceMs);
         QVERIFY(begin(Action::rewind) && tests::confirm(*m_console, "subscription") &&
                 tests::resultOf(*m_console).contains("Enter a date"));

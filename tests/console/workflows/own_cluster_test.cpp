@@ -138,7 +138,8 @@ class OwnClusterTest : public QObject {
 
     void add_a_bank() {
         auto& console = *m_console;
-        QVERIFY(tests::chooseFromMenu(console, Qt::Key_C, {"Add a bank"}) && tests::appears(console, "addBank"));
+        QVERIFY(console.context().commands->run("admin.banks") && console.press("admin.cluster.bank") &&
+                tests::appears(console, "addBank"));
         QVERIFY(console.type("addBank.name", "Isar Bank") && console.type("addBank.bic", "RHEIDEK1") && tests::confirm(console, "addBank"));
         QVERIFY2(tests::resultOf(console).contains("have the same BIC"), qPrintable(tests::resultOf(console)));
         QVERIFY(console.type("addBank.bic", "ISARDEM1") && tests::confirm(console, "addBank"));

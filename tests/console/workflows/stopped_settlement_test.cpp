@@ -26,7 +26,7 @@ class StoppedSettlementTest : public QObject {
     }
     bool opens(const char* button, const char* dialog) {
         return m_console->press(button) &&
-               QTest::qWaitFor([&] { return m_console->find<QDialog>(dialog) != nullptr; }, tests::wait_limit_ms);
+               QTest::qWaitFor([&] { return m_console->find<QWidget>(dialog) != nullptr; }, tests::wait_limit_ms);
     }
     QString state() { return m_console->text("positions.state"); }
 
@@ -56,6 +56,7 @@ class StoppedSettlementTest : public QObject {
         QCOMPARE(m_console->rows("recoveryPostings"),
                  QStringList({"A/clearing | −120.00 EUR", "A/suspense | 120.00 EUR", "C/clearing | 0.60 EUR", "C/suspense | −0.60 EUR"}));
         QCOMPARE(cutTexts(*m_console->find<QWidget>("recoveryDialog")), QStringList());
+        keepPicture(m_console->find<QWidget>("recoveryDialog")->grab().toImage(), "correction");
         QVERIFY(m_console->press("dialog.act"));
         QTRY_COMPARE(m_console->text("recoverySummary"), QString("Nothing waits for a review."));
         QVERIFY(m_console->said().contains("The correction is booked."));

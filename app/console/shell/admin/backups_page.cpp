@@ -3,6 +3,7 @@
 
 #include <QComboBox>
 #include <QCoreApplication>
+#include <QFormLayout>
 #include <QLineEdit>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -20,6 +21,11 @@ namespace {
 
 bool isCorrection(const rpcs::RecoveryItem& item) { return item.kind == rpcs::RecoveryItem::Kind::correction; }
 
+int heightOfRows(std::size_t rows) {
+    constexpr std::size_t visibleMax = 5;
+    return theme::grid::tableHead + static_cast<int>(std::min(rows, visibleMax)) * theme::grid::row + 1;
+}
+
 QString evidenceText(const rpcs::RecoveryItem& item) {
     return BackupsPage::tr("Evidence: %1.").arg(feed::localized(item.evidence)) + u'\n' +
            BackupsPage::tr("Before you accept it: %1.").arg(feed::localized(item.advice));
@@ -31,7 +37,7 @@ class AcceptRecoveryDialog : public feed::JobDialog {
     AcceptRecoveryDialog(const feed::Context& context, const rpcs::RecoveryItem& item, QWidget* parent)
         : JobDialog(context, "recoveryDialog", isCorrection(item) ? tr("Book the correction") : tr("Accept %1").arg(feed::qs(item.id)),
                     Scope::OpenCluster, parent) {
-        addWords(evidenceText(item));
+        form()->addRow(addWords(evidenceText(item)));
         if (isCorrection(item)) addCorrection(item);
         QLineEdit* reason = addField(tr("Reason"));
         reason->setObjectName("recoveryReason");
@@ -48,7 +54,6 @@ class AcceptRecoveryDialog : public feed::JobDialog {
 
   private:
     void addCorrection(const rpcs::RecoveryItem& item) {
-        constexpr std::size_t visibleMax = 5;
         auto* settleAs = addRow("", tr("How the banks settle the payment"), new QComboBox);
         settleAs->setObjectName("recoverySettleAs");
         settleAs->setPlaceholderText(tr("Choose paid or unpaid"));
@@ -56,8 +61,7 @@ class AcceptRecoveryDialog : public feed::JobDialog {
         auto* postings = new widgets::CellsModel(
             {{"account", tr("account"), -1, Qt::AlignLeft, widgets::Tone::Reference}, {"amount", tr("amount"), 150, Qt::AlignRight}}, this);
         auto* table = new widgets::DataTable("recoveryPostings", tr("Postings of the correction"), postings, this);
-        const auto visible = static_cast<int>(std::min(std::max(item.if_paid.size(), item.if_unpaid.size()), visibleMax));
-        table->setFixedHeight(theme::grid::tableHead + visible * theme::grid::row + 1);
+        table->setFixedHeight(heightOfRows(std::max(item.if_paid.size(), item.if_unpaid.size())));
         body()->addWidget(table);
         setBlockedWhy(tr("Choose paid or unpaid"));
         connect(settleAs, &QComboBox::currentIndexChanged, this, [this, item, postings](int chosen) {
@@ -170,6 +174,7 @@ void BackupsPage::showItems() {
     m_items.rows->setRows(rows);
     const bool hasPayments = std::ranges::any_of(m_recovery.items, [](const rpcs::RecoveryItem& item) { return item.payment_count > 0; });
     for (const char* id : {"payments", "total"}) m_items.table->setColumnHidden(m_items.table->columnOf(id), !hasPayments);
+    m_items.table->setMaximumHeight(heightOfRows(m_recovery.items.size()));
     m_items.table->setVisible(!rows.isEmpty());
     if (!selected()) m_items.table->setCurrentIndex(m_items.rows->index(0, 0));
     showSelected();

@@ -8,10 +8,8 @@
 
 namespace indoubt::console::shell {
 
-namespace {
-
-widgets::Cell storeCell(const std::string& accounts) {
-    if (accounts.empty()) return {BanksPage::tr("built-in ledger")};
+widgets::Cell BanksPage::storeCell(const std::string& accounts) {
+    if (accounts.empty()) return {tr("built-in ledger")};
     const char* kind = accounts.starts_with("postgres")  ? "PostgreSQL"
                        : accounts.starts_with("mysql")   ? "MySQL"
                        : accounts.starts_with("mariadb") ? "MariaDB"
@@ -19,19 +17,17 @@ widgets::Cell storeCell(const std::string& accounts) {
     return {.text = QLatin1String(kind), .tail = feed::qs(accounts.substr(0, accounts.find('?')))};
 }
 
-widgets::Cell bankStateCell(const view::NodeRow* node) {
+widgets::Cell BanksPage::stateCell(const view::NodeRow* node) {
     const view::NodeState state = node ? node->state : view::NodeState::unknown;
     const bool up = state == view::NodeState::up;
     const QString problem = node ? feed::localized(up ? node->accounts_problem : node->why_not_started) : QString();
-    if (up && !problem.isEmpty()) return {.text = BanksPage::tr("store unavailable"), .glyph = theme::Glyph::Partition, .tail = problem};
+    if (up && !problem.isEmpty()) return {.text = tr("store unavailable"), .glyph = theme::Glyph::Partition, .tail = problem};
     const theme::Glyph glyph = up                                    ? theme::Glyph::Check
                                : state == view::NodeState::down      ? theme::Glyph::Crash
                                : state == view::NodeState::suspended ? theme::Glyph::Suspended
                                                                      : theme::Glyph::Undetermined;
     return {.text = feed::localized(base::term(view::word(state))), .glyph = glyph, .tail = problem};
 }
-
-}  // namespace
 
 BanksPage::BanksPage(const feed::Context& context, const ClusterConnection& cluster, QWidget* parent)
     : AdminPage(context, "banksPage", parent), m_cluster(cluster) {
@@ -42,7 +38,7 @@ BanksPage::BanksPage(const feed::Context& context, const ClusterConnection& clus
     m_banks = addList("banksTable", tr("Banks"),
                       {{"node", tr("node"), 60},
                        {"name", tr("name"), 180},
-                       {"bic", QStringLiteral("BIC"), 120, Qt::AlignLeft, widgets::Tone::MonoMuted},
+                       {"bic", QStringLiteral("BIC"), 120},
                        {"store", tr("store"), 300},
                        {"host", tr("host"), 120},
                        {"state", tr("state"), -1}});
@@ -69,7 +65,7 @@ void BanksPage::refresh() {
         const QString id = feed::qs(bank.node.name());
         const view::NodeRow* node = context().feed->outOfTouch() ? nullptr : view.node(bank.node);
         rows << widgets::CellRow{
-            {{id}, {feed::qs(bank.title)}, {feed::qs(bank.bic)}, storeCell(bank.accounts), {host}, bankStateCell(node)}, {}, id};
+            {{id}, {feed::qs(bank.title)}, {feed::qs(bank.bic)}, storeCell(bank.accounts), {host}, stateCell(node)}, {}, id};
     }
     m_banks.rows->setRows(rows);
 }

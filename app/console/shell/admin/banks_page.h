@@ -12,6 +12,8 @@ class BanksPage : public AdminPage {
     BanksPage(const feed::Context& context, const ClusterConnection& cluster, QWidget* parent);
 
   private:
+    static widgets::Cell storeCell(const std::string& accounts);
+    static widgets::Cell stateCell(const view::NodeRow* node);
     void addStoreButton(const QString& command, const QString& text);
     void refresh() override;
 

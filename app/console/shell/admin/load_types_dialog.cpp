@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/admin/load_types_dialog.h"
 
+#include <QFormLayout>
 #include <QLineEdit>
 
 #include "client/import/type_file.h"
@@ -8,6 +9,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
 
 namespace indoubt::console::shell {
 
@@ -18,7 +20,7 @@ LoadTypesDialog::LoadTypesDialog(const feed::Context& context, QWidget* parent)
       m_file(addPath("file", tr("File"), Path::File)),
       m_changes(new widgets::CellsModel({{"name", tr("type"), 130}, {"change", tr("change"), 90}, {"legs", tr("legs"), -1}}, this)) {
     setMinimumWidth(820);
-    addWords(tr("The file replaces the one that was loaded before. Existing payments keep their legs."));
+    form()->insertRow(0, addWords(tr("The file replaces the one that was loaded before. Existing payments keep their legs.")));
     auto* table = addRow("changes", tr("Changes"), new widgets::DataTable("loadTypes.changes", tr("Changes"), m_changes, this));
     table->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
     m_reason = addLine("reason", tr("Reason"));
@@ -38,7 +40,7 @@ void LoadTypesDialog::forgetPreview() {
 
 void LoadTypesDialog::preview() {
     const std::string path = typedPath(m_file);
-    if (path.empty()) return showResult(tr("Choose a file of payment types."), true);
+    if (path.empty()) return showResult(tr("Choose a file of payment types."), true, m_file);
     const auto read = [path](client::OperatorClient& client) { return workload::preview_types(client, path); };
     call(tr("Reading the file..."), read, [this](const workload::TypePreview& preview) {
         QList<widgets::CellRow> rows;
@@ -57,7 +59,7 @@ void LoadTypesDialog::preview() {
 }
 
 void LoadTypesDialog::load() {
-    if (typed(m_reason).empty()) return showResult(tr("Enter a reason for the audit log."), true);
+    if (typed(m_reason).empty()) return showResult(tr("Enter a reason for the audit log."), true, m_reason);
     const client::By by{context().session->actor(), typed(m_reason), feed::newKey()};
     const auto send = [text = *m_text, by](client::OperatorClient& client) { return client::load_types(client, text, by); };
     call(tr("Saving..."), send, [this](const std::vector<client::PaymentType>&) {

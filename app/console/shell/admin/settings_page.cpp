@@ -36,7 +36,8 @@ class SharingDialog : public feed::JobDialog {
         if (isShared(cluster)) {
             addWords(tr("This disconnects all colleagues. They can connect again if you share the same address later."));
         } else {
-            addWords(tr("A host name is served on all network interfaces."));
+            form()->addRow(
+                addWords(tr("Invited users can then connect from other machines. A host name is served on all network interfaces.")));
             address = addLine("address", tr("Shared address"), tr("this machine's name or IP address, and a port"));
             const QString proposed = QStringLiteral("%1:%2").arg(QSysInfo::machineHostName()).arg(rpcs::default_shared_port);
             address->setText(QSettings().value(sharedAddressKey(cluster), proposed).toString());
@@ -96,6 +97,7 @@ void SettingsPage::addCluster() {
         field->setObjectName(QLatin1String(name));
         field->setAccessibleName(label);
         field->setReadOnly(true);
+        field->setFrame(false);
         m_facts->addRow(label, field);
         return field;
     };
@@ -136,8 +138,7 @@ void SettingsPage::addTypes() {
     };
     addButton(QStringLiteral("types.load"), tr("Load payment types..."), load, [this] { return whyNotAdminister(); });
     m_types =
-        addList("paymentTypes", tr("Payment types"),
-                {{"name", tr("type"), 160}, {"source", tr("source"), 90, Qt::AlignLeft, widgets::Tone::Muted}, {"legs", tr("legs"), -1}});
+        addList("paymentTypes", tr("Payment types"), {{"name", tr("type"), 160}, {"source", tr("source"), 90}, {"legs", tr("legs"), -1}});
 }
 
 QString SettingsPage::directory() const { return feed::exact(m_cluster.host()->info().data_directory); }

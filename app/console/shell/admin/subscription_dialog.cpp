@@ -43,12 +43,12 @@ SubscriptionDialog::SubscriptionDialog(const feed::Context& context, Subscriptio
         m_full = addRow("full", tr("Data"), new QCheckBox(tr("Include names and full account numbers")));
         m_byPayment = addRow("partition", tr("Partitions"), new QCheckBox(tr("Keep a payment and its follow-ups in one partition")));
     } else {
-        form()->addRow(tr("Subscription"), new widgets::TextLabel(feed::qs(m_change.name), theme::TextRole::Strong));
+        addRow("of", tr("Subscription"), new widgets::TextLabel(feed::qs(m_change.name), theme::TextRole::Strong));
     }
     if (action == SubscriptionAction::add || action == SubscriptionAction::rewind) addStart();
     if (action == SubscriptionAction::rewind)
-        form()->addRow(new widgets::TextLabel(tr("An earlier position publishes events again, and a later one skips events.")));
-    if (action == SubscriptionAction::remove) form()->addRow(new widgets::TextLabel(tr("Its position is lost, and its publisher stops.")));
+        form()->addRow(addWords(tr("An earlier position publishes events again, and a later one skips events.")));
+    if (action == SubscriptionAction::remove) form()->addRow(addWords(tr("Its position is lost, and its publisher stops.")));
     if (action == SubscriptionAction::add || action == SubscriptionAction::set_webhook) addWebhook();
     m_reason = addLine("reason", tr("Reason"), tr("optional"));
     setActButton(verb(action), action == SubscriptionAction::rewind || action == SubscriptionAction::remove);
@@ -74,10 +74,9 @@ void SubscriptionDialog::addWebhook() {
     QByteArray secret(secretBytes, 0);
     for (char& byte : secret) byte = static_cast<char>(QRandomGenerator::system()->generate());
     m_secret->setText(QString::fromLatin1("whsec_" + secret.toBase64()));
-    auto* hint = addRow(
-        "secretHint", {},
-        new widgets::TextLabel(tr("Copy this new secret to the receiver, or paste the receiver's secret here. It cannot be shown again.")));
-    hint->setWordWrap(true);
+    auto* hint =
+        addRow("secretHint", {},
+               addWords(tr("Copy this new secret to the receiver, or paste the receiver's secret here. It cannot be shown again.")));
     const auto showFields = [this, hint](bool posts) {
         for (QWidget* field : std::initializer_list<QWidget*>{m_url, m_secret, hint}) setRowVisible(field, posts);
     };

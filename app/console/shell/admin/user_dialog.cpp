@@ -51,7 +51,7 @@ QString UserDialog::titleOf(Change change, const view::Person& user) {
 UserDialog::UserDialog(const feed::Context& context, Change change, const view::Person& user, QWidget* parent)
     : JobDialog(context, "user", titleOf(change, user), Scope::OpenCluster, parent), m_change(change), m_user(user) {
     if (change == Change::token || change == Change::remove)
-        form()->addRow(new widgets::TextLabel(tr("The user's current token stops working at once.")));
+        form()->addRow(addWords(tr("The user's current token stops working at once.")));
     if (change == Change::add) m_name = addLine("name", tr("Name"), tr("as the audit log will show it"));
     if (change == Change::add || change == Change::set) addPermissions();
     if (change == Change::add || change == Change::token) addFile();
@@ -81,7 +81,7 @@ void UserDialog::addPermissions() {
         column->addWidget(check);
         m_permissions.emplace_back(permission, check);
     }
-    form()->addRow(tr("Permissions"), box);
+    addRow("permissions", tr("Permissions"), box);
 }
 
 bool UserDialog::invites() const { return m_kind && m_kind->currentData().toBool(); }

@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QFormLayout>
 #include <QLineEdit>
 #include <algorithm>
 
@@ -36,19 +37,16 @@ class ThresholdDialog : public feed::JobDialog {
   public:
     ThresholdDialog(const feed::Context& context, QWidget* parent)
         : JobDialog(context, "thresholdDialog", tr("Set the approval threshold"), Scope::OpenCluster, parent) {
-        addWords(tr("A second user must approve a forced outcome above this amount. Each currency has its own threshold."));
-        beginRow();
-        m_amount = addField(tr("Approval above"), false);
+        form()->addRow(addWords(tr("A second user must approve a forced outcome above this amount. Each currency has its own threshold.")));
+        m_amount = addLine("", tr("Approval above"), tr("empty: no approval required"));
         m_amount->setObjectName(QStringLiteral("secondAbove"));
-        m_amount->setPlaceholderText(tr("empty: no approval required"));
-        m_currency = addField(tr("Currency"), false);
+        m_currency = addLine("", tr("Currency"));
         m_currency->setObjectName(QStringLiteral("secondCurrency"));
-        m_currency->setMaximumWidth(90);
         m_currency->setMaxLength(3);
-        m_reason = addField(tr("Reason"), false);
+        putSideBySide({m_amount, m_currency});
+        m_reason = addLine("", tr("Reason"), tr("optional"));
         m_reason->setObjectName(QStringLiteral("secondReason"));
         m_reason->setMaxLength(120);  // 500 bytes in any script
-        endRow();
         const auto& limits = context.session->people().second_above;
         const events::Amount now = limits.empty() ? events::Amount{-1, base::Currency::of("EUR")} : limits.front();
         m_currency->setText(qs(now.currency.code()));
@@ -142,10 +140,9 @@ widgets::Cell UsersPage::stateOf(const view::Person& user) const {
     if (!m_invitations) return {tr("unknown"), widgets::Tone::Muted};
     const auto open = m_invitations->find(user.name);
     if (open == m_invitations->end()) return {tr("active")};
-    const std::int64_t now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
-    if (open->second <= now) return {tr("invitation expired"), widgets::Tone::Text, theme::Glyph::Lost};
-    const QString end = feed::datedText(open->second, now, context().session->zone(), feed::Precision::Minutes);
-    return {.text = tr("invited"), .glyph = theme::Glyph::Clock, .tail = tr("expires %1").arg(end)};
+    const QDateTime end = QDateTime::fromMSecsSinceEpoch(open->second / 1'000'000);
+    if (end <= QDateTime::currentDateTime()) return {tr("invitation expired"), widgets::Tone::Text, theme::Glyph::Lost};
+    return {.text = tr("invited"), .glyph = theme::Glyph::Clock, .tail = tr("expires %1").arg(end.date().toString(Qt::ISODate))};
 }
 
 void UsersPage::showUsers() {

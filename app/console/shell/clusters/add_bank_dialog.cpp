@@ -25,10 +25,8 @@ base::Result<> addBank(const std::string& directory, const hosts::Change& change
 
 AddBankDialog::AddBankDialog(const feed::Context& context, const QString& directory, base::NodeId node, QWidget* parent)
     : JobDialog(context, "addBank", tr("Add the bank %1").arg(feed::qs(node.name())), Scope::OpenCluster, parent) {
-    auto* effects = widgets::wrappedLabel("", theme::TextRole::Body, widgets::Ink::Muted, nullptr);
-    effects->setText(
-        tr("The cluster restarts, which disconnects other clients and removes injected faults. A bank cannot be removed again."));
-    form()->addRow(effects);
+    form()->addRow(
+        addWords(tr("The cluster restarts, which disconnects other clients and removes injected faults. A bank cannot be removed again.")));
     const QLineEdit* name = addLine("name", tr("Name"));
     const QLineEdit* bic = addLine("bic", QStringLiteral("BIC"));
     QLineEdit* accounts = addLine("accounts", tr("Accounts"), tr("built-in ledger"));

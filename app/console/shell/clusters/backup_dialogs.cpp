@@ -32,17 +32,11 @@ QString contentsText(const backup::Manifest& manifest, feed::Zone zone) {
     return text;
 }
 
-widgets::TextLabel* explanation(const QString& text) {
-    auto* label = widgets::wrappedLabel("", theme::TextRole::Body, widgets::Ink::Muted, nullptr);
-    label->setText(text);
-    return label;
-}
-
 }  // namespace
 
 BackupDialog::BackupDialog(const feed::Context& context, const client::Connection& cluster, QWidget* parent)
     : JobDialog(context, "backup", tr("Back up the cluster"), Scope::OpenCluster, parent) {
-    form()->addRow(explanation(tr("Payments continue meanwhile. The directory must be new or empty. External accounts are not included.")));
+    form()->addRow(addWords(tr("Payments continue meanwhile. The directory must be new or empty. External accounts are not included.")));
     auto* directory = addPath("directory", tr("Directory"), Path::Directory);
     const QString key = QStringLiteral("backup/folder");
     directory->setText(QSettings().value(key, QDir::homePath()).toString() + QStringLiteral("/indoubt-backup-") +
@@ -91,8 +85,8 @@ RestoreDialog::RestoreDialog(const feed::Context& context, const QString& backup
       m_backup(addPath("backup", tr("Backup"), Path::Directory)),
       m_directory(addPath("directory", tr("Data directory"), Path::Directory)) {
     form()->addRow(
-        explanation(tr("The original cluster is not changed. In the copy, notifications are off, subscriptions are paused, and "
-                       "external accounts are not attached.")));
+        addWords(tr("The original cluster is not changed. In the copy, notifications are off, subscriptions are paused, and "
+                    "external accounts are not attached.")));
     m_backup->setText(backup);
     m_directory->setPlaceholderText(freeDataDirectory(QStringLiteral("restored")));
     setActButton(tr("Restore"), false);

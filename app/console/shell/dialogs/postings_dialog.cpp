@@ -61,7 +61,7 @@ void PostingsDialog::showHistory(const client::ExternalHistory& history) {
                                   {feed::amountText(posting->amount.minor, posting->amount.currency, true)}}};
     m_postings->setRows(rows);
     QStringList words{tr("The balance and the postings of other applications are unknown.")};
-    if (history.more) words << tr("Only the newest %1 are listed.").arg(rows.size());
+    if (history.more) words << tr("Only the newest %1 are listed.").arg(feed::countText(rows.size()));
     if (!history.complete_until.exact())
         words << tr("Recent postings may be missing.");
     else if (rows.isEmpty())

@@ -76,8 +76,9 @@ void StoreDialog::compare(const QString& problem) {
 
 QString StoreDialog::adviceText() const {
     const events::StoreReport& report = m_repair.preview;
-    const QString part =
-        report.total > report.entries.size() ? u' ' + tr("The first %1 are listed.").arg(report.entries.size()) : QString();
+    const QString part = report.total > report.entries.size()
+                             ? u' ' + tr("The first %1 are listed.").arg(feed::countText(report.entries.size()))
+                             : QString();
     switch (report.state) {
         case StoreState::behind:
             return tr("Payments with this bank abort until the store is repaired. Check the balances first, and skip the payments that "
