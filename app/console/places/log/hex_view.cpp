@@ -109,7 +109,7 @@ void HexView::paintEvent(QPaintEvent* event) {
     const auto isKey = [&](int i) { return lit(i) && i < m_from + m_key; };
     for (int row = first; row < rows && dy + row * rowHigh() < viewport()->height(); ++row) {
         const qreal y = row * rowHigh(), base = y + (rowHigh() + font.ascent() - font.descent()) / 2;
-        painter.setPen(t.faint);
+        painter.setPen(t.muted);
         painter.drawText(QPointF(pad, base), QStringLiteral("%1").arg(row * perRow, 4, 16, QLatin1Char('0')));
         const int end = std::min<int>(static_cast<int>(m_bytes.size()), (row + 1) * perRow);
         for (int i = row * perRow; i < end; ++i) {

@@ -227,7 +227,7 @@ void paintBarWords(QPainter& p, const DiagramFrame& f, const Tokens& t) {
         if (seen.width() < w + 30 || y - 8 < f.geometry.ruler || y + 8 > f.geometry.size.height()) continue;
         const QRectF ground(seen.left() + 24, y - 8, w, 16);
         p.fillRect(ground, t.heuristic);
-        p.setPen(t.dark ? t.surface : t.text);
+        p.setPen(t.surface);
         theme::drawTabular(p, ground, Qt::AlignCenter, span.text);
     }
 }

@@ -115,10 +115,14 @@ void Theme::apply() {
     const bool dark = m_choice == ThemeChoice::Dark || (m_choice == ThemeChoice::System && looksDark(m_systemPalette));
     m_tokens = dark ? &Tokens::darkTokens() : &Tokens::light();
     m_applying = true;
-    const QPalette palette = paletteFor(*m_tokens);
+    QPalette palette = paletteFor(*m_tokens);
     QApplication::setPalette(palette);
     QToolTip::setPalette(palette);
     QToolTip::setFont(font(TextRole::Small));
+    // A selected row also has an accent edge, but selected text has only its fill.
+    palette.setColor(QPalette::Highlight, m_tokens->accent);
+    palette.setColor(QPalette::HighlightedText, m_tokens->onAccent);
+    for (const char* text : {"QLineEdit", "QTextEdit", "QPlainTextEdit", "QLabel"}) QApplication::setPalette(palette, text);
     m_applying = false;
     // A widget that paints from tokens but whose own palette did not change would keep the old picture.
     for (QWidget* window : QApplication::topLevelWidgets()) {

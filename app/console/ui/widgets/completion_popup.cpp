@@ -46,7 +46,7 @@ class CompletionPopup::Delegate : public QStyledItemDelegate {
         p.setPen(t.muted);
         p.drawText(cells.adjusted(column, 0, -right, 0), Qt::AlignVCenter | Qt::AlignLeft,
                    QFontMetrics(p.font()).elidedText(item.meaning, Qt::ElideRight, cells.width() - column - right));
-        p.setPen(item.count == 0 ? t.faint : t.text);
+        p.setPen(item.count == 0 ? t.muted : t.text);
         theme::drawTabular(p, cells, Qt::AlignVCenter | Qt::AlignRight, count);
     }
 

@@ -9,6 +9,7 @@
 #include <memory>
 
 #include "ui/theme/fonts.h"
+#include "ui/theme/tokens.h"
 #include "ui/widgets/sheets.h"
 
 namespace indoubt::console::widgets {
@@ -46,6 +47,8 @@ Paper::Paper(QWidget* parent) : QTextBrowser(parent) {
     QPalette colours = palette();
     colours.setColor(QPalette::Base, Qt::white);
     colours.setColor(QPalette::Text, QColor(0x1b, 0x21, 0x28));
+    colours.setColor(QPalette::Highlight, theme::Tokens::light().accent);
+    colours.setColor(QPalette::HighlightedText, theme::Tokens::light().onAccent);
     setPalette(colours);
 }
 
