@@ -31,6 +31,7 @@ class TimelineCanvas : public QWidget {
     void setSingleKeys(bool on) { m_singleKeys = on; }
     void setEmptyText(const QString& text);
 
+    const QString& emptyText() const { return m_emptyText; }
     const Scene& scene() const { return *m_scene; }
     int selectedEvent() const { return m_highlight.event; }
     AxisKind axisKind() const { return m_axisKind; }

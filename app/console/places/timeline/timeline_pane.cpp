@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 
 #include "feed/filter/filter_language.h"
+#include "feed/queries/story_reader.h"
 #include "feed/text/wording.h"
 #include "places/log/event_inspector.h"
 #include "ui/theme/metrics.h"
@@ -21,6 +22,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "view/queries/followed_payment.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::timeline {
 
@@ -41,7 +43,7 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     connect(m_pin, &QPushButton::toggled, this, &TimelinePane::setPinned);
     auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a new window"), this);
     connect(tear, &QPushButton::clicked, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
-    m_follow = widgets::quietButton({}, this);
+    m_follow = widgets::secondaryButton({}, this, true);
     m_follow->setObjectName(QStringLiteral("timelineFollow"));
     m_follow->setCheckable(true);
     m_follow->setToolTip(tr("Follow the payment that has been open longest, or else the newest"));
@@ -71,6 +73,9 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     connect(m_panel->payment(), &PaymentTimeline::changed, this, &TimelinePane::refreshHead);
     connect(m_panel, &TimelinePanel::eventShown, this, &TimelinePane::showEvent);
     connect(context.selection, &feed::Selection::paymentChanged, this, &TimelinePane::showChosen);
+    connect(context.selection, &feed::Selection::storyChanged, this, [this] {
+        if (view::is_request(m_panel->xid())) refreshHead();
+    });
     // Once a second is as fast as anybody can read, and a payment is not replaced while the user points at it.
     const auto follow = [this] {
         const bool inUse = widgets::isHandOn(this) || QApplication::activeModalWidget() || QApplication::activePopupWidget();
@@ -109,7 +114,7 @@ void TimelinePane::registerCommands() {
         [canvas] { canvas->setAxisKind(AxisKind::Order); });
     add("clock", tr("Clock axis: each node's local clock"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Clock); });
     add("fit", tr("Zoom to fit"), QStringLiteral("f"), [canvas] { canvas->fit(); });
-    add("export", tr("Export the timeline"), {}, [this] { m_panel->exportDialog(); });
+    add("export", tr("Export the timeline..."), {}, [this] { m_panel->exportDialog(); });
     add("copy", tr("Copy the timeline as an image"), {}, [this] { m_panel->copyPicture(); });
     add("invariants", tr("Show invariant checks for this payment"), {}, [this] { m_head->openInvariants(); });
     add("pin", tr("Pin or unpin this payment in the timeline"), {}, [this] { setPinned(!m_pinned); });
@@ -264,6 +269,7 @@ void TimelinePane::showChosen() {
 
 void TimelinePane::refreshHead() {
     const view::TransactionPtr tx = m_panel->payment()->transaction();
+    const bool notStarted = view::is_request(m_panel->xid()) && m_panel->xid() == selection().xid();  // The view lacks such a payment.
     m_columns->setHidden(m_panel->xid().empty());
     m_followUps->setPayment(follows() ? nullptr : tx);
     const view::TimelineModel& model = *m_panel->payment()->model();
@@ -271,7 +277,7 @@ void TimelinePane::refreshHead() {
     m_faults->setText(tr("triggered ×%1").arg(faults));
     m_faults->setVisible(faults > 0);
     m_cost->setCost(costOf(model));
-    m_head->setPayment(tx, m_panel->payment()->notYet() ? tr("Not started at this point in time") : tr("No payment selected"));
+    m_head->setPayment(notStarted ? feed::selectedRow(context()) : tx, m_panel->payment()->notYet() ? tr("Not started at this point in time") : tr("No payment selected"));
     showEvent(m_panel->canvas()->selectedEvent());
 }
 

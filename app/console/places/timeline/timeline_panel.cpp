@@ -25,6 +25,7 @@
 #include "places/timeline/events_model.h"
 #include "places/timeline/legend.h"
 #include "places/timeline/scene_builder.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/export_dialog.h"
@@ -77,6 +78,27 @@ class LaneRoom : public QObject {
 // What stays below the diagram: three events when it is expanded, and otherwise four rows of the history.
 constexpr int least_for_events = 132, least_for_history = 154;
 
+QString spokenVote(theme::VoteMark vote) {
+    using enum theme::VoteMark;
+    if (vote == Awaited || vote == Late) return vote == Late ? TimelinePanel::tr("vote is late") : TimelinePanel::tr("vote awaited");
+    if (vote == Unknown || vote == NotNeeded) return vote == Unknown ? TimelinePanel::tr("vote unknown") : TimelinePanel::tr("no vote needed");
+    return vote == None ? QString() : TimelinePanel::tr("voted %1").arg(theme::voteWord(vote));
+}
+
+// For screen readers: the payment and its status, a line for each node, and the decision.
+QString spokenTimeline(const view::Transaction& payment, const Scene& scene, std::int64_t nowHlc) {
+    const QString amount = payment.payment ? feed::qs(events::amounts_text(*payment.payment)) : QString();
+    QList<QStringList> lines{{feed::referenceText(payment), amount, feed::partiesText(payment), feed::statusWord(payment, nowHlc)}};
+    for (const SceneLane& lane : scene.lanes) lines << QStringList{lane.id + u' ' + lane.name, spokenVote(lane.vote), lane.state.word};
+    QString text;
+    for (QStringList& line : lines) {
+        line.removeAll(QString());
+        text += feed::listed(line) + u'\n';
+    }
+    if (payment.decision == events::Outcome::none) return text + TimelinePanel::tr("No decision is known.");
+    return text + TimelinePanel::tr("The decision is %1.").arg(QLatin1String(payment.decision == events::Outcome::commit ? "COMMIT" : "ABORT"));
+}
+
 }  // namespace
 
 void setEventsColumns(widgets::DataTable* table, const widgets::Widths& others) {
@@ -107,6 +129,7 @@ widgets::DataTable* makeEventsTable(EventsModel* model, QWidget* parent) {
     QObject::connect(model, &QAbstractItemModel::modelReset, table, again);
     QObject::connect(model, &QAbstractItemModel::headerDataChanged, table, again);
     table->setGivingWay({EventsModel::CausedBy, EventsModel::Number});
+    table->placeColumn(EventsModel::CausedBy, EventsModel::Bytes);
     table->horizontalHeader()->setToolTip(log::causalOrderText());
     table->setItemDelegateForColumn(EventsModel::Node, new widgets::PlateDelegate(table));
     return table;
@@ -117,6 +140,11 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     setObjectName(QStringLiteral("timelinePanel"));
     m_canvas = new TimelineCanvas(this);
     new LaneRoom(this, m_canvas, style == PanelStyle::Embedded ? least_for_history : least_for_events);
+    widgets::describe(m_canvas, QAccessible::Graphic, [this] {
+        const view::TransactionPtr payment = m_payment->transaction();
+        if (!payment) return m_canvas->emptyText();
+        return (m_canvas->accessibleDescription() + u'\n' + spokenTimeline(*payment, m_canvas->scene(), m_context.feed->nowHlc())).trimmed();
+    });
     m_canvas->setCompact(style != PanelStyle::Large);
     m_canvas->setSingleKeys(context.session->singleKeys());
     m_events = new EventsModel(context.session, this);

@@ -66,7 +66,7 @@ bool AimGuard::eventFilter(QObject* watched, QEvent* event) {
     if (type != QEvent::MouseButtonPress && type != QEvent::MouseButtonDblClick) return false;
     const auto* button = qobject_cast<QPushButton*>(watched);
     const auto* press = static_cast<QMouseEvent*>(event);
-    if (!button || !button->isEnabled() || press->button() != Qt::LeftButton) return false;
+    if (!button || !m_part->isAncestorOf(button) || !button->isEnabled() || press->button() != Qt::LeftButton) return false;
     if (type == QEvent::MouseButtonDblClick && m_refused) return true;  // the user cannot have read the warning between the two clicks
     const QPoint pointer = press->globalPosition().toPoint();
     m_refused = !isMeant(button, pointer);

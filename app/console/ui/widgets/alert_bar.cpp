@@ -16,6 +16,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/rest_focus.h"
 
@@ -32,6 +33,7 @@ AlertBar::AlertBar(QWidget* parent)
     setFixedHeight(grid::alert);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     letFocusRest(this);
+    describe(this, QAccessible::AlertMessage, [this] { return (text() + u' ' + (m_calm ? QString() : m_remark->text())).trimmed(); });
     theme::setCompact(m_open);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, grid::cellPad, 1);
@@ -202,6 +204,7 @@ Notice::Notice(QWidget* host)
       m_close(iconButton(theme::Glyph::Close, tr("Dismiss"), this)),
       m_timer(new QTimer(this)) {
     hide();
+    describe(this, QAccessible::Notification);
     m_timer->setSingleShot(true);
     connect(m_timer, &QTimer::timeout, this, &QWidget::hide);
     connect(m_close, &QPushButton::clicked, this, [this] {

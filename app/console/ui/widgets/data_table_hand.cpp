@@ -67,10 +67,10 @@ void DataTable::showWaiting() {
         });
     }
     m_new->setText(tr("%1 new").arg(theme::groupedNumber(m_waiting)));
-    m_new->resize(m_new->sizeHint().expandedTo({108, 0}));  // wide enough to hide the whole title of an amount column
-    constexpr int margin = 8;
-    // In the header, the button covers no amount.
-    m_new->move(viewport()->geometry().right() - m_new->width() - margin, std::max(0, (viewport()->y() - m_new->height()) / 2));
+    m_new->adjustSize();
+    // In the middle of the lower edge, the button covers no column heading and none of the first rows.
+    const QRect rows = viewport()->geometry();
+    m_new->move(rows.center().x() - m_new->width() / 2, rows.bottom() - m_new->height());
     m_new->show();
     m_new->raise();
 }

@@ -14,6 +14,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/chip.h"
 #include "ui/widgets/labels.h"
 
@@ -204,6 +205,7 @@ EnvironmentBand::EnvironmentBand(QWidget* parent)
       m_notifications(new BellButton(this)),
       m_person(new PersonButton(this)) {
     setFixedHeight(theme::grid::band);
+    describe(this, QAccessible::ToolBar);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(m_search, &QAbstractButton::clicked, this, [this] { emit searchRequested({}); });
     connect(m_search, &SearchButton::typed, this, &EnvironmentBand::searchRequested);
@@ -302,6 +304,7 @@ void EnvironmentBand::setPerson(const QString& name) {
     auto* person = static_cast<PersonButton*>(m_person);
     person->name = name;
     person->setAccessibleName(tr("User: %1").arg(name));
+    person->setToolTip(tr("You are working as %1. Your actions are recorded under this name.").arg(name));
     person->setVisible(!name.isEmpty());
     place();
     update();

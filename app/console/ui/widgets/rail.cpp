@@ -3,6 +3,7 @@
 
 #include <QAbstractButton>
 #include <QButtonGroup>
+#include <QKeyEvent>
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
@@ -10,6 +11,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 
 namespace indoubt::console::widgets {
 
@@ -27,6 +29,7 @@ class RailButton : public QAbstractButton {
         setFocusPolicy(Qt::TabFocus);
         setProperty("indoubtRingInside", true);
         setAttribute(Qt::WA_Hover);
+        describe(this, QAccessible::PageTab);
     }
     void setBadge(qint64 count) {
         badge = count;
@@ -39,6 +42,16 @@ class RailButton : public QAbstractButton {
     QSize sizeHint() const override { return {grid::rail, grid::railItem}; }
 
   protected:
+    // The arrow keys open the neighbouring place. QAbstractButton would only mark its button.
+    void keyPressEvent(QKeyEvent* event) override {
+        if (event->key() < Qt::Key_Left || event->key() > Qt::Key_Down) return QAbstractButton::keyPressEvent(event);
+        QList<QAbstractButton*> shown = group()->buttons();
+        shown.removeIf([](const QWidget* item) { return item->isHidden(); });
+        const int step = event->key() == Qt::Key_Left || event->key() == Qt::Key_Up ? -1 : 1;
+        QAbstractButton* next = shown[(shown.indexOf(this) + step + shown.size()) % shown.size()];
+        next->click();
+        next->setFocus(Qt::TabFocusReason);  // The place takes the focus when it opens.
+    }
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         const theme::Tokens& t = theme::tokensOf(this);
@@ -88,7 +101,7 @@ class RailButton : public QAbstractButton {
 Rail::Rail(QWidget* parent) : QWidget(parent), m_group(new QButtonGroup(this)) {
     setFixedWidth(grid::rail);
     setAccessibleName(tr("Views"));
-    m_group->setExclusive(true);
+    describe(this, QAccessible::PageTabList);
 }
 
 void Rail::addItem(const QString& id, theme::Glyph icon, const QString& label) {
@@ -97,9 +110,6 @@ void Rail::addItem(const QString& id, theme::Glyph icon, const QString& label) {
     m_group->addButton(item);
     m_buttons.append(item);
     connect(item, &QAbstractButton::clicked, this, [this, id] { emit chosen(id); });
-    connect(item, &QAbstractButton::toggled, item, [item](bool on) {
-        if (on) item->raise();
-    });
     if (m_buttons.size() == 1) item->setChecked(true);
     item->show();
     place();
@@ -144,8 +154,7 @@ void Rail::place() {
     int y = 0;
     for (RailButton* item : m_buttons) {
         if (!item->isVisibleTo(this)) continue;
-        // One pixel over its neighbour: the edges of the chosen one lie between the items, not inside them.
-        item->setGeometry(0, y - 1, grid::rail, grid::railItem + 1);
+        item->setGeometry(0, y - 1, grid::rail, grid::railItem);  // The band above provides the first upper edge.
         y += grid::railItem;
     }
 }

@@ -54,12 +54,6 @@ void RowText::copy() const {
     copyText(text.remove(QChar(0x200B)));
 }
 
-void RowText::read() {
-    if (!isVisible()) return;
-    setFocus(Qt::ShortcutFocusReason);
-    comeIntoSight();
-}
-
 // Scrolls the whole text into view, also after it is laid out or grows. QScrollArea::ensureWidgetVisible shows only the text cursor.
 void RowText::comeIntoSight() {
     for (QWidget* around = parentWidget(); around; around = around->parentWidget())

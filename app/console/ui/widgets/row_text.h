@@ -14,7 +14,6 @@ class RowText : public WholeText {
     // `table` must have its model already. Empty cells are omitted.
     RowText(QTableView* table, QList<int> columns, QWidget* parent);
     void copy() const;
-    void read();  // for Enter on a row: takes the focus and scrolls the whole text into view
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

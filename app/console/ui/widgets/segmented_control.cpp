@@ -10,6 +10,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 
 namespace indoubt::console::widgets {
 namespace {
@@ -31,6 +32,7 @@ SegmentedControl::SegmentedControl(const QStringList& labels, QWidget* parent) :
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setProperty("indoubtRing", true);
     setAccessibleName(labels.join(QStringLiteral(", ")));
+    describe(this, QAccessible::PageTabList);
     for (const QString& text : labels) setLabel(addTab({}), text);
 }
 

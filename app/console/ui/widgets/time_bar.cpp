@@ -17,6 +17,7 @@
 #include "ui/theme/strokes.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/labels.h"
 
 namespace indoubt::console::widgets {
@@ -28,12 +29,13 @@ namespace grid = theme::grid;
 class TimeStrip : public QWidget {
     Q_OBJECT
   public:
-    explicit TimeStrip(QWidget* parent) : QWidget(parent) {
+    explicit TimeStrip(TimeBar* parent) : QWidget(parent) {
         setObjectName(QStringLiteral("timebar.strip"));
         setAccessibleName(tr("Point in time"));
         setFocusPolicy(Qt::TabFocus);
         setProperty("indoubtRing", true);
         setMouseTracking(true);
+        describe(this, QAccessible::Slider);
     }
     QList<float> heights;
     QList<TimeMark> marks;
@@ -43,12 +45,6 @@ class TimeStrip : public QWidget {
     bool grabbed() const { return m_grabbed != nullptr; }
     static constexpr int margin = 16;  // half a tick's label and the head's grip
     int bars() const { return std::max(1, (width() - 2 * margin) / 3); }
-
-  signals:
-    void scrubbed(double fraction);
-    void stepped(int direction);
-    void zoomed(int direction);
-    void spanEndMoved(bool begin, double fraction);
 
   protected:
     void paintEvent(QPaintEvent*) override {
@@ -96,11 +92,11 @@ class TimeStrip : public QWidget {
     void mousePressEvent(QMouseEvent* event) override {
         if (event->button() != Qt::LeftButton) return;
         m_grabbed = endAt(event->position().x());
-        if (!m_grabbed) emit scrubbed(fraction(event->position().x()));
+        if (!m_grabbed) emit bar()->scrubbed(fraction(event->position().x()));
     }
     void mouseMoveEvent(QMouseEvent* event) override {
         if (!(event->buttons() & Qt::LeftButton)) return setCursor(endAt(event->position().x()) ? Qt::SizeHorCursor : Qt::ArrowCursor);
-        if (!m_grabbed) return emit scrubbed(fraction(event->position().x()));
+        if (!m_grabbed) return emit bar()->scrubbed(fraction(event->position().x()));
         *m_grabbed = fraction(event->position().x());
         update();
     }
@@ -109,20 +105,20 @@ class TimeStrip : public QWidget {
         const bool begin = m_grabbed == &span->first;
         const double to = *std::exchange(m_grabbed, nullptr);
         update();
-        emit spanEndMoved(begin, to);
+        emit bar()->spanEndMoved(begin, to);
     }
     void wheelEvent(QWheelEvent* event) override {
         m_turned += event->angleDelta().y();
         constexpr int notch = 120;
-        if (std::abs(m_turned) >= notch) emit zoomed(m_turned > 0 ? 1 : -1);
+        if (std::abs(m_turned) >= notch) emit bar()->zoomed(m_turned > 0 ? 1 : -1);
         m_turned %= notch;
         event->accept();
     }
     void keyPressEvent(QKeyEvent* event) override {
         if (event->key() == Qt::Key_Left)
-            emit stepped(-1);
+            emit bar()->stepBackRequested();
         else if (event->key() == Qt::Key_Right)
-            emit stepped(1);
+            emit bar()->stepForwardRequested();
         else
             QWidget::keyPressEvent(event);
     }
@@ -141,6 +137,7 @@ class TimeStrip : public QWidget {
     }
 
   private:
+    TimeBar* bar() const { return static_cast<TimeBar*>(parentWidget()); }
     // Null: none is near.
     double* endAt(double x) {
         constexpr double near = 7;
@@ -225,6 +222,11 @@ TimeBar::TimeBar(QWidget* parent)
     setFixedHeight(grid::timeBar);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setAccessibleName(tr("Time"));
+    describe(this, QAccessible::ToolBar, [this] {
+        QStringList parts{m_past ? accessibleDescription() : tr("Live"), m_past ? m_remark : QString(), m_range->accessibleName(), m_strip->accessibleDescription()};
+        parts.removeAll(QString());
+        return parts.join(u'\n');
+    });
     m_pause->setObjectName(QStringLiteral("timebar.pause"));
     m_pause->setFocusPolicy(Qt::TabFocus);
     theme::setCompact(m_pause);
@@ -233,8 +235,6 @@ TimeBar::TimeBar(QWidget* parent)
     connect(m_pause, &QPushButton::clicked, this, &TimeBar::pauseToggled);
     connect(m_forward, &QPushButton::clicked, this, &TimeBar::stepForwardRequested);
     connect(m_last, &QPushButton::clicked, this, &TimeBar::liveRequested);
-    connect(m_strip, &TimeStrip::scrubbed, this, &TimeBar::scrubbed);
-    connect(m_strip, &TimeStrip::zoomed, this, &TimeBar::zoomed);
     m_range->setObjectName(QStringLiteral("timebar.range"));
     m_range->setToolTip(tr("Time range of the bar"));
     m_range->setFocusPolicy(Qt::TabFocus);
@@ -245,14 +245,7 @@ TimeBar::TimeBar(QWidget* parent)
     m_report->setFocusPolicy(Qt::TabFocus);
     theme::setCompact(m_report);
     connect(m_report, &QPushButton::clicked, this, &TimeBar::reportRequested);
-    connect(m_strip, &TimeStrip::spanEndMoved, this, &TimeBar::spanEndMoved);
     connect(m_range, &QPushButton::clicked, this, [this] { emit rangeRequested(m_range->mapToGlobal(QPoint(0, 0))); });
-    connect(m_strip, &TimeStrip::stepped, this, [this](int direction) {
-        if (direction < 0)
-            emit stepBackRequested();
-        else
-            emit stepForwardRequested();
-    });
     m_paused = true;
     setPaused(false);
 }

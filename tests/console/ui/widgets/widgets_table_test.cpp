@@ -226,6 +226,7 @@ void WidgetsTableTest::what_waits_is_said_and_taken_with_one_click() {
     QCOMPARE(table.verticalScrollBar()->value(), 0);
     auto* button = table.findChild<QPushButton*>(QStringLiteral("newRows"));
     QVERIFY(button && button->isVisible() && button->text().endsWith(QStringLiteral("new")));
+    QVERIFY(table.viewport()->geometry().contains(button->geometry()));  // It covers no column heading.
     QTest::mouseClick(button, Qt::LeftButton);
     QVERIFY(!table.holds() && !button->isVisible());
     QCOMPARE(table.verticalScrollBar()->value(), table.verticalScrollBar()->maximum());
