@@ -143,7 +143,7 @@ void WindowCommands::addShortcuts() {
         else m_context.navigator->run(QStringLiteral("news.list"));  // all is read; or it says that there is none
     }, Qt::ApplicationShortcut);
     key(QKeySequence(QStringLiteral("Ctrl+Shift+K")), [this] {
-        if (desk::areTogether(m_context)) return m_context.navigator->run(QStringLiteral("many.claim"));
+        if (desk::areTogether(m_context)) return m_context.navigator->run(QStringLiteral("payment.claim"));
         for (const char* possible : {"payment.release", "payment.take"})
             if (m_context.commands->run(QLatin1String(possible))) return;
         m_context.navigator->run(QStringLiteral("payment.claim"));  // or it says why not

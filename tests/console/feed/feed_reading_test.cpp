@@ -146,7 +146,7 @@ class FeedReadingTest : public QObject {
         QTRY_VERIFY(others->isVisible());
         QVERIFY(tests::passSeconds(parts.context, 1));
         QVERIFY(parts.feed.partly());
-        QCOMPARE(others->accessibleName(), QStringLiteral("Other queues...: ?"));
+        QCOMPARE(others->accessibleName(), QStringLiteral("Other queues: ?"));
         desk.findChild<QAbstractButton*>(QStringLiteral("deskOtherQueues"))->click();
         auto* menu = desk.findChild<QMenu*>(QStringLiteral("queuesMenu"));
         QVERIFY(menu);

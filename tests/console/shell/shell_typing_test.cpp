@@ -49,7 +49,7 @@ class ShellTypingTest : public QObject {
         QTRY_VERIFY(claim->isEnabled());
         QTest::keyClick(claim, Qt::Key_Space);
         typeOn(QStringLiteral("the customer is on the phone"));
-        QTRY_COMPARE(claim->text(), QStringLiteral("Release"));
+        QTRY_COMPARE(claim->text(), QStringLiteral("Release..."));
         typeOn(QStringLiteral("and waits for an answer"));
         QVERIFY(!m_console->find<QWidget>(QStringLiteral("handOverDialog")));
         QCOMPARE(payment()->claimed_by, m_console->context().session->actor());
@@ -60,7 +60,7 @@ class ShellTypingTest : public QObject {
     void typing_after_a_release_does_not_claim_it_again() {
         m_console->go(2);
         auto* claim = m_console->find<QPushButton>(QStringLiteral("claim"));
-        QTRY_COMPARE(claim->text(), QStringLiteral("Release"));
+        QTRY_COMPARE(claim->text(), QStringLiteral("Release..."));
         QVERIFY(m_console->press(QStringLiteral("claim")));
         QVERIFY(m_console->press(QStringLiteral("handOverConfirm")));
         QTRY_VERIFY(payment()->claimed_by.empty());
@@ -69,7 +69,7 @@ class ShellTypingTest : public QObject {
         QTRY_VERIFY(QApplication::focusWidget() && QApplication::focusWidget()->window() == &m_console->window());
         typeOn(QStringLiteral("somebody else goes on"));
         QTest::mouseClick(claim, Qt::LeftButton);
-        QTRY_COMPARE(claim->text(), QStringLiteral("Release"));
+        QTRY_COMPARE(claim->text(), QStringLiteral("Release..."));
         QVERIFY(!claim->hasFocus());
         typeOn(QStringLiteral("no it is mine"));
         QVERIFY(!m_console->find<QWidget>(QStringLiteral("handOverDialog")));

@@ -10,6 +10,7 @@
 #include <QScrollBar>
 #include <QVBoxLayout>
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "feed/actions/may_order.h"
@@ -37,6 +38,7 @@
 #include "ui/widgets/whole_text.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
+#include "view/advice/closing.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
@@ -239,7 +241,7 @@ void AdvicePane::addOutcome(QVBoxLayout* column) {
     m_commit = widgets::secondaryButton(tr("Commit..."), box);
     m_commit->setObjectName(QStringLiteral("commitLink"));
     m_commit->setAccessibleName(tr("Commit at all banks..."));
-    m_force = widgets::secondaryButton(tr("At one bank only..."), box, true);
+    m_force = widgets::secondaryButton(tr("Force one bank..."), box, true);
     m_force->setObjectName(QStringLiteral("forceLink"));
     auto* both = theme::tight<QHBoxLayout>(nullptr, 6);
     both->addWidget(m_rollBack);
@@ -254,6 +256,8 @@ void AdvicePane::addOutcome(QVBoxLayout* column) {
     room->addWidget(box);
     column->addLayout(room);
 }
+
+QWidget* AdvicePane::requestBox() const { return m_request; }
 
 void AdvicePane::addFollowUps(timeline::FollowUps* followUps) {
     m_outcome->insertWidget(m_outcome->count() - 1, followUps->buttons());
@@ -314,7 +318,7 @@ void AdvicePane::refresh() {
     // A finished payment has the same word here as in the list, unless the title says what became of a forced outcome.
     if (const auto& story = m_context.selection->story(); story && story->payment->xid == m_xid && !transaction->open())
         if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::failed && status != view::PaymentStatus::dismissed &&
-                                                                     (!transaction->damage || (status != view::PaymentStatus::paid && status != view::PaymentStatus::failed)))
+                                                                     (transaction->heuristic == events::Heuristic::none || (status != view::PaymentStatus::paid && status != view::PaymentStatus::failed)))
             words.title = statusTitle(*story->payment);
     if (!m_showsBanks) foldBankActions(words.actions, tr("Show actions for single banks"));
     for (auto& action : words.actions)
@@ -498,9 +502,6 @@ void AdvicePane::setWatching(bool watching) {
 }
 
 // Each action applies to the payment for which its button was pressed, even if another is shown when the reply arrives.
-
-using feed::qs;
-
 void AdvicePane::act(const AdviceAction& action) {
     switch (action.act) {
         case Act::AskCoordinator:
@@ -648,9 +649,10 @@ QString AdvicePane::whyNotForce(const view::Transaction& transaction, commit::Ve
     return forceable(m_context.feed->view(), transaction).empty() ? tr("No reachable branch is in doubt") : QString();
 }
 
-QString AdvicePane::whyNotWhole(const view::Transaction& transaction, events::Outcome outcome) const {
-    if (!transaction.open()) return tr("the payment has finished");
-    const view::WholeOutcome plan = advice::plan_whole(m_context.feed->view(), transaction, outcome).report;
+QString AdvicePane::whyNotWhole(const view::Transaction& transaction, events::Outcome outcome, bool closes) const {
+    if (closes && !transaction.forced_open()) return tr("it has no forced outcome to review");
+    if (!closes && !transaction.open()) return tr("the payment has finished");
+    const view::WholeOutcome plan = (closes ? advice::plan_closing : advice::plan_whole)(m_context.feed->view(), transaction, outcome).report;
     if (!plan.refusal.empty()) return feed::localized(plan.refusal);
     return plan.way.empty() ? tr("every branch already has this outcome") : QString();
 }
@@ -667,36 +669,33 @@ void AdvicePane::addCommands() {
             refresh();
             run();
         };
-        m_context.commands->add(this, {QLatin1String(id), text, {}, {}, glyph, here, whyNot});
+        m_context.commands->add(this, {QLatin1String(id), text, tr("the selected payment"), {}, glyph, here, whyNot});
     };
     add(
-        "request.approve", tr("Approve the request to force an outcome"), theme::Glyph::Check, [this] { m_request->answer(true); },
+        "request.approve", tr("Approve the request to force an outcome..."), theme::Glyph::Check, [this] { m_request->answer(true); },
         [this] { return m_request->whyNotAnswer(true); });
     add(
-        "request.decline", tr("Decline or withdraw the request to force an outcome"), theme::Glyph::None,
+        "request.decline", tr("Decline or withdraw the request to force an outcome..."), theme::Glyph::None,
         [this] { m_request->answer(false); }, [this] { return m_request->whyNotAnswer(false); });
-    for (const events::Outcome outcome : {events::Outcome::abort, events::Outcome::commit}) {
-        const bool commits = outcome == events::Outcome::commit;
-        add(commits ? "payment.commit" : "payment.rollback", commits ? tr("Commit this payment at all banks...") : tr("Roll back this payment at all banks..."),
-            theme::Glyph::Heuristic, [this, outcome] { openWhole(outcome); }, [this, outcome] {
-                const auto transaction = m_context.feed->view().find(m_context.selection->xid());
-                if (!transaction) return view::is_request(m_context.selection->xid()) ? tr("no attempt is under way") : tr("no payment is selected");
-                if (QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-                if (QString off = feed::whyNotNow(m_context, &view::Person::resolve); !off.isEmpty()) return off;
-                return whyNotWhole(*transaction, outcome);
-            });
-    }
-    add(
-        "payment.force", tr("Force an outcome at one branch..."), theme::Glyph::Heuristic, [this] { chooseForce(); },
-        [this] {
-            const auto& view = m_context.feed->view();
-            const auto transaction = view.find(m_context.selection->xid());
-            if (!transaction) return tr("no payment is selected");
+    const auto ofSelected = [this](auto whyNot) {
+        return [this, whyNot] {
+            const auto transaction = m_context.feed->view().find(m_context.selection->xid());
+            if (!transaction) return view::is_request(m_context.selection->xid()) ? tr("no attempt is under way") : tr("no payment is selected");
             if (QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-            if (!transaction->open()) return tr("the payment has finished");
             if (QString off = feed::whyNotNow(m_context, &view::Person::resolve); !off.isEmpty()) return off;
-            return feed::insideSentence(whyNotForce(*transaction, advice::advise(view, *transaction).verdict));
-        });
+            return whyNot(*transaction);
+        };
+    };
+    using events::Outcome;
+    for (const auto& [id, text, outcome, closes] : {std::tuple("payment.rollback", tr("Roll back..."), Outcome::abort, false),
+                                                    std::tuple("payment.commit", tr("Commit..."), Outcome::commit, false),
+                                                    std::tuple("payment.closeUnpaid", tr("Close as unpaid..."), Outcome::abort, true),
+                                                    std::tuple("payment.closePaid", tr("Close as paid..."), Outcome::commit, true)})
+        add(id, text, theme::Glyph::Heuristic, [this, to = outcome, closing = closes] { openWhole(to, closing); },
+            ofSelected([this, to = outcome, closing = closes](const view::Transaction& t) { return whyNotWhole(t, to, closing); }));
+    add("payment.force", tr("Force one bank..."), theme::Glyph::Heuristic, [this] { chooseForce(); }, ofSelected([this](const view::Transaction& t) {
+        return t.open() ? feed::insideSentence(whyNotForce(t, advice::advise(m_context.feed->view(), t).verdict)) : tr("the payment has finished");
+    }));
 }
 
 void AdvicePane::chooseForce() {

@@ -36,6 +36,7 @@ class AdvicePane : public widgets::Surface {
     void refresh();                              // from the view, for the selected payment
     void setWatching(bool watching);             // somebody waits to be told
     void addFollowUps(timeline::FollowUps* followUps);  // shows their buttons
+    QWidget* requestBox() const;                 // for a wider place than this column
     void copyMessage();
     QWidget* nextStep() const { return m_step; } // the focus of the pane goes there; null: there is none
 
@@ -65,7 +66,7 @@ class AdvicePane : public widgets::Surface {
     void addCommands();
     // Why no outcome of this payment can be forced, whoever asks; empty: one can.
     QString whyNotForce(const view::Transaction& transaction, commit::Verdict verdict) const;
-    QString whyNotWhole(const view::Transaction& transaction, events::Outcome outcome) const;
+    QString whyNotWhole(const view::Transaction& transaction, events::Outcome outcome, bool closes = false) const;
     void openWhole(events::Outcome outcome, bool closes = false);
     void showForcing(const view::Transaction& transaction, commit::Verdict verdict, const QString& off);
     void openForce(const base::Xid& xid, const Force& force);

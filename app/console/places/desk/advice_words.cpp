@@ -288,8 +288,9 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         words.rule = tr("The decision and the forced outcome that contradicts it are both logged and final. The branches have different "
                         "outcomes.");
     if (view::was_kept(t) ? !view::is_paid(t) : !commits) words.glyph = theme::Glyph::Aborted;
+    const QString closed = view::is_paid(t) ? tr("Closed as paid") : tr("Closed as unpaid");
     if (view::was_kept(t)) {
-        words.title = view::is_paid(t) ? tr("Closed as paid") : tr("Closed as unpaid");
+        words.title = closed;
         words.reason = tr("The forced outcome was kept at every bank, and the payment's state follows it.") + orderedText(t, events::OrderKind::forget);
         words.rule = tr("All banks have the same outcome, so the accounts balance.");
     } else if (view::compensated(t) && against.branches.empty()) {
@@ -300,8 +301,8 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         words.reason = tr("The decision is %1.").arg(commits ? tr("COMMIT") : tr("ABORT"));
         words.reason.add(damageText(words, view, t, against));
     } else {
-        words.title = t.open() ? tr("Decided: %1").arg(commits ? tr("COMMIT") : tr("ABORT")) : statusTitle(t);
         const auto forced = std::count_if(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
+        words.title = t.open() ? tr("Decided: %1").arg(commits ? tr("COMMIT") : tr("ABORT")) : forced && !t.forced_open() ? closed : statusTitle(t);
         if (advice.ground == Ground::forced_for_good) {
             words.rule = tr("No decision exists other than the forced outcome. Closing the case removes it from the queues; it stays in the log.");
         } else if (view::ended_externally(t)) {

@@ -93,7 +93,7 @@ void CaseControls::showClaim(const view::Transaction& t) {
     const bool can = whyNot.isEmpty();
     if (std::exchange(m_claimant, t.claimed_by) != t.claimed_by) leaveClaim();
     m_claim->setEnabled(can);
-    m_claim->setText(free ? tr("Claim") : mine ? tr("Release") : tr("Take over"));
+    m_claim->setText(free ? tr("Claim") : mine ? tr("Release...") : tr("Take over..."));
     m_claim->setToolTip(!can   ? whyNot
                         : mine ? tr("Show other users that you are no longer working on this payment")
                                : tr("Show other users that you are working on this payment"));
@@ -127,29 +127,23 @@ void CaseControls::addCommands() {
             m_context.navigator->openPayment(QStringLiteral("desk"), m_context.selection->xid());
             handOver();
         };
-        m_context.commands->add(this,
-                                {QLatin1String(id), text, {}, QStringLiteral("Ctrl+Shift+K"), theme::Glyph::None, run, [whyNot, wanted] {
-                                     return whyNot(wanted);
-                                 }});
+        const auto why = [whyNot, wanted] { return whyNot(wanted); };
+        m_context.commands->add(
+            this, {QLatin1String(id), text, tr("the selected payment"), QStringLiteral("Ctrl+Shift+K"), theme::Glyph::None, run, why});
     };
-    add("payment.claim", tr("Claim this payment"), Nobody);
-    add("payment.release", tr("Release this payment"), Me);
-    add("payment.take", tr("Take over this payment"), Other);
+    add("payment.claim", tr("Claim"), Nobody);
+    add("payment.release", tr("Release claim..."), Me);
+    add("payment.take", tr("Take over..."), Other);
     const auto note = [this] {
         m_context.navigator->openPayment(QStringLiteral("desk"), m_context.selection->xid());
         writeNote();
     };
-    m_context.commands->add(this, {QStringLiteral("payment.note"),
-                                   tr("Add a note to this payment"),
-                                   tr("shown in its history"),
-                                   {},
-                                   theme::Glyph::None,
-                                   note,
-                                   [this] {
-                                       if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-                                       return feed::selectedRow(m_context) ? feed::insideSentence(whyNotAct())
-                                                                           : tr("no payment is selected");
-                                   }});
+    const auto whyNoNote = [this] {
+        if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
+        return feed::selectedRow(m_context) ? feed::insideSentence(whyNotAct()) : tr("no payment is selected");
+    };
+    m_context.commands->add(
+        this, {QStringLiteral("payment.note"), m_note->text(), tr("the selected payment"), {}, theme::Glyph::None, note, whyNoNote});
 }
 
 // Further keystrokes, or the return from a dialog, must not press a button whose meaning has changed.

@@ -68,11 +68,11 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     outer->setContentsMargins(0, 0, 0, 0);
     outer->addWidget(m_columns);
 
-    context.commands->add(this, {QStringLiteral("desk.all"), tr("Select all payments listed on the Desk"), tr("for a bulk action"), {}, theme::Glyph::Check, [this] {
+    context.commands->add(this, {QStringLiteral("desk.all"), tr("Select all payments"), tr("listed on the Desk, for a bulk action"), {}, theme::Glyph::Check, [this] {
                                      this->context().navigator->open(id());
                                      m_queues->chooseAll();
                                  }, {}});
-    context.commands->add(this, {QStringLiteral("desk.cause"), tr("Select payments by cause..."), tr("lists the causes of stuck payments"), {}, theme::Glyph::Desk, [this] {
+    context.commands->add(this, {QStringLiteral("desk.cause"), tr("Select payments by cause"), tr("lists the causes of stuck payments"), {}, theme::Glyph::Desk, [this] {
                                      this->context().navigator->open(id());
                                      m_queues->listCauses();
                                  }, [this] { return m_queues->whyNoCause(); }});

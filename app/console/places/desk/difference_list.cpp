@@ -43,7 +43,7 @@ QString DifferenceList::differenceText(const statements::DifferenceRow& row) {
 }
 
 DifferenceList::DifferenceList(const feed::Context& context, QWidget* parent)
-    : WorkList(QStringLiteral("differences"), tr("statement differences"), theme::Glyph::Undetermined, parent),
+    : WorkList(QStringLiteral("differences"), tr("Statement differences"), theme::Glyph::Undetermined, parent),
       m_context(context),
       m_problem(tr("Loading...")) {
     setObjectName(QStringLiteral("differenceList"));
@@ -73,6 +73,8 @@ DifferenceList::DifferenceList(const feed::Context& context, QWidget* parent)
     setFocusProxy(m_table);
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->followParent(8, 130);
+    connect(m_empty->setAction(tr("Reconcile a statement...")), &QPushButton::clicked, this,
+            [this] { m_context.navigator->run(QStringLiteral("statement.reconcile")); });
     m_summary = widgets::wrappedLabel("differenceSummary", theme::TextRole::Body, widgets::Ink::Text, this);
     m_summary->setContentsMargins(12, 10, 12, 10);
     auto* outer = theme::tight<QVBoxLayout>(this);
@@ -158,7 +160,7 @@ void DifferenceList::showSelected() {
     feed::allow(m_resolveAll, whyNot, tr("Resolve all differences that were found in the same statement."));
     feed::allow(m_payment, row && !row->difference.entry.xid.empty() ? QString() : tr("This difference does not name a payment."));
     m_empty->setText(m_problem.isEmpty() ? tr("No open differences.") : m_problem,
-                     tr("To compare a bank's statement with an account, run %1.").arg(QStringLiteral("indoubtctl reconcile")));
+                     tr("Reconciling a bank's statement with an account lists its differences here."));
     m_empty->setVisible(m_open.empty());
     m_summary->setVisible(row != nullptr);
     if (row) m_summary->setText((summaryOf(*row) + u'\n' + m_problem).trimmed());

@@ -95,12 +95,12 @@ QWidget* ManyPane::makeCase() {
     m_claim = widgets::secondaryButton(tr("Claim"), surface, true);
     m_claim->setObjectName(QStringLiteral("manyClaim"));
     m_claim->setAccessibleName(tr("Claim the selected payments"));
-    m_note = widgets::secondaryButton(tr("Note"), surface, true);
+    m_note = widgets::secondaryButton(tr("Add note..."), surface, true);
     m_note->setObjectName(QStringLiteral("manyNote"));
     m_note->setAccessibleName(tr("Add a note to the selected payments"));
     head->addWidget(m_title);
     head->addWidget(m_money, 1);
-    m_release = widgets::secondaryButton(tr("Release"), surface, true);
+    m_release = widgets::secondaryButton(tr("Release..."), surface, true);
     m_release->setObjectName(QStringLiteral("manyRelease"));
     m_release->setAccessibleName(tr("Release your claims on the selected payments"));
     m_release->hide();

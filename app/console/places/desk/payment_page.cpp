@@ -29,6 +29,7 @@ PaymentPage::PaymentPage(const feed::Context& context, QWidget* parent)
     m_advice = new AdvicePane(context, m_body);
     m_advice->setMinimumWidth(256);
     m_advice->addFollowUps(m_followUps);
+    static_cast<QVBoxLayout*>(middle->layout())->insertWidget(0, m_advice->requestBox());
     QSplitter* columns = widgets::splitter(Qt::Horizontal, "paymentColumns", {middle, m_advice}, {632, 279}, m_body);
     columns->setStretchFactor(0, 1);
     columns->setStretchFactor(1, 0);
@@ -112,9 +113,9 @@ void PaymentPage::addCommands() {
         [this] { m_tabs->open(PaymentTabs::History); });
     add(QStringLiteral("timeline.customer"), tr("Copy the customer message"), {}, [this] { m_advice->copyMessage(); });
     for (const auto& [type, words] :
-         {std::pair("card-capture", tr("Capture this payment")), std::pair("card-capture-part", tr("Capture part of this payment")),
-          std::pair("card-release", tr("Release this authorisation")), std::pair("refund", tr("Refund this payment")),
-          std::pair("return", tr("Return this payment"))})
+         {std::pair("card-capture", tr("Capture this payment...")), std::pair("card-capture-part", tr("Capture part of this payment...")),
+          std::pair("card-release", tr("Release this authorisation...")), std::pair("refund", tr("Refund this payment...")),
+          std::pair("return", tr("Return this payment..."))})
         add(QStringLiteral("timeline.continue.") + QLatin1String(type), words, {},
             [this, name = type] { m_followUps->goOn(m_context.selection->xid(), name); });
 }

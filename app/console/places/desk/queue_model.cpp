@@ -303,7 +303,7 @@ std::vector<base::Xid> QueueModel::collect() {
     const bool keeps = keptRow >= 0 && m_keptPayment;
     const auto* query = listed();
     if (!query) {
-        m_extra = keeps && std::ranges::none_of(payments, [this](const auto& t) { return t->xid == m_kept; }) ? 1 : 0;
+        m_extra = keeps && !payments.empty() && std::ranges::none_of(payments, [this](const auto& t) { return t->xid == m_kept; }) ? 1 : 0;
         if (m_extra > 0) payments.push_back(m_keptPayment);
         return inOrder(std::move(payments));
     }
@@ -318,7 +318,7 @@ std::vector<base::Xid> QueueModel::collect() {
             return payment && payment->to_tell();
         });
     }
-    m_extra = keeps && query->answered() && std::ranges::count(xids, m_kept) == 0 ? 1 : 0;
+    m_extra = keeps && query->answered() && !xids.empty() && std::ranges::count(xids, m_kept) == 0 ? 1 : 0;
     if (m_extra > 0) xids.insert(xids.begin() + std::min(keptRow, static_cast<int>(xids.size())), m_kept);
     return xids;
 }
@@ -370,7 +370,7 @@ QueueModel::Columns QueueModel::describe() const {
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
             {{"state", tr("status"), 80}, [this](const view::Transaction& t) { return feed::statusWord(t, m_context.feed->nowHlc()); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
-            {{"held", tr("amount"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : listedAmount(t).minor == 0 ? QStringLiteral("–") : widgets::amountText(listedAmount(t)); }}};
+            {{"held", tr("amount"), 98, Qt::AlignRight}, [](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : listedAmount(t).minor == 0 ? QStringLiteral("–") : widgets::amountText(listedAmount(t)); }}};
 }
 
 QVariant QueueModel::data(const QModelIndex& index, int role) const {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One queue of the Desk, or the result of a search, as a table: due, state, reference with customer, amount. Queues of open and forced payments come
 // from the view, most urgent first. The search, the reviews, the reminders and "Mine" are queries of the service.
-// While `setHeld(true)`, rows change in place and new ones wait. The selected payment keeps its row until another one is selected. GUI thread.
+// While `setHeld(true)`, rows change in place and new ones wait. The selected payment keeps its row until another one is
+// selected, or no other is listed. GUI thread.
 #pragma once
 #include <array>
 #include <stop_token>

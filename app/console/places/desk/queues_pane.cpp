@@ -108,6 +108,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     m_table = new widgets::DataTable("queueTable", tr("Payments in the queue"), m_model, this);
     m_table->setStretchMinimum(85);  // "INV-2041"
+    m_table->setGivingWay({QueueModel::State});  // A long reference is elided instead of displacing the due time.
     m_table->setItemDelegateForColumn(QueueModel::State, new widgets::StateDelegate(m_table));
     auto* amounts = new ResultAmountDelegate(m_table);
     amounts->setAligned(true);
@@ -530,14 +531,9 @@ void QueuesPane::giveWay() {
     m_lists->setHidden(looksFor);
     m_whose->setHidden(looksFor);
     m_title->setVisible(looksFor);
-    m_table->setGivingWay({QueueModel::State, QueueModel::Due});
-    showAsResults(looksFor);
-}
-
-void QueuesPane::showAsResults(bool on) {
-    if (std::exchange(m_showsResults, on) == on) return;
-    for (const int column : {QueueModel::Due, QueueModel::State}) m_table->setColumnHidden(column, on);
-    m_table->verticalHeader()->setDefaultSectionSize(on ? result_row_height : queue_row_height);
+    if (std::exchange(m_showsResults, looksFor) == looksFor) return;
+    for (const int column : {QueueModel::Due, QueueModel::State}) m_table->setColumnHidden(column, looksFor);
+    m_table->verticalHeader()->setDefaultSectionSize(looksFor ? result_row_height : queue_row_height);
     m_table->fitAnew();
 }
 
@@ -662,7 +658,7 @@ void QueuesPane::addQueues() {
     addQueue(Queue::Damage, theme::Glyph::Damage, tr("Damaged"));
     addQueue(Queue::Reminders, theme::Glyph::Clock, tr("Reminders due"));
     addQueue(Queue::Watched, theme::Glyph::Bell, tr("Watched by me"));
-    m_otherQueues = new widgets::CountRow(theme::Glyph::ChevronDown, tr("Other queues..."), m_lists);
+    m_otherQueues = new widgets::CountRow(theme::Glyph::ChevronDown, tr("Other queues"), m_lists);
     m_otherQueues->setObjectName(QStringLiteral("deskOtherQueues"));
     m_otherQueues->setCheckable(false);
     m_otherQueues->setDivider(false);

@@ -9,7 +9,6 @@
 #include "places/desk/queue_model.h"
 #include "ui/widgets/fwd.h"
 
-class QAbstractItemDelegate;
 class QButtonGroup;
 class QPushButton;
 
@@ -65,7 +64,6 @@ class QueuesPane : public QWidget {
   private:
     bool looksFor() const;
     void giveWay();
-    void showAsResults(bool on);
     void open(Queue queue);
     void list(const QString& cause);
     void chooseFirst();

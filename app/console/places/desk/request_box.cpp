@@ -94,15 +94,15 @@ QString approversText(const view::Users& people, const std::string& asker, bool 
 
 RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBox(parent), m_context(context) {
     setObjectName(QStringLiteral("requestBox"));
-    auto* lines = new QVBoxLayout(this);
-    lines->setContentsMargins(10, 10, 10, 10);
-    lines->setSpacing(8);
+    auto* columns = theme::padded<QHBoxLayout>(this, {14, 8, 10, 8}, 12);
+    auto* lines = theme::tight<QVBoxLayout>(nullptr, 4);
+    columns->addLayout(lines, 1);
     const auto label = [&](TextRole role, Ink ink, const char* name) {
         auto* made = widgets::wrappedLabel(name, role, ink, this);
         lines->addWidget(made);
         return made;
     };
-    m_title = label(TextRole::Body, Ink::Text, "requestTitle");
+    m_title = label(TextRole::Strong, Ink::Text, "requestTitle");
     m_words = label(TextRole::Small, Ink::Text, "requestWords");
     m_words->setTextInteractionFlags(Qt::TextSelectableByMouse);
     // it forces an outcome, so it asks for confirmation and is not the primary button
@@ -110,10 +110,11 @@ RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBo
     m_approve->setObjectName(QStringLiteral("approve"));
     m_decline = widgets::secondaryButton(tr("Decline..."), this);
     m_decline->setObjectName(QStringLiteral("decline"));
-    auto* answers = new QHBoxLayout;
+    auto* answers = theme::tight<QVBoxLayout>(nullptr, 6);
     answers->addWidget(m_approve);
     answers->addWidget(m_decline);
-    lines->addLayout(answers);
+    answers->addStretch();
+    columns->addLayout(answers);
     m_note = label(TextRole::Small, Ink::Muted, "requestNote");
     connect(m_approve, &QPushButton::clicked, this, [this] { ask(events::OrderKind::approve_request); });
     connect(m_decline, &QPushButton::clicked, this, [this] { ask(events::OrderKind::decline_request); });

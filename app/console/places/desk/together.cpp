@@ -45,22 +45,25 @@ QString whyNotOne(const feed::Context& context) {
 
 void ManyPane::addCommands() {
     const auto none = [this] { return isInFront(this) ? QString() : tr("only one payment is selected"); };
-    const auto press = [&](const char* id, QPushButton* button, const QString& key) {
-        const auto whyNot = [this, button, none] {
-            if (const QString one = none(); !one.isEmpty()) return one;
+    // While this pane is in front, the command that the payment page has registered presses the button here instead.
+    const auto extend = [this](const char* id, QPushButton* button) {
+        auto command = m_context.commands->find(QLatin1String(id));
+        if (!command) return;
+        command->run = [this, button, forOne = command->run] { isInFront(this) ? button->click() : forOne(); };
+        command->whyNot = [this, button, forOne = command->whyNot] {
+            if (!isInFront(this)) return forOne();
             if (const QString off = whyOff(); !off.isEmpty()) return feed::insideSentence(off);
             if (busy()) return tr("a bulk action is in progress");
             if (!button->isEnabled()) return tr("it applies to none of the selected payments");
             return button->isHidden() ? tr("you have claimed none of them") : QString();
         };
-        m_context.commands->add(
-            this, {QLatin1String(id), button->accessibleName(), {}, key, theme::Glyph::None, [button] { button->click(); }, whyNot});
+        m_context.commands->add(this, *command);
     };
-    press("many.claim", m_claim, QStringLiteral("Ctrl+Shift+K"));
-    press("many.release", m_release, {});
-    press("many.note", m_note, {});
-    const std::array resolving{"many.rollback", "many.commit", "many.closeUnpaid", "many.closePaid"};
-    for (std::size_t i = 0; i < resolving.size(); ++i) press(resolving.at(i), m_force->button(i), {});
+    extend("payment.claim", m_claim);
+    extend("payment.release", m_release);
+    extend("payment.note", m_note);
+    const std::array resolving{"payment.rollback", "payment.commit", "payment.closeUnpaid", "payment.closePaid"};
+    for (std::size_t i = 0; i < resolving.size(); ++i) extend(resolving.at(i), m_force->button(i));
     const auto copy = [this] {
         const std::size_t count = std::min(m_payments->size(), tickets_most);
         QStringList tickets;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // While the Desk shows a selection of several payments, a shortcut or command for "the payment" would act on one that the user did not
-// choose. Single-payment commands are therefore disabled, and ManyPane has its own. They are also disabled while the timeline is pinned
+// choose. Such commands therefore act on the whole selection, or are disabled. They are also disabled while the timeline is pinned
 // to another payment than the selected one. GUI thread.
 #pragma once
 #include "feed/stream/place.h"

@@ -125,7 +125,7 @@ class DeskHandOverTest : public QObject {
         QTest::keyClick(whose(place), Qt::Key_Right);
         QCOMPARE(references(place), QStringList{"LATER"});
         QCOMPARE(m_fed.selection().xid(), later);
-        QVERIFY(handOver(place, QStringLiteral("Release"), QStringLiteral("my shift ends")));
+        QVERIFY(handOver(place, QStringLiteral("Release..."), QStringLiteral("my shift ends")));
         auto* chip = place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"));
         QTRY_COMPARE(chip->text(), QStringLiteral("released by %1").arg(QString::fromStdString(me)));
         QCOMPARE(chip->toolTip(), QStringLiteral("my shift ends"));
@@ -135,7 +135,7 @@ class DeskHandOverTest : public QObject {
 
         m_fed.selection().selectPayment(next);
         QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().liveHlc() - claimed > 3 * second, 10'000);  // concurrent claims must not both succeed
-        QVERIFY(handOver(place, QStringLiteral("Take over"), QStringLiteral("Ben is at lunch")));
+        QVERIFY(handOver(place, QStringLiteral("Take over..."), QStringLiteral("Ben is at lunch")));
         QTRY_COMPARE(chip->text(), QStringLiteral("claimed by you"));
         QCOMPARE(chip->toolTip(), QStringLiteral("taken over from ben: Ben is at lunch"));
         const auto reported = m_fed.cluster().client().show(next);

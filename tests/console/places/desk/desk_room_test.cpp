@@ -218,7 +218,7 @@ class DeskRoomTest : public QObject {
         made.passMs(3000);
         look("three");
         QVERIFY2(moved.isEmpty(), qPrintable(moved.join(u'\n')));
-        QCOMPARE(desk.place.findChild<QWidget*>("deskOtherQueues")->accessibleName(), QString("Other queues...: 2"));
+        QCOMPARE(desk.place.findChild<QWidget*>("deskOtherQueues")->accessibleName(), QString("Other queues: 2"));
         desk.table->setAttribute(Qt::WA_UnderMouse, false);
         QTRY_VERIFY((hear(all, made), desk.top() > quiet));
     }

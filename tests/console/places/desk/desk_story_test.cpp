@@ -156,7 +156,7 @@ class DeskStoryTest : public QObject {
         QTRY_VERIFY(qobject_cast<QLineEdit*>(QApplication::focusWidget()));
         QTest::keyClicks(QApplication::focusWidget(), "rollback");
         const auto* found = QApplication::focusWidget()->parentWidget()->findChild<QListView*>()->model();
-        QTRY_VERIFY(!found->match(found->index(0, 0), Qt::DisplayRole, "Roll back this payment at all banks...").isEmpty());
+        QTRY_VERIFY(!found->match(found->index(0, 0), Qt::DisplayRole, "Roll back...").isEmpty());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
         QVERIFY(m_console->press("rollBackLink"));
         const auto banks = [&](const char* words) { return m_console->rows("wholeBanks").filter(words).size(); };

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The payment page in a window of 1280 x 720 with a real cluster.
+#include <QAccessible>
 #include <QCheckBox>
+#include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
 
 #include "client/api/payment_calls.h"
 #include "console/support/barriers.h"
+#include "console/support/contrast.h"
 #include "console/support/painted_text.h"
 #include "console/support/story_support.h"
 #include "places/desk/advice_words.h"
@@ -13,6 +16,7 @@
 #include "shell/frame/layout_keeper.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "ui/theme/theme.h"
 
 using namespace indoubt;
 
@@ -79,10 +83,17 @@ class PaymentPageTest : public QObject {
         QTRY_COMPARE(m_console->text("caseDebit"), QString("120.00 EUR not debited at Hafenbank"));
         QTRY_COMPARE(outOfView({act(Act::Restart)}), QString());
         m_console->shoot("payment-page-forced");
+        for (const auto choice : {console::theme::ThemeChoice::Dark, console::theme::ThemeChoice::Light}) {
+            const auto* theme = console::theme::Theme::install(*qApp, choice);
+            QTRY_COMPARE(tests::faintTexts(m_console->window(), theme->tokens()).join('\n'), QString());
+            if (theme->tokens().dark) m_console->shoot("payment-page-forced-dark");
+        }
 
         QVERIFY(restartT());
         QTRY_COMPARE(outOfView({act(Act::CloseUnpaid), "customerWords"}), QString());
         m_console->shoot("payment-page-to-close");
+        QVERIFY(m_console->context().commands->run("payment.closeUnpaid") && m_console->find<QDialog>("wholeDialog"));
+        m_console->find<QDialog>("wholeDialog")->reject();
         QVERIFY(m_console->press(act(Act::CloseUnpaid)));
         QTRY_VERIFY(m_console->find<QLineEdit>("wholeReason") && m_console->find<QLineEdit>("wholeReason")->isEnabled());
         QVERIFY(m_console->type("wholeReason", "confirmed") && m_console->press("wholeConfirm"));
@@ -93,7 +104,61 @@ class PaymentPageTest : public QObject {
                      QString("Force ROLLBACK at all branches · the customer waits | Ana Ruiz\n"
                              "Force ROLLBACK at A, B, C | Ana Ruiz\nClose as unpaid · confirmed | Ana Ruiz"));
         QTRY_VERIFY(!history().filter("Forget at").isEmpty());
+        QTRY_COMPARE(m_console->text("adviceTitle"), QString("Closed as unpaid"));
+        QCOMPARE(m_console->context().commands->find("payment.closeUnpaid")->whyNot(), QString("it has no forced outcome to review"));
+        QTRY_COMPARE(m_console->find<QTableView>("queueTable")->model()->rowCount(), 0);
+        QCOMPARE(m_console->text("deskCount"), QString("0 payments"));
         m_console->shoot("payment-page-closed");
+    }
+
+    void a_screen_reader_is_told_the_payment_the_votes_and_the_decision() {
+        m_console->context().navigator->openPayment("desk", stuck(tests::story_payment("INV-2042")));
+        QTRY_VERIFY(m_console->find<QWidget>("timelineCanvas"));
+        const QAccessibleInterface* timeline = QAccessible::queryAccessibleInterface(m_console->find<QWidget>("timelineCanvas"));
+        QCOMPARE(timeline->role(), QAccessible::Graphic);
+        const auto says = [&](const char* pattern) {
+            return timeline->text(QAccessible::Description).contains(QRegularExpression(pattern));
+        };
+        QTRY_VERIFY2(
+            says("^INV-2042, 120.00 EUR.*, stuck\nT .*down\nA Hafenbank, voted YES, blocked\n(.*voted YES.*\n){2}No decision is known.$"),
+            qPrintable(timeline->text(QAccessible::Description)));
+        QVERIFY(restartT());
+        QTRY_VERIFY2(says("^INV-2042.*, failed\n(.*\n){4}The decision is ABORT.$"), qPrintable(timeline->text(QAccessible::Description)));
+    }
+
+    void an_approval_request_and_the_due_time_of_a_long_reference_are_in_view() {
+        const view::UserChange threshold{view::UserChange::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
+        QVERIFY(m_console->client().change_users(threshold).ok());
+        client::OrderRequest request;
+        request.xid = stuck(tests::story_payment("REFUND-0523-2027-01-04-0000017"));
+        request.action = events::OrderKind::force_rollback;
+        request.branch = base::NodeId::of("A");
+        request.actor = "Ben Roth";
+        request.reason = "The customer has called twice, and needs the money back before the branch closes";
+        request.ticket = "SUP-1042";
+        request.idempotency_key = "asked-once";
+        QVERIFY(!m_console->client().order(request).ok());
+        m_console->context().navigator->openPayment("desk", request.xid);
+        QTRY_COMPARE(outOfView({"requestTitle", "requestWords", "approve", "decline", "adviceReason", "timelineCanvas", "historyTable",
+                                "forceLink"}),
+                     QString());
+        QTRY_VERIFY(!tests::paintedTexts(m_console->window()).isEmpty() && m_console->rows("queueTable").size() == 1);
+        QTest::qWait(50);  // Columns are fitted after they were painted.
+        QVERIFY(!m_console->find<QTableView>("queueTable")->isColumnHidden(0));
+        m_console->shoot("payment-page-approval");
+        m_console->window().resize(1024, 640);
+        m_console->shoot("payment-page-approval-small");
+        QTRY_COMPARE(outOfView({"requestTitle", "requestWords", "approve", "decline"}), QString());
+    }
+
+    void the_empty_list_of_differences_offers_to_reconcile() {
+        QVERIFY(m_console->context().commands->run("desk.differences"));
+        QSignalSpy asked(m_console->context().navigator, &console::feed::Navigator::commandRequested);
+        auto* button = m_console->find<QTableView>("differenceTable")->viewport()->findChild<QPushButton*>();
+        QTRY_VERIFY(button->isVisible());
+        m_console->shoot("desk-no-differences");
+        button->click();
+        QCOMPARE(asked.value(0).value(0).toString(), QString("statement.reconcile"));
     }
 
     void long_keys_names_and_notes_leave_the_message_and_the_buttons_in_place() {

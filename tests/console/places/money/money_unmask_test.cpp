@@ -75,7 +75,7 @@ class MoneyUnmaskTest : public QObject {
         auto* chip = place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"));
         QTRY_VERIFY_WITH_TIMEOUT(chip->isVisible(), 5000);
         QCOMPARE(chip->text(), QStringLiteral("claimed by you"));
-        QCOMPARE(claim->text(), QStringLiteral("Release"));
+        QCOMPARE(claim->text(), QStringLiteral("Release..."));
         QCOMPARE(m_fed.feed().newest().find(xid)->claimed_by, std::string("mwagner"));
         m_fed.feed().pause();
         QTRY_VERIFY(!place.findChild<QPushButton*>(QStringLiteral("note"))->isEnabled());
