@@ -118,7 +118,7 @@ std::string change_text(base::WideSum now, base::WideSum before) {
     return sign + std::to_string(static_cast<int>(std::min(percent, percent_max))) + "%";
 }
 
-std::vector<Text> day_headlines(const DayReport& report) {
+std::vector<Text> day_headlines(const DayReport& report, bool with_attempts) {
     std::vector<Text> sentences;
     if (!report.complete_until.exact()) sentences.push_back(view::incomplete_text(report.complete_until, report.reader.zone));
     const auto count = [&](std::size_t row) { return count_text(summary::figure_of(report.section("outcomes").rows[row].volumes).count); };
@@ -135,7 +135,8 @@ std::vector<Text> day_headlines(const DayReport& report) {
             msg("Payments: %1, of which %2 paid (%3).", payments, count_text(value.count), summary::sums_text(value.money)));
     else if (!all.empty() || report.figures.groups.empty())
         sentences.push_back(msg("Payments: %1, of which %2 paid.", payments, count_text(value.count)));
-    sentences.push_back(msg("Attempts: %1 successful, %2 failed, %3 in progress.", count(0), count(1), count(2)));
+    if (with_attempts || (all.empty() && !report.figures.groups.empty()))
+        sentences.push_back(msg("Attempts: %1 successful, %2 failed, %3 in progress.", count(0), count(1), count(2)));
     if (report.section("outcomes").rows.size() > 3) sentences.push_back(msg("Dismissed attempts: %1.", count(3)));
     const std::uint64_t rejected = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected}) +
                                    summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected_in_review});
@@ -144,6 +145,11 @@ std::vector<Text> day_headlines(const DayReport& report) {
         sentences.push_back(msg("Risk control rejected %1 and holds %2 for review.", count_text(rejected), count_text(held)));
     if (!report.differences.rows.empty())
         sentences.push_back(msg("Open statement differences: %1.", count_text(report.differences.rows.size())));
+    return sentences;
+}
+
+std::vector<Text> day_notes(const DayReport& report) {
+    std::vector<Text> sentences;
     const CalendarDay before = report.day.week_before();
     if (report.in_progress) sentences.push_back(msg("The day is not over."));
     sentences.push_back(!has_last_week(report) ? msg("There are no payments from a week earlier to compare with.")
@@ -170,6 +176,7 @@ Report day_document(const DayReport& report) {
     Report document = report_of(msg("Daily report"), report.day.span(), report.reader);
     document.subject = report.day.date();
     document.summary = day_headlines(report);
+    for (Text& note : day_notes(report)) document.summary.push_back(std::move(note));
     add_reader(document, report.nodes, report.reader, false);
     document.plots = day_plots(report);
     for (const DaySection& section : report.sections) {

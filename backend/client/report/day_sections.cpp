@@ -11,9 +11,9 @@
 #include <utility>
 
 #include "base/duration_text.h"
+#include "client/report/rejections.h"
 #include "events/clearing_leg.h"
 #include "payments/types/words.h"
-#include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/text_match.h"
 #include "view/queries/payment_status.h"
@@ -231,8 +231,7 @@ class DaySections {
         };
         DaySection section = largest_first(grouped({"failures", msg("Failed, by reason"), msg("Reason")}, events::Outcome::abort, row_of),
                                            msg("No attempt failed."));
-        for (const summary::Count& rejected : m_report.range.rejected)
-            section.remarks.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
+        for (const summary::Count& rejected : m_report.range.rejected) section.remarks.push_back(rejected_sentence(rejected));
         return section;
     }
 

@@ -10,7 +10,7 @@
 #include "base/duration_text.h"
 #include "client/report/databases.h"
 #include "client/report/flow_plots.h"
-#include "view/fold/causes/rejections.h"
+#include "client/report/rejections.h"
 #include "view/fold/causes/why.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/waited.h"
@@ -190,8 +190,7 @@ Table totals_table(const RangeSummary& range, const Reader& reader) {
 void add_payments(Report& report, const RangeSummary& range, const view::View& nodes, Span span, const Reader& reader) {
     report.summary = forced_sentences(range);
     report.summary.insert(report.summary.begin(), waited_text(range));
-    for (const summary::Count& rejected : range.rejected)
-        report.summary.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
+    for (const summary::Count& rejected : range.rejected) report.summary.push_back(rejected_sentence(rejected));
     if (const Text requests = summary::requests_text(range.impact.requests); !requests.empty())
         report.summary.push_back(msg("Payment API: %1.", requests));
     if (const Figure& aborted = range.impact.aborted; aborted.count > 0)
@@ -209,6 +208,15 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
     report.tables.push_back(impact_table(range, reader.statuses));
 }
 
+// Empty if no cause is known.
+Text cause_sentence(const RangeSummary& range) {
+    constexpr std::size_t named_most = 3;
+    summary::Incident incident{.causes = range.causes};
+    incident.cause_count = range.cause_count - std::erase_if(incident.causes, is_alert);
+    incident.causes = summary::weightiest(std::move(incident.causes), named_most);
+    return incident.causes.empty() ? Text() : msg("Cause: %1.", causes_text(incident));
+}
+
 base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool totals, Span span, const Reader& reader,
                              const std::stop_token& stop) {
     auto range = client.summarise({.span = span, .options = {!totals, reader.statuses}}, stop);
@@ -223,6 +231,9 @@ base::Result<Report> of_span(client::OperatorClient& client, const Text& title, 
         add_payments(report, *range, nodes, span, reader);
     if (totals && !range->databases) report.tables.insert(report.tables.begin(), totals_table(*range, reader));
     if (totals && !range->databases && !range->payments.empty()) report.tables.push_back(payments_table(*range));
+    // Programs read the sentences of `indoubtctl` by their position.
+    if (Text cause = cause_sentence(*range); !totals && reader.statuses && !cause.empty())
+        report.summary.insert(report.summary.begin(), std::move(cause));
     if (!range->complete_until.exact())
         report.summary.insert(report.summary.begin(), view::incomplete_text(range->complete_until, reader.zone));
     add_reader(report, nodes, reader, !range->databases);
@@ -282,7 +293,7 @@ Text causes_text(const summary::Incident& incident) {
     for (const summary::CauseTotal& cause : incident.causes)
         if (std::ranges::find(distinct, cause.text) == distinct.end()) distinct.push_back(cause.text);
     if (incident.cause_count > incident.causes.size())
-        distinct.push_back(msg("and %1 more", incident.cause_count - incident.causes.size()));
+        distinct.push_back(msg("and %1 more", count_text(incident.cause_count - incident.causes.size())));
     Text text;
     for (const Text& one : distinct) client::add_clause(text, one);
     return text;

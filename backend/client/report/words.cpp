@@ -153,8 +153,8 @@ Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const
         const Text actor = order.actor.starts_with(rule) ? msg("rule %1", order.actor.substr(rule.size())) : verbatim(order.actor);
         row = {verbatim(time_beside(order.hlc, known_ns, reader.zone)), actor,
                !many       ? order.action
-               : databases ? msg("%1, for %2 transactions", order.action, one.payments)
-                           : msg("%1, for %2 payments", order.action, one.payments)};
+               : databases ? msg("%1, for %2 transactions", order.action, count_text(one.payments))
+                           : msg("%1, for %2 payments", order.action, count_text(one.payments))};
         if (with_payment)
             row.push_back(verbatim(many                     ? ""
                                    : !order.payment.empty() ? order.payment

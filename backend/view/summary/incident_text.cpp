@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/money.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/causes/rejections.h"
 #include "view/summary/incidents.h"
@@ -10,6 +11,8 @@
 namespace indoubt::summary {
 
 namespace {
+
+std::string grouped_count(std::uint64_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
 
 Text alert_title(const std::string& alert) {
     const auto dot = alert.find('.');
@@ -69,8 +72,9 @@ Figure declined_in(const RangeSummary& range) {
 
 Text requests_text(const RequestTotals& requests) {
     std::vector<Text> parts;
-    if (requests.failed > 0) parts.push_back(msg("%1 of %2 requests failed", requests.failed, requests.answered));
-    if (requests.connections_refused > 0) parts.push_back(msg("%1 connections refused", requests.connections_refused));
+    if (requests.failed > 0)
+        parts.push_back(msg("%1 of %2 requests failed", grouped_count(requests.failed), grouped_count(requests.answered)));
+    if (requests.connections_refused > 0) parts.push_back(msg("%1 connections refused", grouped_count(requests.connections_refused)));
     return requests.complete || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
 }
 
@@ -79,10 +83,10 @@ Text impact_text(const Impact& impact, bool exact) {
     const auto add = [&parts](const Figure& figure, const Text& counted) {
         if (figure.count > 0) parts.push_back(figure.money.empty() ? counted : msg("%1 (%2)", counted, sums_text(figure.money)));
     };
-    add(impact.stuck, msg("%1 stuck", impact.stuck.count));
-    add(impact.aborted, msg("%1 failed", impact.aborted.count));
-    add(impact.rejected, msg("%1 rejected", impact.rejected.count));
-    add(impact.delayed, msg("%1 paid late", impact.delayed.count));
+    add(impact.stuck, msg("%1 stuck", grouped_count(impact.stuck.count)));
+    add(impact.aborted, msg("%1 failed", grouped_count(impact.aborted.count)));
+    add(impact.rejected, msg("%1 rejected", grouped_count(impact.rejected.count)));
+    add(impact.delayed, msg("%1 paid late", grouped_count(impact.delayed.count)));
     Text payments = exact || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
     Text requests = requests_text(impact.requests);
     if (requests.empty()) return payments;

@@ -417,6 +417,11 @@ class ShellKeysTest : public QObject {
         close->setFocus(Qt::TabFocusReason);
         QTest::keyClick(close, Qt::Key_Return);
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("reportWindow")));
+        console.context().navigator->report(paid->xid);
+        auto* window = console.find<QWidget>(QStringLiteral("reportWindow"));
+        QVERIFY(window && QTest::qWaitForWindowActive(window));
+        QTest::keyClick(window, Qt::Key_Escape);
+        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("reportWindow")));
     }
 
     void the_palette_opens_the_lists_of_the_desk_and_the_history() {

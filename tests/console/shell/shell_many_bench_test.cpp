@@ -9,8 +9,8 @@
 
 #include "cli/stuck_payments.h"
 #include "feed/text/wording.h"
+#include "places/watch/report_view.h"
 #include "shell/main_window.h"
-#include "shell/reports/report_window.h"
 #include "shell/startup/gui_stats.h"
 #include "shell/startup/options.h"
 #include "support/test_main.h"
@@ -123,8 +123,8 @@ class ShellManyBenchTest : public QObject {
             QElapsedTimer clock;
             clock.start();
             m_window->context().navigator->run(QLatin1String(command));
-            QTRY_VERIFY_WITH_TIMEOUT(find<console::shell::ReportWindow>("reportWindow"), 5000);
-            auto* report = find<console::shell::ReportWindow>("reportWindow");
+            QTRY_VERIFY_WITH_TIMEOUT(find<QWidget>("reportPage"), 5000);
+            auto* report = qobject_cast<console::watch::ReportView*>(find<QWidget>("reportPage")->parent());
             QTRY_VERIFY_WITH_TIMEOUT(report->report(), 300'000);
             const double seconds = static_cast<double>(clock.elapsed()) / 1000;
             const auto text = QString::fromStdString(report::plain_text(*report->report()));
@@ -144,8 +144,9 @@ class ShellManyBenchTest : public QObject {
             const auto busy = m_window->guiStats()->summary();
             qInfo("%s: %.1f s, %lld KB of PDF on %lld pages, %lld KB of HTML; window's thread busy p99 %.1f ms, worst %.1f ms", command,
                   seconds, kilobytes[0], static_cast<long long>(pages), kilobytes[1], busy.p99Ms, busy.worstMs);
-            report->close();
-            QTRY_VERIFY(!find<console::shell::ReportWindow>("reportWindow"));
+            if (report->window() != m_window.get()) report->window()->close();
+            m_window->context().navigator->open(QStringLiteral("desk"));
+            QTRY_VERIFY(!find<QWidget>("reportPage"));
         }
         m_window->guiStats()->clear();
     }

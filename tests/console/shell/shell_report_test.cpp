@@ -2,7 +2,6 @@
 // ctest: timeout=240
 // Reports from the window: on a payment, on an incident whose range is dragged on the time bar, and on a shift. They are read, saved,
 // copied and shown in Chinese.
-#include <QAbstractItemView>
 #include <QClipboard>
 #include <QComboBox>
 #include <QPrintDialog>
@@ -17,14 +16,13 @@
 #include "console/support/english_left.h"
 #include "console/support/story_support.h"
 #include "feed/actions/reports.h"
+#include "places/watch/report_view.h"
 #include "shell/frame/time_bar_link.h"
-#include "shell/reports/report_commands.h"
-#include "shell/reports/report_window.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
-using console::shell::ReportWindow;
+using console::watch::ReportView;
 
 namespace {
 
@@ -55,11 +53,20 @@ class ShellReportTest : public QObject {
             count += pdf.at(at + 11) == 's' ? 0 : 1;
         return count;
     }
-    static ReportWindow* made(tests::ConsoleUnderTest& console) {
-        ReportWindow* window = nullptr;
-        const bool there =
-            QTest::qWaitFor([&] { return (window = console.find<ReportWindow>(QStringLiteral("reportWindow"))) && window->report(); },
-                            tests::wait_limit_ms);
+    // In its window, or else on the Reports tab.
+    static ReportView* shown(tests::ConsoleUnderTest& console) {
+        const auto* window = console.find<QWidget>(QStringLiteral("reportWindow"));
+        return window ? window->findChild<ReportView*>() : console.find<ReportView>(QStringLiteral("shiftReport"));
+    }
+    static void leave(tests::ConsoleUnderTest& console, ReportView& report) {
+        if (report.window() == &console.window())
+            console.context().navigator->run(QStringLiteral("watch.overview"));
+        else
+            report.window()->close();
+    }
+    static ReportView* made(tests::ConsoleUnderTest& console) {
+        ReportView* window = nullptr;
+        const bool there = QTest::qWaitFor([&] { return (window = shown(console)) && window->report(); }, tests::wait_limit_ms);
         return there ? window : nullptr;
     }
     // T crashes with a decision that no other node knows.
@@ -72,7 +79,7 @@ class ShellReportTest : public QObject {
         return seen ? reply->xid : base::Xid{};
     }
     static QString textOf(const report::Report& report) { return QString::fromStdString(report::plain_text(report)); }
-    static void keep(ReportWindow& window, const QString& name) {
+    static void keep(ReportView& window, const QString& name) {
         const QString directory = qEnvironmentVariable("INDOUBT_SHOTS");
         if (directory.isEmpty()) return;
         tests::keepPicture(window.grab().toImage(), name);
@@ -89,11 +96,11 @@ class ShellReportTest : public QObject {
         for (const int place : {3, 2}) {
             console.go(place);
             QVERIFY(console.press(QStringLiteral("report")));
-            ReportWindow* window = made(console);
+            ReportView* window = made(console);
             QVERIFY(window);
-            const QString shown = window->findChild<QTextBrowser*>()->toPlainText();
-            QVERIFY2(shown.contains(QStringLiteral("<b>INV-7</b>")) && shown.contains(QStringLiteral("Please do not pay again")),
-                     qPrintable(shown));
+            const QString page = window->findChild<QTextBrowser*>()->toPlainText();
+            QVERIFY2(page.contains(QStringLiteral("<b>INV-7</b>")) && page.contains(QStringLiteral("Please do not pay again")),
+                     qPrintable(page));
             QVERIFY(console.press(QStringLiteral("reportCopy")));
             QCOMPARE(QApplication::clipboard()->text(), textOf(*window->report()));
             // The main window also has a notice area, which this window covers.
@@ -102,7 +109,7 @@ class ShellReportTest : public QObject {
             QVERIFY(!console.find<console::widgets::Notice>(QStringLiteral("notice")));
             if (place == 2) keep(*window, QStringLiteral("report-payment"));
             for (const int width : {780, 805, 820, 861}) {
-                window->resize(width, 600);
+                window->window()->resize(width, 600);
                 QTRY_COMPARE(window->findChild<QTextBrowser*>()->horizontalScrollBar()->maximum(), 0);
             }
             QTemporaryDir directory;
@@ -127,7 +134,7 @@ class ShellReportTest : public QObject {
             QCOMPARE(pages(bytes(paper)), pages(pdf));
             QTRY_VERIFY(!window->findChild<QPrintDialog*>());
             QVERIFY(console.press(QStringLiteral("reportClose")));
-            QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+            QTRY_VERIFY(!shown(console));
         }
         // Account numbers are masked in everything that is exported.
         const std::string payer = console.feed().view().find(xid)->payment->debtor.account;
@@ -154,12 +161,13 @@ class ShellReportTest : public QObject {
         const auto causes = console.feed().view().causes(console.feed().nowHlc());
         QVERIFY(!causes.empty());
         QVERIFY(console.context().commands->run(QStringLiteral("report.incident")));
-        ReportWindow* window = made(console);
+        ReportView* window = made(console);
         QVERIFY(window);
         const QString text = textOf(*window->report());
         QVERIFY2(text.contains(QStringLiteral("T is down")) && text.contains(QStringLiteral("INV-8")) &&
                      text.contains(QStringLiteral("Payments by outcome")),
                  qPrintable(text));
+        QVERIFY2(window->report()->summary.front().english().starts_with("Cause: Coordinator T is down"), qPrintable(text));
         keep(*window, QStringLiteral("report-incident"));
 
         // Drags the start to the middle of the bar, long before the first event.
@@ -217,7 +225,7 @@ class ShellReportTest : public QObject {
         // Closing the report removes its time range and handles from the bar.
         QVERIFY(grabbed() >= 0);
         QVERIFY(console.press(QStringLiteral("reportClose")));
-        QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+        QTRY_VERIFY(!shown(console));
         QVERIFY(!strip->isVisible());
         QVERIFY(console.press(QStringLiteral("band.pause")));
         strip->unsetCursor();
@@ -251,7 +259,7 @@ class ShellReportTest : public QObject {
         };
         QTRY_VERIFY_WITH_TIMEOUT(seen(), 20'000);
         QVERIFY(console.context().commands->run(QStringLiteral("report.incident")));
-        const ReportWindow* window = made(console);
+        const ReportView* window = made(console);
         QVERIFY(window);
         const QString text = textOf(*window->report());
         QVERIFY2(text.contains(QStringLiteral("Banque du Lac is down")) && text.contains(QStringLiteral("Kestrel Pay is down")),
@@ -265,25 +273,45 @@ class ShellReportTest : public QObject {
         const auto recorded = std::make_shared<tests::RecordedCluster>();
         recorded->now_hlc = now;
         recorded->marks = {view::outage_event(base::NodeId::of("T"), {now - 5 * hour, now - 4 * hour, false}),
-                           view::outage_event(base::NodeId::of("T"), {now - 2 * hour, now - hour, true})};
+                           view::outage_event(base::NodeId::of("T"), {now - 2 * hour, now - hour, false})};
         console.context().executor->setClient(recorded);
         console.context().navigator->run(QStringLiteral("report.list"));
-        ReportWindow* window = made(console);
+        QTRY_VERIFY(console.rows(QStringLiteral("incidentsTable")).size() == 2);
+        QVERIFY(console.rows(QStringLiteral("incidentsTable")).first().startsWith(QStringLiteral("daemon failed | ")));
+        auto* list = console.find<QTableView>(QStringLiteral("incidentsTable"));
+        const auto* head = console.find<QPushButton>(QStringLiteral("incident.report"))->parentWidget();
+        const auto range = [head] { return qobject_cast<const console::widgets::PaneHead*>(head)->remark(); };
+        const QString newest = range();
+        QTest::keyClick(list, Qt::Key_Down);
+        QTRY_VERIFY(range() != newest);
+        QVERIFY(console.press(QStringLiteral("incident.report")));
+        const ReportView* window = made(console);
         QVERIFY(window);
-        auto* list = window->findChild<QComboBox*>(QStringLiteral("reportIncidents"));
-        QTRY_COMPARE(list->count(), 2);
-        const QString listed = list->itemData(0, Qt::ToolTipRole).toString();
-        QVERIFY2(listed.startsWith(list->itemText(0) + QStringLiteral(": ")), qPrintable(listed));  // the closed list has only the times
-        QVERIFY2(listed.contains(QStringLiteral("the daemon was stopped")), qPrintable(listed));
-        const int oneLine = list->view()->sizeHintForRow(0);
-        list->setItemData(0, listed.repeated(4), Qt::ToolTipRole);
-        QVERIFY(list->view()->sizeHintForRow(0) > oneLine);  // a long text wraps
-        list->hidePopup();
-        QTest::keyClick(list, Qt::Key_End);
-        QVERIFY(made(console));
-        const QString text = textOf(*window->report());
-        QVERIFY2(text.contains(QStringLiteral("crashed or was killed")) && !text.contains(QStringLiteral("was stopped")), qPrintable(text));
+        QVERIFY(window->report()->figures->span.until_hlc < now - 3 * hour);
+        QCOMPARE(window->report()->summary.front().english(), std::string("Cause: the daemon crashed or was killed."));
         console.context().executor->setClient(nullptr);
+    }
+
+    void the_shift_is_on_the_reports_tab_and_has_its_range_on_the_time_bar() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().submit(tests::story_payment("OK"), std::nullopt, client::Wait::applied).ok());
+        console.go(2);
+        QVERIFY(console.context().commands->run(QStringLiteral("report.shift")));
+        const ReportView* shift = made(console);
+        QVERIFY(shift && shift->window() == &console.window());
+        tests::keepPicture(console.window().grab().toImage(), QStringLiteral("reports-shift"));
+        auto* bar = console.window().findChild<console::shell::TimeBarLink*>();
+        QVERIFY(bar->needed());
+        const std::int64_t until = console.feed().liveHlc() - 1'000'000'000;
+        emit bar->spanChosen(until - 60'000'000'000, until);
+        QVERIFY(made(console));
+        QCOMPARE(shift->report()->figures->span.until_hlc, until);
+        QVERIFY(console.press(QStringLiteral("reportNow")) && made(console));
+        QVERIFY(shift->report()->figures->span.until_hlc > until);
+        QVERIFY(console.context().commands->run(QStringLiteral("report.day")));
+        QVERIFY(console.find<QWidget>(QStringLiteral("dayPage")) && !shown(console) && !bar->needed());
+        QVERIFY(console.context().commands->run(QStringLiteral("report.shift")));  // The console ends with the range on the bar.
     }
 
     void a_slow_report_can_be_stopped_and_asked_for_again() {
@@ -292,10 +320,10 @@ class ShellReportTest : public QObject {
         const auto busy = std::make_shared<Busy>();
         console.context().executor->setClient(busy);
         console.context().navigator->run(QStringLiteral("report.incident"));
-        ReportWindow* window = nullptr;
-        QTRY_VERIFY((window = console.find<ReportWindow>(QStringLiteral("reportWindow"))) != nullptr);
+        ReportView* window = nullptr;
+        QTRY_VERIFY((window = shown(console)) != nullptr);
         QTRY_VERIFY(window->findChild<QPushButton*>(QStringLiteral("reportStop"))->isVisible());
-        QVERIFY(!window->report() && !console.find<QPushButton>(QStringLiteral("reportPdf"))->isEnabled());
+        QVERIFY(!window->report() && !console.find<QPushButton>(QStringLiteral("reportSave"))->isEnabled());
         QVERIFY(console.press(QStringLiteral("reportStop")));
         QTRY_VERIFY(busy->stopped);
         QVERIFY(!window->report());
@@ -333,7 +361,7 @@ class ShellReportTest : public QObject {
             QElapsedTimer clock;
             clock.start();
             console.context().navigator->run(QLatin1String(command));
-            ReportWindow* window = made(console);
+            ReportView* window = made(console);
             QVERIFY2(window, command);
             qInfo("%s of %d payments: %lld ms", command, count, clock.elapsed());
             const QString text = textOf(*window->report());
@@ -343,8 +371,8 @@ class ShellReportTest : public QObject {
             window->saveAs(directory.filePath(QStringLiteral("report.pdf")));
             const int needs = pages(bytes(directory.filePath(QStringLiteral("report.pdf"))));
             QVERIFY2(needs == 1 || needs == 2, qPrintable(QString::number(needs)));
-            window->close();
-            QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+            leave(console, *window);
+            QTRY_VERIFY(!shown(console));
         }
     }
 
@@ -361,15 +389,15 @@ class ShellReportTest : public QObject {
         console.context().selection->selectPayment(xid);
         for (const char* command : {"report.payment", "report.incident", "report.shift"}) {
             console.context().navigator->run(QLatin1String(command));
-            ReportWindow* window = made(console);
+            ReportView* window = made(console);
             QVERIFY2(window, command);
             QStringList left;
             for (const QString& line : textOf(*window->report()).split(u'\n'))
                 if (!line.contains(QStringLiteral("indoubtctl")) && !tests::englishLeft(line).isEmpty()) left << line;
             QVERIFY2(left.isEmpty(), qPrintable(left.join(u'\n')));
             keep(*window, QStringLiteral("%1-zh").arg(QLatin1String(command)).replace(u'.', u'-'));
-            window->close();
-            QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+            leave(console, *window);
+            QTRY_VERIFY(!shown(console));
         }
         console.window().speak(console::shell::Language::English);
     }

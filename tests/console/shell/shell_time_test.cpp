@@ -9,8 +9,8 @@
 #include "console/support/painted_text.h"
 #include "console/support/past_cluster.h"
 #include "console/support/story_support.h"
+#include "feed/text/typed_time.h"
 #include "feed/text/wording.h"
-#include "shell/dialogs/time_jump.h"
 #include "shell/frame/time_bar_link.h"
 #include "shell/startup/parts.h"
 #include "support/live_cluster.h"
@@ -55,7 +55,7 @@ class ShellTimeTest : public QObject {
     void a_time_is_parsed_in_the_usual_formats() {
         QFETCH(QString, written);
         QFETCH(QString, meant);
-        const auto moment = shell::momentOf(written, utc("2026-12-20T12:00:00Z"), feed::Zone::Utc);
+        const auto moment = feed::momentOf(written, utc("2026-12-20T12:00:00Z"), feed::Zone::Utc);
         QCOMPARE(moment.has_value(), !meant.isEmpty());
         if (moment) QCOMPARE(view::utc_text(*moment), view::utc_text(utc(qPrintable(meant))));
     }

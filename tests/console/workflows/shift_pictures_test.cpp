@@ -7,7 +7,7 @@
 
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
-#include "shell/reports/report_window.h"
+#include "places/watch/report_view.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -112,9 +112,8 @@ class ShiftPicturesTest : public QObject {
 
         // The incident report.
         QVERIFY(console.context().commands->run(QStringLiteral("report.incident")));
-        console::shell::ReportWindow* report = nullptr;
-        QTRY_VERIFY_WITH_TIMEOUT((report = console.find<console::shell::ReportWindow>(QStringLiteral("reportWindow"))) && report->report(),
-                                 20'000);
+        console::watch::ReportView* report = nullptr;
+        QTRY_VERIFY_WITH_TIMEOUT((report = console.find<console::watch::ReportView>({})) && report->report(), 20'000);
         const QString reported = report->findChild<QTextBrowser*>()->toPlainText();
         QVERIFY2(reported.contains(QStringLiteral("Payments by outcome")), qPrintable(reported));
         tests::keepPicture(report->grab().toImage(), QStringLiteral("shift-3-report"));

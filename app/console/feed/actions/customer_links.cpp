@@ -2,7 +2,6 @@
 #include "feed/actions/customer_links.h"
 
 #include <QCoreApplication>
-#include <QDialog>
 #include <QMenu>
 #include <algorithm>
 
@@ -30,8 +29,8 @@ void popUpCustomers(QWidget* parent, QPoint at, const std::function<void(QMenu&)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     fill(*menu);
     if (menu->isEmpty()) menu->addAction(widgets::buttonText(CustomerLinks::tr("No matching account")))->setEnabled(false);
-    if (auto* dialog = qobject_cast<QDialog*>(parent->window()))  // It would cover the page.
-        QObject::connect(menu, &QMenu::triggered, dialog, &QDialog::reject);
+    if (QWidget* window = parent->window(); window->parentWidget())  // A dialog or a document would cover the page.
+        QObject::connect(menu, &QMenu::triggered, window, &QWidget::close);
     menu->popup(at);
 }
 

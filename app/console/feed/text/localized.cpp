@@ -35,12 +35,16 @@ const MessagePatterns* translatedPatterns() {
 }
 
 // The command line keeps these released words.
-constexpr Rewording console_words[] = {{"undetermined", translatable("outcome unknown")},
-                                       {"already committed", translatable("already paid")},
-                                       {"already aborted", translatable("already failed")},
-                                       {"it had already committed", translatable("it had already been paid")},
-                                       {"it had already aborted", translatable("it had already failed")},
-                                       {"it had already aborted: %1", translatable("it had already failed: %1")}};
+constexpr Rewording console_words[] = {
+    {"undetermined", translatable("outcome unknown")},
+    {"open the review, or run `indoubtctl recovery show`", translatable("open the review")},
+    {"open the positions, or run `indoubtctl settle positions`", translatable("open the positions")},
+    {"check the channel with `indoubtctl channel test`", translatable("test the channel in Admin > Integrations")},
+    {"already committed", translatable("already paid")},
+    {"already aborted", translatable("already failed")},
+    {"it had already committed", translatable("it had already been paid")},
+    {"it had already aborted", translatable("it had already failed")},
+    {"it had already aborted: %1", translatable("it had already failed: %1")}};
 
 class MessageCatalog : public base::Catalog {
   public:

@@ -1,233 +1,189 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/alerts_page.h"
 
-#include <QComboBox>
-#include <QFormLayout>
-#include <QLineEdit>
-#include <QPushButton>
+#include <QStackedLayout>
 #include <QVBoxLayout>
+#include <algorithm>
 
 #include "alerts/rules/built_in.h"
+#include "alerts/rules/suggested.h"
 #include "client/api/operator_client.h"
-#include "events/alert_names.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/cause_words.h"
-#include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/watch/rule_editor.h"
 #include "places/watch/rule_words.h"
+#include "places/watch/rules_pane.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cells_model.h"
-#include "ui/widgets/data_table.h"
-#include "ui/widgets/dialog_frame.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::watch {
 
-QString AlertsPage::Section::selected() const {
-    return table->currentIndex().isValid() ? rows->keyAt(table->currentIndex().row()) : QString();
-}
-
-AlertsPage::AlertsPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+AlertsPage::AlertsPage(const feed::Context& context, const feed::RequestReader& requests, QWidget* parent)
+    : Page(parent),
+      m_context(context),
+      m_dialogs(context, this),
+      m_stack(new QStackedLayout(this)),
+      m_editor(new RuleEditor(context, this)) {
     setObjectName(QStringLiteral("alertsPage"));
-    theme::tight<QVBoxLayout>(this);
-    m_alerts = addSection("alertsTable", tr("Alerts"),
-                          {{"alert", tr("Alert"), 170},
-                           {"severity", tr("Severity"), 90},
-                           {"cause", tr("Cause"), -1},
-                           {"acknowledged", tr("Acknowledged by"), 260},
-                           {"silenced", tr("Silenced until"), 160}},
-                          3);
-    m_silences = addSection(
+    m_stack->addWidget(makeLists(requests));
+    m_stack->addWidget(m_editor);
+    connect(m_rules, &RulesPane::newWanted, this, &AlertsPage::writeNew);
+    connect(m_rules, &RulesPane::editWanted, this, [this](const rules::Rule& rule, bool isKept) {
+        write(rule, isKept);
+        if (!isKept) m_editor->attempt();
+    });
+    connect(m_editor, &RuleEditor::closed, this, &AlertsPage::closeEditor);
+    connect(m_editor, &RuleEditor::kept, this, [this](const rules::Rule& rule) {
+        m_context.navigator->say(tr("Saved the rule \"%1\": %2.").arg(feed::qs(rule.name), limitText(rule)));
+        m_rules->choose(rule.name);
+        closeEditor();
+    });
+    connect(context.navigator, &feed::Navigator::remedyRequested, this, [this](const QString& command, const QString& key) {
+        for (const view::Cause& cause : m_context.feed->newestCauses())
+            if (command == QLatin1String("watch.rules") && feed::keyOf(cause) == key) m_rules->choose(cause.rule);
+    });
+    connect(&m_dialogs, &AlertDialogs::changed, this, &AlertsPage::activate);
+    connect(context.feed, &feed::Feed::secondPassed, this, &AlertsPage::activate);
+    connect(context.feed, &feed::Feed::timeChanged, this, &AlertsPage::showLists);
+    connect(context.session, &feed::Session::clusterChanged, this, [this] {
+        m_list.reset();  // Another cluster has rules of its own.
+        m_problem.clear();
+    });
+}
+
+QWidget* AlertsPage::makeLists(const feed::RequestReader& requests) {
+    auto* lists = new QWidget(this);
+    m_alerts = new TablePane("alertsTable", tr("Firing alerts"),
+                             {{"cause", tr("alert"), -1},
+                              {"severity", tr("severity"), 100},
+                              {"acknowledged", tr("acknowledged by"), 220},
+                              {"silenced", tr("silenced until"), 130},
+                              {"alert", tr("name"), 170, Qt::AlignLeft, widgets::Tone::MonoMuted}},
+                             lists);
+    m_alerts->table()->setStretchMinimum(420);
+    m_alerts->table()->setGivingWay({m_alerts->table()->columnOf("alert")});
+    m_alerts->table()->setFixedHeight(theme::grid::tableHead + 4 * theme::grid::row);  // The rules must not move when an alert fires.
+    m_silences = new TablePane(
         "silencesTable", tr("Silences"),
-        {{"alert", tr("Alert"), 170}, {"until", tr("Silenced until"), 160}, {"author", tr("Added by"), 160}, {"reason", tr("Reason"), -1}},
-        2);
-    m_builtIn = addSection("builtInRulesTable", tr("Built-in rules"),
-                           {{"rule", tr("Rule"), 170},
-                            {"severity", tr("Severity"), 90},
-                            {"condition", tr("Condition"), -1},
-                            {"channels", tr("Notify by"), 220}},
-                           2);
-    m_acknowledge = addButton(m_alerts, "alerts.acknowledge", tr("Acknowledge..."), &AlertsPage::askAcknowledge);
-    m_silence = addButton(m_alerts, "alerts.silence", tr("Add silence..."), &AlertsPage::askSilence);
-    m_endSilence = addButton(m_silences, "alerts.endSilence", tr("End silence..."), &AlertsPage::askEndSilence);
+        {{"alert", tr("alert"), 360}, {"until", tr("silenced until"), 130}, {"author", tr("added by"), 160}, {"reason", tr("reason"), -1}},
+        lists);
+    m_rules = new RulesPane(m_context, requests, m_dialogs, lists);
+    m_acknowledge = m_alerts->addButton("alerts.acknowledge", tr("Acknowledge..."),
+                                        [this] { m_dialogs.acknowledge(m_alerts->selected().toStdString()); });
+    m_endSilence = m_silences->addButton("alerts.endSilence", tr("End silence..."),
+                                         [this] { m_dialogs.endSilence(m_silences->selected().toStdString()); });
+    m_silence = m_silences->addButton("alerts.silence", tr("Add silence..."),
+                                      [this] { m_dialogs.addSilence(m_alerts->selected(), m_list.value_or(client::RuleList())); });
+    auto* column = theme::tight<QVBoxLayout>(lists);
+    for (TablePane* pane : {m_alerts, m_silences}) {
+        pane->table()->sortByHead();
+        pane->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+        column->addWidget(pane);
+        column->addWidget(new widgets::Rule(Qt::Horizontal, false, lists));
+    }
+    column->addWidget(m_rules, 1);
+    return lists;
 }
 
-AlertsPage::Section AlertsPage::addSection(const char* name, const QString& title, const QList<widgets::Column>& columns, int stretch) {
-    Section section{new widgets::PaneHead(title, this), new widgets::CellsModel(columns, this)};
-    section.table = new widgets::DataTable(name, title, section.rows, this);
-    section.table->setStretchMinimum(180);
-    section.table->sortByHead();
-    auto* column = qobject_cast<QVBoxLayout*>(layout());
-    if (column->count() > 0) column->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    column->addWidget(section.head);
-    column->addWidget(section.table, stretch);
-    connect(section.table, &widgets::DataTable::rowChosen, this, &AlertsPage::showActions);
-    return section;
+void AlertsPage::activate() {
+    showLists();
+    if (isVisible()) m_poller.request();
 }
 
-QPushButton* AlertsPage::addButton(const Section& section, const char* name, const QString& text, void (AlertsPage::*action)()) {
-    auto* button = widgets::secondaryButton(text, this, true);
-    button->setObjectName(QLatin1String(name));
-    section.head->addRight(button);
-    connect(button, &QPushButton::clicked, this, action);
-    return button;
+void AlertsPage::ask() {
+    const auto take = [this](const base::Result<client::RuleList>& answer) {
+        m_problem = answer ? QString() : feed::errorText(answer.error());
+        if (answer) m_editor->setKept(*(m_list = *answer));
+        showLists();
+    };
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& c) { return c.rules().list(); }, m_poller.call(take));
 }
 
 QString AlertsPage::moment(std::int64_t ns) const { return feed::momentText(ns, m_context.feed->liveHlc(), m_context.session->zone()); }
 
-void AlertsPage::setList(const std::optional<client::RuleList>& list, const QString& problem) {
-    if (isHidden()) return;
-    m_list = list.value_or(client::RuleList());
-    const bool known = list && problem.isEmpty();
-    showCauses(known);
-    QList<widgets::CellRow> silences, builtIn;
-    for (const rules::Silence& silence : m_list.silences)
-        silences << widgets::CellRow{{{feed::qs(silence.alert), widgets::Tone::Strong},
-                                      {.text = moment(silence.until_ns), .number = silence.until_ns},
-                                      {feed::qs(silence.actor)},
-                                      {feed::qs(silence.reason)}},
-                                     widgets::RowTint::None,
-                                     feed::exact(silence.alert)};
-    m_silences.rows->setRows(silences);
-    m_silences.head->setRemark(known && silences.isEmpty() ? tr("none") : problem);
-    for (const client::RuleState& state : m_list.built_in) {
-        QStringList channels{channelName(rules::ChannelKind::window)};
-        for (const rules::ChannelKind channel : state.rule.notify_via) channels << channelName(channel);
-        builtIn << widgets::CellRow{{{feed::qs(state.rule.name), widgets::Tone::Strong},
-                                     {severityName(state.rule.severity)},
-                                     {feed::localized(state.says)},
-                                     {feed::listed(channels)}}};
-    }
-    m_builtIn.rows->setRows(builtIn);
-    for (const Section& section : {m_alerts, m_silences})
-        if (section.selected().isEmpty() && section.rows->rowCount() > 0) section.table->selectRow(0);
-}
-
-void AlertsPage::showCauses(bool known) {
+void AlertsPage::showLists() {
+    if (!isVisible()) return;
+    const client::RuleList list = m_list.value_or(client::RuleList());
+    const bool known = m_list && m_problem.isEmpty();
+    showFiring(list, known);
     QList<widgets::CellRow> rows;
-    for (const view::Cause& cause : m_context.feed->newestCauses()) {
-        if (cause.over()) continue;
-        widgets::Cell acknowledged{known ? QString() : tr("unknown")}, silenced = acknowledged;
-        const auto* acknowledgement = m_list.acknowledgement_of(cause);
-        if (acknowledgement)
-            acknowledged = {.text = feed::qs(acknowledgement->actor),
-                            .tail = moment(acknowledgement->at_ns) + u' ' + feed::qs(acknowledgement->reason)};
-        if (const auto* silence = m_list.silence_of(cause)) silenced = {.text = moment(silence->until_ns), .number = silence->until_ns};
-        const rules::Severity severity = m_list.severity_of(cause);
-        const std::string name = rules::alert_name(cause);
-        rows << widgets::CellRow{
-            {{feed::qs(name), widgets::Tone::Strong},
-             {.text = known || cause.rule.empty() ? severityName(severity) : tr("unknown"), .number = static_cast<qint64>(severity)},
-             {feed::headOf(m_context.feed->newest(), cause, m_context.feed->liveHlc(), *m_context.session).sentence},
-             acknowledged,
-             silenced},
-            severity == rules::Severity::critical && !acknowledgement ? widgets::RowTint::Blocked : widgets::RowTint::None,
-            feed::exact(name)};
+    for (const rules::Silence& silence : list.silences) {
+        const widgets::Cell until{.text = moment(silence.until_ns), .number = silence.until_ns};
+        rows << widgets::CellRow{.cells = {{alertTitle(silence.alert)}, until, {feed::qs(silence.actor)}, {feed::qs(silence.reason)}},
+                                 .key = feed::exact(silence.alert)};
     }
-    m_alerts.rows->setRows(rows);
-    m_alerts.head->setRemark(m_context.feed->outOfTouch() || m_context.feed->reading() ? tr("unknown")
-                             : rows.isEmpty()                                          ? tr("none")
-                                                                                       : tr("current state"));
-}
-
-void AlertsPage::showActions() {
-    const QString whyNot = feed::whyNoOrder(m_context);
-    feed::allow(m_acknowledge,
-                m_alerts.selected().isEmpty() ? tr("No alert is selected") : feed::whyNoOrder(m_context, &view::Person::resolve));
+    m_silences->rows()->setRows(rows);
+    m_silences->head()->setRemark(!known           ? tr("unknown")
+                                  : rows.isEmpty() ? tr("none; a silence pauses an alert's notifications")
+                                                   : QString());
+    m_silences->table()->setFixedHeight(theme::grid::tableHead + std::min(m_silences->rows()->rowCount(), 3) * theme::grid::row + 2);
+    m_silences->table()->setVisible(!rows.isEmpty());
+    for (const TablePane* pane : {m_alerts, m_silences})
+        if (pane->selected().isEmpty() && pane->rows()->rowCount() > 0) pane->table()->selectRow(0);
+    const QString whyNot = feed::whyNoOrder(m_context), whyNotAcknowledge = feed::whyNoOrder(m_context, &view::Person::resolve);
+    feed::allow(m_acknowledge, m_alerts->selected().isEmpty() ? tr("No alert is selected") : whyNotAcknowledge);
     feed::allow(m_silence, whyNot);
-    feed::allow(m_endSilence, m_silences.selected().isEmpty() ? tr("No silence is selected") : whyNot);
+    feed::allow(m_endSilence, m_silences->selected().isEmpty() ? tr("No silence is selected") : whyNot);
+    m_rules->setList(m_list, m_problem);
+    m_editor->showActions();
 }
 
-widgets::DialogFrame* AlertsPage::makeDialog(const QString& title, const QString& words, const QString& action) {
-    auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(), title, window());
-    dialog->setObjectName(QStringLiteral("alertDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addWords(words);
-    dialog->setSafeButton(tr("Cancel"));
-    dialog->setActButton(action, false);
-    return dialog;
-}
-
-void AlertsPage::submit(widgets::DialogFrame* dialog, const QLineEdit* reason, const Call& call) {
-    const client::By by{m_context.session->actor(), reason->text().trimmed().toStdString(), feed::newKey()};
-    m_context.executor->run(
-        this, dialog->actButton()->text(), [call, by](client::OperatorClient& c) { return call(c.rules(), by); },
-        [this](const base::Result<>& answer) {
-            if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
-            emit changed();
-        });
-    dialog->accept();
-}
-
-void AlertsPage::askAcknowledge() {
-    const std::string alert = m_alerts.selected().toStdString();
-    auto* dialog = makeDialog(tr("Acknowledge \"%1\"").arg(feed::qs(alert)),
-                              tr("Every console and the audit log will show that you are handling this alert."), tr("Acknowledge"));
-    const auto* reason = dialog->addField(tr("Reason (for the audit log)"), false);
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, alert] {
-        submit(dialog, reason, [alert](client::RuleCalls& calls, const client::By& by) {
-            const auto done = calls.acknowledge(alert, by);
-            return done ? base::Result<>(base::Ok{}) : done.error();
-        });
-    });
-    dialog->open();
-}
-
-void AlertsPage::askSilence() {
-    auto* dialog =
-        makeDialog(tr("Add silence"), tr("The alert stays visible, but sends no notifications until the silence ends."), tr("Add silence"));
-    auto* target = new QComboBox(dialog);
-    target->setObjectName(QStringLiteral("silence.alert"));
-    target->setAccessibleName(tr("Alert"));
-    const auto offer = [target](const std::string& name) {
-        if (!name.empty() && target->findData(feed::exact(name)) < 0) target->addItem(feed::qs(name), feed::exact(name));
-    };
-    for (const client::RuleState& state : m_list.rules) offer(state.rule.name);
-    for (const rules::BuiltInRule& rule : rules::built_in_rules()) {
-        offer(rule.name());
-        if (rule.effect != rules::Effect::outage && rule.word != rules::checks::flapping) continue;  // Planned work causes these.
-        for (const view::NodeRow& row : m_context.feed->newest().nodes()) offer(rule.name() + "." + row.node.name());
+void AlertsPage::showFiring(const client::RuleList& list, bool known) {
+    const feed::Feed& feed = *m_context.feed;
+    QList<widgets::CellRow> rows;
+    for (const view::Cause& cause : feed.newestCauses()) {
+        if (cause.over()) continue;
+        const widgets::Cell blank{known ? QString() : tr("unknown")};
+        widgets::Cell acknowledged = blank, silenced = blank;
+        const auto* seen = list.acknowledgement_of(cause);
+        if (seen) acknowledged = {.text = feed::qs(seen->actor), .tail = moment(seen->at_ns) + u' ' + feed::qs(seen->reason)};
+        if (const auto* silence = list.silence_of(cause)) silenced = {.text = moment(silence->until_ns), .number = silence->until_ns};
+        const rules::Severity severity = list.severity_of(cause);
+        const std::string name = rules::alert_name(cause);
+        const widgets::Cell what{feed::headOf(feed.newest(), cause, feed.liveHlc(), *m_context.session).sentence, widgets::Tone::Strong};
+        rows << widgets::CellRow{{what,
+                                  known || cause.rule.empty() ? severityCell(severity) : blank,
+                                  acknowledged,
+                                  silenced,
+                                  {feed::qs(name), widgets::Tone::MonoMuted}},
+                                 severity == rules::Severity::critical && !seen ? widgets::RowTint::Blocked : widgets::RowTint::None,
+                                 feed::exact(name)};
     }
-    offer(events::schedule_alert_rule);
-    offer(events::arrears_alert_rule);
-    for (const view::Cause& cause : m_context.feed->newestCauses()) offer(rules::alert_name(cause));
-    target->addItem(tr("All alerts"), feed::exact(rules::all_alerts));
-    target->setCurrentIndex(target->findData(m_alerts.selected()));
-
-    auto* duration = new QComboBox(dialog);
-    duration->setAccessibleName(tr("Duration"));
-    for (const int minutes : {15, 60, 2 * 60, 4 * 60, 12 * 60, 24 * 60, 72 * 60}) duration->addItem(spanText(minutes * 60), minutes * 60);
-    duration->setCurrentIndex(1);
-    auto* form = new QFormLayout;
-    form->addRow(tr("Alert"), target);
-    form->addRow(tr("Duration"), duration);
-    dialog->body()->addLayout(form);
-    const auto* reason = dialog->addField(tr("Reason (for the audit log)"));
-    if (target->currentIndex() < 0) dialog->setBlockedWhy(tr("No alert is selected"), target);
-    connect(target, &QComboBox::currentIndexChanged, dialog, [dialog] { dialog->setBlockedWhy({}); });
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, target, duration] {
-        const std::string alert = target->currentData().toString().toStdString();
-        const int seconds = duration->currentData().toInt();
-        submit(dialog, reason, [alert, seconds](client::RuleCalls& calls, const client::By& by) {
-            const auto done = calls.add_silence(alert, seconds, by);
-            return done ? base::Result<>(base::Ok{}) : done.error();
-        });
-    });
-    dialog->open();
+    m_alerts->rows()->setRows(rows);
+    const QString count = rows.isEmpty() ? tr("none") : feed::countText(static_cast<std::uint64_t>(rows.size()));
+    m_alerts->head()->setRemark(feed.outOfTouch() || feed.reading() ? tr("unknown") : count);
 }
 
-void AlertsPage::askEndSilence() {
-    const std::string alert = m_silences.selected().toStdString();
-    auto* dialog = makeDialog(tr("End the silence of \"%1\"").arg(feed::qs(alert)),
-                              tr("If the alert is still firing, a notification will be sent."), tr("End silence"));
-    const auto* reason = dialog->addField(tr("Reason (for the audit log)"), false);
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, alert] {
-        submit(dialog, reason, [alert](client::RuleCalls& calls, const client::By& by) { return calls.remove_silence(alert, by); });
-    });
-    dialog->open();
+void AlertsPage::write(const rules::Rule& rule, bool isKept) {
+    m_stack->setCurrentWidget(m_editor);
+    m_editor->begin(rule, isKept);
 }
 
-QList<QWidget*> AlertsPage::regions() const { return {m_alerts.table, m_silence, m_silences.table, m_builtIn.table}; }
+void AlertsPage::writeNew() {
+    rules::Rule rule = rules::suggested().front();
+    rule.name.clear();
+    write(rule, false);
+}
+
+void AlertsPage::closeEditor() {
+    m_stack->setCurrentIndex(0);
+    focusRules();
+    activate();
+}
+
+void AlertsPage::focusRules() {
+    if (m_editor->isHidden()) m_rules->table()->setFocus();
+}
+
+bool AlertsPage::focusFilter() {
+    if (!m_editor->isHidden()) m_editor->focusFilter();
+    return !m_editor->isHidden();
+}
+
+QList<QWidget*> AlertsPage::regions() const {
+    return m_editor->isHidden() ? QList<QWidget*>{m_alerts->table(), m_silence, m_silences->table(), m_rules->table()}
+                                : m_editor->regions();
+}
 
 }  // namespace indoubt::console::watch

@@ -1,58 +1,50 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The current alerts with their severity and acknowledgement, the silences, and the built-in rules.
+// The Alerts tab of Watch: the firing alerts, the silences and the rules. While a rule is edited, the editor replaces the lists.
 #pragma once
-#include <QWidget>
-#include <functional>
 #include <optional>
 
-#include "client/api/rule_calls.h"
-#include "feed/stream/place.h"
-#include "ui/widgets/column.h"
-#include "ui/widgets/fwd.h"
+#include "feed/queries/request_reader.h"
+#include "places/watch/alert_dialogs.h"
 
-class QLineEdit;
-class QPushButton;
-
-namespace indoubt::console::widgets {
-class DialogFrame;
-}
+class QStackedLayout;
 
 namespace indoubt::console::watch {
 
-class AlertsPage : public QWidget {
+class RuleEditor;
+class RulesPane;
+class TablePane;
+
+class AlertsPage : public feed::Page {
     Q_OBJECT
   public:
-    AlertsPage(const feed::Context& context, QWidget* parent);
-    void setList(const std::optional<client::RuleList>& list, const QString& problem);
-    void showActions();
-    QList<QWidget*> regions() const;
-
-  signals:
-    void changed();
+    AlertsPage(const feed::Context& context, const feed::RequestReader& requests, QWidget* parent);
+    void activate() override;
+    bool focusFilter() override;
+    QList<QWidget*> regions() const override;
+    void focusRules();
+    void writeNew();
+    // The lists take the available space. Otherwise the wrapped labels would make the window request their preferred height, and scroll.
+    bool hasHeightForWidth() const override { return false; }
 
   private:
-    struct Section {
-        widgets::PaneHead* head = nullptr;
-        widgets::CellsModel* rows = nullptr;
-        widgets::DataTable* table = nullptr;
-        QString selected() const;  // the key of the current row, or empty
-    };
-    using Call = std::function<base::Result<>(client::RuleCalls&, const client::By&)>;
-
-    Section addSection(const char* name, const QString& title, const QList<widgets::Column>& columns, int stretch);
-    QPushButton* addButton(const Section& section, const char* name, const QString& text, void (AlertsPage::*action)());
+    QWidget* makeLists(const feed::RequestReader& requests);
+    void write(const rules::Rule& rule, bool isKept);
+    void closeEditor();
+    void ask();
+    void showLists();
+    void showFiring(const client::RuleList& list, bool known);
     QString moment(std::int64_t ns) const;
-    void showCauses(bool known);
-    widgets::DialogFrame* makeDialog(const QString& title, const QString& words, const QString& action);
-    void submit(widgets::DialogFrame* dialog, const QLineEdit* reason, const Call& call);
-    void askAcknowledge();
-    void askSilence();
-    void askEndSilence();
 
     feed::Context m_context;
-    client::RuleList m_list;
-    Section m_alerts, m_silences, m_builtIn;
-    QPushButton *m_acknowledge, *m_silence, *m_endSilence;
+    std::optional<client::RuleList> m_list;  // empty while it is unknown
+    QString m_problem;                       // why the list is missing or out of date
+    feed::Poller m_poller{100, [this] { ask(); }};
+    AlertDialogs m_dialogs;
+    QStackedLayout* m_stack;
+    RuleEditor* m_editor;
+    TablePane *m_alerts = nullptr, *m_silences = nullptr;
+    RulesPane* m_rules = nullptr;
+    QPushButton *m_acknowledge = nullptr, *m_silence = nullptr, *m_endSilence = nullptr;
 };
 
 }  // namespace indoubt::console::watch

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/assessed_window.h"
 
-#include <QHBoxLayout>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "client/report/day_sections.h"
@@ -12,36 +10,37 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cells_model.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/pane_head.h"
-#include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::watch {
 
 AssessedWindow::AssessedWindow(const feed::Context& context, const QString& title, const report::CalendarDay& day,
                                const summary::RiskSelection& selection, QWidget* parent)
-    : QDialog(parent), m_context(context), m_result(selection.result) {
-    setObjectName(QStringLiteral("assessedWindow"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(widgets::titleText(title));
-    m_rows = new widgets::CellsModel({{"time", tr("time"), 132},
-                                      {"reference", tr("reference"), 140},
-                                      {"parties", tr("debtor → creditor"), 280},
-                                      {"amount", tr("amount"), 136, Qt::AlignRight},
-                                      {"score", tr("score"), 64, Qt::AlignRight},
-                                      {"rules", tr("rules"), -1}},
-                                     this);
-    m_table = new widgets::DataTable("assessedTable", title, m_rows, this);
+    : DocumentWindow("assessedWindow", title, parent), m_context(context), m_result(selection.result) {
+    auto* pane = new TablePane("assessedTable", title,
+                               {{"time", tr("time"), 132},
+                                {"reference", tr("reference"), 140},
+                                {"parties", tr("debtor → creditor"), 280},
+                                {"amount", tr("amount"), 136, Qt::AlignRight},
+                                {"score", tr("score"), 64, Qt::AlignRight},
+                                {"rules", tr("rules"), -1}},
+                               this);
+    m_rows = pane->rows();
+    m_table = pane->table();
     m_table->setItemDelegateForColumn(m_table->columnOf("amount"), new widgets::AmountDelegate(m_table));
-    m_table->setGivingWay({m_table->columnOf("time"), m_table->columnOf("parties")});
+    m_table->setGivingWay({m_table->columnOf("parties"), m_table->columnOf("time")});
     m_table->sortByHead();
-    auto* pane = new widgets::Pane(title, m_table, this);
+    const QString open = m_result == summary::RiskResult::in_review ? tr("Open review queue") : tr("Show payment");
+    m_open = pane->addButton("assessed.open", open, [this] { openSelected(); });
+    pane->addButton("assessed.close", tr("Close"), [this] { close(); });
+    m_status = widgets::wrappedLabel("assessedStatus", theme::TextRole::Body, widgets::Ink::Text, this);
+    m_status->setText(tr("Loading..."));
+    m_status->setMargin(theme::grid::cellPad);
     pane->head()->setRemark(feed::qs(day.date() + (selection.currency.empty() ? "" : ", " + selection.currency.code())));
     auto* column = theme::tight<QVBoxLayout>(this);
     column->addWidget(pane, 1);
     column->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    column->addLayout(makeFoot());
+    column->addWidget(m_status);
     resize(QSize(1160, 520).boundedTo(parent->window()->size()));
     connect(m_table, &widgets::DataTable::rowChosen, this, &AssessedWindow::showSelected);
     connect(m_table, &widgets::DataTable::rowActivated, m_open, &QPushButton::click);
@@ -58,25 +57,6 @@ AssessedWindow::AssessedWindow(const feed::Context& context, const QString& titl
 }
 
 AssessedWindow::~AssessedWindow() { m_stop.request_stop(); }
-
-QLayout* AssessedWindow::makeFoot() {
-    m_status = widgets::wrappedLabel("assessedStatus", theme::TextRole::Body, widgets::Ink::Text, this);
-    m_status->setText(tr("Loading..."));
-    m_open = widgets::secondaryButton(m_result == summary::RiskResult::in_review ? tr("Open review queue") : tr("Show payment"), this);
-    m_open->setObjectName(QStringLiteral("assessed.open"));
-    connect(m_open, &QPushButton::clicked, this, &AssessedWindow::openSelected);
-    QPushButton* close = widgets::secondaryButton(tr("Close"), this);
-    connect(close, &QPushButton::clicked, this, &QDialog::reject);
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
-    row->setSpacing(8);
-    row->addWidget(m_status, 1);
-    for (QPushButton* button : {m_open, close}) {
-        button->setAutoDefault(false);
-        row->addWidget(button);
-    }
-    return row;
-}
 
 void AssessedWindow::take(const base::Result<report::AssessedList>& list) {
     if (!list) return m_status->setText(feed::errorText(list.error()));
@@ -120,7 +100,7 @@ void AssessedWindow::showSelected() {
 void AssessedWindow::openSelected() {
     const auto* payment = selected();
     if (!payment) return;
-    accept();  // The window is deleted later.
+    close();  // The window is deleted later.
     if (m_result == summary::RiskResult::in_review) return m_context.navigator->run(QStringLiteral("desk.review"));
     if (!payment->xid.empty()) return m_context.navigator->openPayment(QStringLiteral("desk"), payment->xid);
     m_context.navigator->openFiltered(QStringLiteral("watch"), feed::exact("verdict:review" + report::day_term("ref", payment->reference)));

@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lists the payments behind a risk bar of the daily report. The payment list cannot show them, because some have never started.
 #pragma once
-#include <QDialog>
 #include <stop_token>
 
 #include "client/report/day_assessed.h"
 #include "feed/stream/place.h"
-#include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
-
-class QPushButton;
-
-namespace indoubt::console::widgets {
-class CellsModel;
-}
+#include "places/watch/table_pane.h"
+#include "ui/widgets/document_window.h"
 
 namespace indoubt::console::watch {
 
-class AssessedWindow : public QDialog {
+class AssessedWindow : public widgets::DocumentWindow {
     Q_OBJECT
   public:
     AssessedWindow(const feed::Context& context, const QString& title, const report::CalendarDay& day,
@@ -25,7 +18,6 @@ class AssessedWindow : public QDialog {
     ~AssessedWindow() override;
 
   private:
-    QLayout* makeFoot();
     void take(const base::Result<report::AssessedList>& list);
     const summary::AssessedPayment* selected() const;
     void showSelected();

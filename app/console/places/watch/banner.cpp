@@ -13,6 +13,7 @@
 #include "feed/text/wording.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/aimed.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/rest_focus.h"
@@ -47,6 +48,7 @@ Banner::Banner(const feed::Context& context, const feed::RequestReader& reader, 
     : AlertBar(parent), m_context(context), m_reader(reader) {
     setObjectName(QStringLiteral("alertBar"));
     setFixedHeight(banner_height);
+    widgets::describe(this, QAccessible::AlertMessage, [this] { return toolTip(); });
     for (int i = 0; i <= banner_links; ++i) {
         QPushButton* link = widgets::linkButton({}, this);
         link->setObjectName(i < banner_links ? QStringLiteral("failureReason.%1").arg(i) : QStringLiteral("moreReasons"));

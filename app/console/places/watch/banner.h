@@ -26,6 +26,7 @@ class Banner : public widgets::AlertBar {
     void filterWanted(const QString& filter);
 
   protected:
+    const feed::Context& context() const { return m_context; }
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 

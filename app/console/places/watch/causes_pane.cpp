@@ -43,9 +43,8 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     auto* bodyLayout = theme::tight<QVBoxLayout>(m_body);
     m_empty = new widgets::EmptyState(m_body);
     m_empty->setObjectName(QStringLiteral("nothingStuck"));
-    m_open = m_empty->setAction(tr("Open"));
+    m_open = m_empty->setAction(tr("Open the last incident"));
     m_open->setObjectName(QStringLiteral("openLastIncident"));
-    m_open->setAccessibleName(tr("Open the last incident"));
     theme::setButtonKind(m_open, theme::ButtonKind::Link);
     m_open->hide();
     connect(m_open, &QPushButton::clicked, this, [this] { m_context.commands->run(QStringLiteral("watch.incidents")); });
@@ -79,7 +78,7 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     auto* rest = new widgets::Surface(this);
     rest->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     outer->addWidget(rest, 1);
-    m_stuck = addCounter(theme::Glyph::Blocked, tr("stuck in all"), QStringLiteral("is:stuck"));
+    m_stuck = addCounter(theme::Glyph::Blocked, tr("stuck"), QStringLiteral("is:stuck"));
     m_stuck->setToolTip(tr("A payment is stuck if it is blocked, or has been open for more than 2 seconds."));
     m_undelivered = addCounter(theme::Glyph::Committing, tr("decided, not delivered"), QStringLiteral("is:unheard"));
     m_pastDue = addCounter(theme::Glyph::Clock, tr("overdue"), QStringLiteral("is:overdue"));

@@ -16,6 +16,7 @@
 #include "ui/theme/strokes.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/chip.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/rest_focus.h"
@@ -77,6 +78,7 @@ static void paintHalfCut(QPainter& painter, const theme::Tokens& tokens, const Q
 ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), m_more(widgets::linkButton({}, this)) {
     setObjectName(QStringLiteral("clusterMap"));
     setAccessibleName(tr("Cluster map"));
+    widgets::describe(this, QAccessible::Graphic);
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     widgets::letFocusRest(this);

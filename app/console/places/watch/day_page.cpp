@@ -20,7 +20,6 @@
 #include "feed/text/wording.h"
 #include "places/watch/day_tile.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/export_dialog.h"
 #include "ui/widgets/paper.h"
 
 namespace indoubt::console::watch {
@@ -39,13 +38,17 @@ widgets::ExportResult exportDay(const report::DayReport& day, const QString& pat
 
 }  // namespace
 
-DayPage::DayPage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+DayPage::DayPage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context), m_toolbar(new ReportToolbar(this)) {
     setObjectName(QStringLiteral("dayPage"));
     auto* column = theme::tight<QVBoxLayout>(this);
-    column->addWidget(makeToolbar());
-    m_headline = widgets::wrappedLabel("dayHeadline", theme::TextRole::Body, widgets::Ink::Text, this);
-    m_headline->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::cellPad);
-    column->addWidget(m_headline);
+    fillToolbar();
+    column->addWidget(m_toolbar);
+    m_headline = widgets::wrappedLabel("dayHeadline", theme::TextRole::Name, widgets::Ink::Text, this);
+    m_notes = widgets::wrappedLabel("dayNotes", theme::TextRole::Small, widgets::Ink::Muted, this);
+    for (QLabel* label : {m_headline, m_notes}) {
+        label->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 6);
+        column->addWidget(label);
+    }
     m_scroll = new QScrollArea(this);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
@@ -63,48 +66,33 @@ DayPage::~DayPage() {
     m_date->disconnect(this);
 }
 
-QWidget* DayPage::makeToolbar() {
-    auto* bar = new QWidget(this);
-    auto* row = theme::padded<QHBoxLayout>(bar, {theme::grid::pad, 8, theme::grid::pad, 8}, 8);
-    const auto add = [&](QPushButton* button, const char* name, const auto& action) {
-        button->setObjectName(QLatin1String(name));
-        connect(button, &QPushButton::clicked, this, action);
-        row->addWidget(button);
+void DayPage::fillToolbar() {
+    const auto addStep = [this](const char* name, theme::Glyph glyph, const QString& text, int days) {
+        QPushButton* button = widgets::iconButton(glyph, text, m_toolbar);
+        connect(button, &QPushButton::clicked, this, [this, days] { m_date->setDate(m_date->date().addDays(days)); });
+        m_toolbar->add(name, button);
         return button;
     };
-    add(widgets::iconButton(theme::Glyph::ChevronLeft, tr("Previous day"), bar), "dayPrevious",
-        [this] { m_date->setDate(m_date->date().addDays(-1)); });
-    m_date = new QDateEdit(bar);
-    m_date->setObjectName(QStringLiteral("dayDate"));
+    addStep("dayPrevious", theme::Glyph::ChevronLeft, tr("Previous day"), -1);
+    m_toolbar->add("dayDate", m_date = new QDateEdit(m_toolbar));
     m_date->setAccessibleName(tr("Day of the report"));
     m_date->setDisplayFormat(QStringLiteral("yyyy-MM-dd"));
     m_date->setButtonSymbols(QAbstractSpinBox::NoButtons);
     m_date->setKeyboardTracking(false);
     m_date->setDate(m_date->maximumDate());  // refresh() limits it to today
     connect(m_date, &QDateEdit::dateChanged, this, &DayPage::refresh);
-    row->addWidget(m_date);
-    m_next = add(widgets::iconButton(theme::Glyph::ChevronRight, tr("Next day"), bar), "dayNext",
-                 [this] { m_date->setDate(m_date->date().addDays(1)); });
-    m_measure = new QComboBox(bar);
-    m_measure->setObjectName(QStringLiteral("dayMeasure"));
+    m_next = addStep("dayNext", theme::Glyph::ChevronRight, tr("Next day"), 1);
+    m_toolbar->add("dayMeasure", m_measure = new QComboBox(m_toolbar));
     m_measure->setAccessibleName(tr("What the charts show"));
     m_measure->addItem(tr("Number of payments"));
     m_measure->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     connect(m_measure, &QComboBox::activated, this, &DayPage::showCharts);
-    row->addWidget(m_measure);
-    m_clusterZone = new QCheckBox(tr("Cluster's time zone"), bar);
-    m_clusterZone->setObjectName(QStringLiteral("dayZone"));
+    m_toolbar->add("dayZone", m_clusterZone = new QCheckBox(tr("Cluster's time zone"), m_toolbar));
     connect(m_clusterZone, &QCheckBox::toggled, this, &DayPage::refresh);
-    row->addWidget(m_clusterZone);
-    add(widgets::secondaryButton(tr("Refresh"), bar), "dayRefresh", [this] { refresh(); });
-    row->addStretch();
-    m_saveButtons = {
-        add(widgets::secondaryButton(tr("Save as PDF"), bar), "dayPdf",
-            [this] { askWhereToSave(tr("PDF document"), QStringLiteral("pdf")); }),
-        add(widgets::secondaryButton(tr("Save as HTML"), bar), "dayHtml",
-            [this] { askWhereToSave(tr("HTML page"), QStringLiteral("html")); }),
-        add(widgets::secondaryButton(tr("Save as CSV"), bar), "dayCsv", [this] { askWhereToSave(tr("CSV file"), QStringLiteral("csv")); })};
-    return bar;
+    m_toolbar->addButton("dayRefresh", tr("Refresh"), [this] { refresh(); });
+    m_toolbar->addSave("daySave", {{tr("CSV file"), QStringLiteral("csv")}},
+                       [this] { return tr("Daily report %1").arg(feed::exact(m_day->day.date())); });
+    connect(m_toolbar, &ReportToolbar::saveChosen, this, &DayPage::saveAs);
 }
 
 QWidget* DayPage::makeTiles() {
@@ -155,16 +143,18 @@ void DayPage::showMessage(const QString& text) {
     m_day.reset();
     m_headline->setText(text);
     m_scroll->hide();
-    for (QPushButton* button : std::as_const(m_saveButtons)) button->setEnabled(false);
+    m_notes->clear();
+    m_toolbar->setUsable(false);
 }
 
 void DayPage::take(const base::Result<report::DayReport>& day) {
     if (!day) return showMessage(tr("Cannot create the report. %1").arg(feed::errorText(day.error())));
     m_day = std::make_shared<const report::DayReport>(*day);
-    std::vector<Text> sentences = report::day_headlines(*m_day);
+    m_headline->setText(daySentences(report::day_headlines(*m_day, false)));
+    std::vector<Text> sentences = report::day_notes(*m_day);
     sentences.push_back(
         msg("As of %1.", feed::timeText(m_day->reader.now_hlc, m_context.session->zone(), feed::Precision::Seconds).toStdString()));
-    m_headline->setText(daySentences(sentences, u' '));
+    m_notes->setText(daySentences(sentences, u' '));
 
     std::set<std::string> codes;
     for (const report::DaySection& section : m_day->sections)
@@ -177,21 +167,13 @@ void DayPage::take(const base::Result<report::DayReport>& day) {
     m_measure->setCurrentIndex(std::max(0, m_measure->findData(chosen)));
     showCharts();
     m_scroll->show();
-    for (QPushButton* button : std::as_const(m_saveButtons)) button->setEnabled(true);
+    m_toolbar->setUsable(true);
 }
 
 void DayPage::showCharts() {
     if (!m_day) return;
     const std::string code = m_measure->currentData().toString().toStdString();
     for (DayTile* tile : std::as_const(m_tiles)) tile->showReport(*m_day, code.empty() ? base::Currency() : base::Currency::of(code));
-}
-
-void DayPage::askWhereToSave(const QString& kind, const QString& extension) {
-    auto* dialog = new widgets::ExportDialog(tr("Save the report"), tr("Daily report %1").arg(feed::exact(m_day->day.date())),
-                                             {{kind, extension}}, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &widgets::ExportDialog::chosen, this, &DayPage::saveAs);
-    dialog->open();
 }
 
 void DayPage::saveAs(const QString& path) {

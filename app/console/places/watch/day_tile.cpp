@@ -2,6 +2,7 @@
 #include "places/watch/day_tile.h"
 
 #include <QVBoxLayout>
+#include <algorithm>
 #include <utility>
 
 #include "base/duration_text.h"
@@ -11,6 +12,7 @@
 #include "feed/text/wording.h"
 #include "places/watch/assessed_window.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/accessible.h"
 
 namespace indoubt::console::watch {
 
@@ -33,6 +35,7 @@ DayTile::DayTile(const feed::Context& context, std::string id, QWidget* parent)
     : Pane({}, new QWidget, parent), m_context(context), m_id(std::move(id)) {
     m_chart = new widgets::BarChart(m_id == "hours" || m_id == "latency" ? Qt::Vertical : Qt::Horizontal, body());
     m_chart->setObjectName(QString::fromStdString("day." + m_id));
+    widgets::describe(m_chart, QAccessible::Chart);
     m_remarks = widgets::wrappedLabel("dayRemarks", theme::TextRole::Small, widgets::Ink::Muted, body());
     m_remarks->setContentsMargins(4, 0, 4, 0);
     auto* column = theme::padded<QVBoxLayout>(body(), {8, 8, 8, 12}, 6);
@@ -48,7 +51,7 @@ void DayTile::showReport(const report::DayReport& day, base::Currency currency) 
     if (m_id == "latency") return showLatency(day);
     if (m_id == "causes") return showCauses(day);
     m_scope = day.section(m_id).scope;
-    showSection(day.section(m_id), m_id == "value" ? base::Currency() : currency);
+    showSection(day.section(m_id), currency);
     if (m_id != "hours") return;
     m_remarks->setText(day.last_week.groups.empty() ? tr("Click a bar to list its payments.")
                                                     : tr("The marks show last week. Click a bar to list its payments."));
@@ -62,23 +65,27 @@ DayTile::Target DayTile::targetOf(const report::DayRow& row, base::Currency curr
 }
 
 void DayTile::showSection(const report::DaySection& section, base::Currency currency) {
-    const bool counts = currency.empty(), differences = m_id == "differences";
+    const bool values = m_id == "value", differences = m_id == "differences";
     Bars bars;
     for (const report::DayRow& row : section.rows) {
+        if (values) currency = row.currencies().front();
+        const bool counts = currency.empty();
         const summary::Figure figure = summary::figure_of(row.volumes), lastWeek = summary::figure_of(row.last_week);
         const summary::Volume volume = summary::volume_in(row.volumes, currency);
         const base::WideSum now = counts ? figure.count : volume.sum.minor;
         const base::WideSum before = counts ? lastWeek.count : summary::volume_in(row.last_week, currency).sum.minor;
-        const Target& target = m_targets.emplace_back(targetOf(row, currency));
+        const Target& target = m_targets.emplace_back(targetOf(row, values ? base::Currency() : currency));
         QString detail = tr("%1: %2").arg(feed::localized(section.counted), dayFigureText(figure));
         if (section.compared) detail += u'\n' + tr("Last week: %1").arg(dayFigureText(lastWeek));
-        const bool namesAmount = m_id == "value" && !figure.money.empty();
-        bars.append({namesAmount ? feed::qs(summary::sums_text(figure.money)) : feed::localized(row.label), static_cast<double>(now),
-                     static_cast<double>(before), feed::qs(counts ? report::count_text(figure.count) : base::wide_sum_text(now, currency)),
+        // Amounts in different currencies cannot be compared, so each has its own scale.
+        const double unit = values ? std::max(1.0, static_cast<double>(std::max(now, before))) : 1;
+        bars.append({feed::localized(row.label), static_cast<double>(now) / unit, static_cast<double>(before) / unit,
+                     feed::qs(counts ? report::count_text(figure.count) : base::wide_sum_text(now, currency)),
                      feed::qs(report::change_text(now, before)), detail,
                      (counts ? figure.count : volume.count) > 0 && (!target.filter.empty() || target.risk || differences)});
     }
     setContent(section.title, bars, section.remarks);
+    if (values && bars.size() > 1) m_remarks->setText(tr("Each currency has its own scale."));
     if (m_id == "rules" && bars.isEmpty()) m_remarks->setText(tr("No rule matched a payment."));
 }
 
@@ -137,7 +144,7 @@ void DayTile::setContent(const Text& title, const Bars& bars, const std::vector<
 void DayTile::open(int bar) {
     const Target target = m_targets.at(static_cast<std::size_t>(bar));
     if (m_context.feed->isPast()) m_context.feed->setLive();  // the report is not of a past point in time
-    if (target.risk) return (new AssessedWindow(m_context, m_chart->bars().at(bar).label, m_day, *target.risk, this))->open();
+    if (target.risk) return (new AssessedWindow(m_context, m_chart->bars().at(bar).label, m_day, *target.risk, this))->show();
     if (m_id == "differences") return m_context.navigator->run(QStringLiteral("desk.differences"));
     m_context.navigator->openFiltered(m_scope == view::Scope::payments ? QStringLiteral("desk") : QStringLiteral("watch"),
                                       feed::exact(target.filter));

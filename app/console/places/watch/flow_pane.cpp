@@ -54,7 +54,7 @@ FlowPane::FlowPane(const feed::Context& context, QWidget* parent) : QWidget(pare
     m_throughput = new plots::TimeSeriesPlot(tr("Throughput"), this);
     m_commit = m_throughput->addSeries({tr("paid"), plots::SeriesInk::Committed, true, false});
     m_abort = m_throughput->addSeries({tr("failed"), plots::SeriesInk::Aborted, false, false});
-    m_rejected = m_throughput->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
+    m_rejected = m_throughput->addSeries({tr("rejected"), plots::SeriesInk::Muted, true, true});
     m_latency = new plots::TimeSeriesPlot(tr("Latency"), this);
     m_latency->setDurations(true);
     m_p99 = m_latency->addSeries({tr("p99"), plots::SeriesInk::Muted, false, true});

@@ -7,6 +7,7 @@
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/labels.h"
 #include "view/summary/incident_text.h"
 
 namespace indoubt::console::watch {
@@ -18,17 +19,19 @@ ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* 
     };
     constexpr std::array<Kind, 5> kinds{{{theme::Glyph::Blocked, "stuck", "is:stuck"},
                                          {theme::Glyph::Aborted, "aborted", "result:unpaid"},
-                                         {theme::Glyph::Lost, "rejected", "state:rejected"},
+                                         {theme::Glyph::Aborted, "rejected", "state:rejected"},
                                          {theme::Glyph::Clock, "delayed", "result:paid took>2s"},
                                          {theme::Glyph::Aborted, "declined", ""}}};
     setObjectName(QLatin1String(name));
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = theme::tight<QVBoxLayout>(this);
     for (std::size_t i = 0; i < kinds.size(); ++i) {
         auto* row = m_rows.at(i) = new widgets::CountRow(kinds.at(i).glyph, {}, this);
         row->setObjectName(objectName() + u'.' + QLatin1String(kinds.at(i).name));
         row->setCheckable(false);
         column->addWidget(row);
+        column->addWidget(m_others.at(i) = widgets::wrappedLabel("otherCurrencies", theme::TextRole::Small, widgets::Ink::Text, this));
+        m_others.at(i)->setAlignment(Qt::AlignRight);
+        m_others.at(i)->setContentsMargins(0, 2, theme::grid::pad, 4);
         connect(row, &QAbstractButton::clicked, this, [this, row, kind = kinds.at(i)] {
             const QString times = feed::timeRangeText(m_span.from_hlc, m_span.until_hlc + 1'000'000'000, m_context.feed->liveHlc(),
                                                       m_context.session->zone());
@@ -47,7 +50,6 @@ void ImpactRows::setImpact(const summary::Impact& impact, const report::Figures&
         if (summary::is_declined(total)) reasons << QStringLiteral("refusal:\"%1\"").arg(feed::qs(events::word(total.refusal)));
     reasons.removeDuplicates();
     m_declined = u'(' + reasons.join(QStringLiteral(" or ")) + u')';
-    m_rows.back()->setVisible(declined.count > 0);
     const std::array<std::pair<QString, const summary::Figure*>, 5> shown{{{tr("%1 stuck"), &impact.stuck},
                                                                            {tr("%1 failed", "payments"), &impact.aborted},
                                                                            {tr("%1 rejected"), &impact.rejected},
@@ -59,8 +61,10 @@ void ImpactRows::setImpact(const summary::Impact& impact, const report::Figures&
         QStringList sums;
         for (const summary::Sum& sum : figure->money) sums << feed::qs(summary::sums_text({sum}));
         m_rows.at(i)->setText(words.arg(atLeast + feed::countText(figure->count)));
-        m_rows.at(i)->setValue(sums.size() > 1 ? tr("%1 and more").arg(sums.first()) : sums.value(0), true);
-        m_rows.at(i)->setToolTip(sums.join(u'\n'));
+        m_rows.at(i)->setValue(sums.value(0), true);
+        m_rows.at(i)->setVisible(figure->count > 0 || !atLeast.isEmpty());
+        m_others.at(i)->setText(QStringLiteral("+ ") + sums.mid(1).join(QStringLiteral(" + ")));
+        m_others.at(i)->setVisible(sums.size() > 1);
     }
 }
 

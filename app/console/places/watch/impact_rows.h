@@ -6,10 +6,7 @@
 
 #include "client/report/incident.h"
 #include "feed/stream/place.h"
-
-namespace indoubt::console::widgets {
-class CountRow;
-}
+#include "ui/widgets/fwd.h"
 
 namespace indoubt::console::watch {
 
@@ -22,7 +19,8 @@ class ImpactRows : public QWidget {
   private:
     feed::Context m_context;
     std::array<widgets::CountRow*, 5> m_rows{};
-    QString m_declined;  // the filter of the last row
+    std::array<widgets::TextLabel*, 5> m_others{};  // each row's amounts in further currencies
+    QString m_declined;                             // the filter of the last row
     summary::Span m_span;
 };
 

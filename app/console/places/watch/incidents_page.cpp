@@ -2,60 +2,45 @@
 #include "places/watch/incidents_page.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <array>
 
 #include "feed/actions/reports.h"
 #include "feed/text/localized.h"
+#include "feed/text/sentences.h"
 #include "feed/text/wording.h"
 #include "places/watch/impact_rows.h"
 #include "ui/plots/time_series_plot.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
-#include "ui/widgets/cells_model.h"
-#include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 #include "view/summary/summarise.h"
 
 namespace indoubt::console::watch {
 
 IncidentsPage::IncidentsPage(const feed::Context& context, QWidget* parent)
-    : QWidget(parent), m_context(context), m_reader(context, IncidentReader::Figures::OfAll, this) {
+    : Page(parent), m_context(context), m_reader(context, IncidentReader::Figures::OfAll, this) {
     setObjectName(QStringLiteral("incidentsPage"));
     auto* row = theme::tight<QVBoxLayout>(this);
-    m_list = addTable(row, "incidentsTable", tr("Incidents"),
-                      {{"start", tr("start", "the time at which an incident began"), 150},
-                       {"duration", tr("duration"), 100, Qt::AlignRight},
-                       {"impact", tr("impact"), -1},
-                       {"incident", tr("incident"), 240}});
-    m_list.view->parentWidget()->setFixedHeight(theme::grid::paneHead + theme::grid::tableHead + 3 * theme::grid::row);
+    m_list = new TablePane("incidentsTable", tr("Incidents"),
+                           {{"incident", tr("incident"), 260},
+                            {"start", tr("start", "the time at which an incident began"), 150},
+                            {"duration", tr("duration"), 100, Qt::AlignRight},
+                            {"impact", tr("impact"), -1}},
+                           this);
+    m_list->setFixedHeight(theme::grid::paneHead + theme::grid::tableHead + 3 * theme::grid::row);
+    row->addWidget(m_list);
     row->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     row->addWidget(m_detail = makeDetail(), 1);
     m_empty = new widgets::EmptyState(this);
     m_empty->setObjectName(QStringLiteral("incidents.empty"));
     row->addWidget(m_empty, 1, Qt::AlignTop);
-    connect(m_list.view, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
-        if (index.isValid()) m_reader.choose(m_list.rows->keyAt(index.row()).toLongLong());
+    connect(m_list->table(), &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (index.isValid()) m_reader.choose(m_list->rows()->keyAt(index.row()).toLongLong());
     });
     connect(&m_reader, &IncidentReader::changed, this, &IncidentsPage::showReading);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
-        if (isVisible()) refresh();
+        if (isVisible()) activate();
     });
     showReading();
-}
-
-IncidentsPage::Table IncidentsPage::addTable(QLayout* row, const char* name, const QString& title, const QList<widgets::Column>& columns) {
-    auto* box = new QWidget(this);
-    Table table{new widgets::PaneHead(title, box), new widgets::CellsModel(columns, this), nullptr};
-    table.view = new widgets::DataTable(name, title, table.rows, box);
-    table.view->setStretchMinimum(110);
-    table.view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    auto* column = theme::tight<QVBoxLayout>(box);
-    column->addWidget(table.head);
-    column->addWidget(table.view, 1);
-    row->addWidget(box);
-    return table;
 }
 
 QWidget* IncidentsPage::makeDetail() {
@@ -82,20 +67,23 @@ QWidget* IncidentsPage::makeDetail() {
     m_chart = new plots::TimeSeriesPlot(tr("Payments per second"), detail);
     m_chart->addSeries({tr("paid"), plots::SeriesInk::Committed, true, false});
     m_chart->addSeries({tr("failed"), plots::SeriesInk::Aborted, false, false});
-    m_chart->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
+    m_chart->addSeries({tr("rejected"), plots::SeriesInk::Muted, true, true});
     m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);  // Else the window would scroll to give it its preferred height.
     m_chart->setMinimumHeight(150);
     story->addWidget(m_chart, 1);
     auto* bottom = new QHBoxLayout;
-    m_actions = addTable(bottom, "incidentActions", tr("Actions"),
-                         {{"time", tr("time"), 80}, {"user", tr("user"), 130}, {"action", tr("action"), -1}});
+    m_actions = new TablePane("incidentActions", tr("Actions"),
+                              {{"time", tr("time"), 80}, {"user", tr("user"), 130}, {"action", tr("action"), -1}}, detail);
+    m_payments = new TablePane("incidentPayments", tr("Affected payments"),
+                               {{"payment", tr("reference"), 160, Qt::AlignLeft, widgets::Tone::Reference},
+                                {"amount", tr("amount"), 120, Qt::AlignRight},
+                                {"state", tr("status"), -1}},
+                               detail);
+    bottom->addWidget(m_actions, 1);
     bottom->addWidget(new widgets::Rule(Qt::Vertical, false, detail));
-    m_payments = addTable(bottom, "incidentPayments", tr("Affected payments"),
-                          {{"payment", tr("reference"), -1, Qt::AlignLeft, widgets::Tone::Reference},
-                           {"amount", tr("amount"), 120, Qt::AlignRight},
-                           {"state", tr("state"), 130}});
-    connect(m_payments.view, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        if (const auto xid = base::Xid::parse(m_payments.rows->keyAt(index.row()).toStdString()))
+    bottom->addWidget(m_payments, 1);
+    connect(m_payments->table(), &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto xid = base::Xid::parse(m_payments->rows()->keyAt(index.row()).toStdString()))
             m_context.navigator->openPayment(QStringLiteral("desk"), *xid);
     });
     column->addLayout(bottom, 2);
@@ -109,6 +97,7 @@ QString IncidentsPage::moment(std::int64_t hlc) const {
 void IncidentsPage::showReading() {
     const auto& reading = m_reader.reading();
     const bool any = reading && !reading->incidents.empty() && m_reader.problem().isEmpty();
+    m_list->setVisible(any);
     m_detail->setVisible(any);
     m_empty->setVisible(!any);
     if (!m_reader.problem().isEmpty())
@@ -123,27 +112,28 @@ void IncidentsPage::showReading() {
             impact = feed::localized(summary::impact_text(known->second.range.impact, exact));
             if (impact.isEmpty()) impact = exact ? tr("none stuck, failed or over 2 s") : tr("unknown");
         }
-        rows << widgets::CellRow{{{moment(one.from_hlc)},
+        rows << widgets::CellRow{{{feed::localized(summary::title_of(one)), widgets::Tone::Strong},
+                                  {moment(one.from_hlc)},
                                   {lasts ? tr("ongoing") : feed::ageText(one.until_hlc - one.from_hlc)},
-                                  {impact},
-                                  {feed::localized(summary::title_of(one))}},
+                                  {impact}},
                                  lasts ? widgets::RowTint::Blocked : widgets::RowTint::None,
                                  QString::number(one.from_hlc)};
     }
-    m_list.rows->setRows(rows);
-    m_list.head->setRemark(m_reader.stale() ? tr("out of date") : QString());
+    m_list->rows()->setRows(rows);
+    m_list->head()->setRemark(m_reader.stale() ? tr("out of date") : QString());
     if (!any) return m_empty->setText(tr("No incidents."), tr("Outages, slow nodes and injected faults appear here."), theme::Glyph::Check);
-    if (!m_list.view->currentIndex().isValid()) m_list.view->selectRow(static_cast<int>(reading->chosen));
+    if (!m_list->table()->currentIndex().isValid()) m_list->table()->selectRow(static_cast<int>(reading->chosen));
     summary::Incident incident = reading->incidents.at(reading->chosen);
     incident.causes = summary::weightiest(std::move(incident.causes), 3);  // The report has all of them.
     const QString start = moment(incident.from_hlc), causes = feed::localized(report::causes_text(incident));
     m_head->setRemark(incident.until_hlc == 0 ? tr("since %1").arg(start) : tr("%1 to %2").arg(start, moment(incident.until_hlc)));
     const QString requests = feed::localized(summary::requests_text(reading->figures.range.impact.requests));
-    m_causes->setText(causes.left(1).toUpper() + causes.mid(1) + (requests.isEmpty() ? QString() : u'\n' + requests));
+    m_causes->setText(feed::capitalized(causes) + (requests.isEmpty() ? QString() : u'\n' + requests));
     m_impact->setImpact(reading->figures.range.impact, reading->figures);
     showChart(reading->figures);
-    QList<plots::Marker> bounds{{static_cast<double>(incident.from_hlc) / 1e6, plots::MarkerKind::Fault, {}}};
-    if (incident.until_hlc != 0) bounds.push_back({static_cast<double>(incident.until_hlc) / 1e6, plots::MarkerKind::Restart, {}});
+    QList<plots::Marker> bounds{{static_cast<double>(incident.from_hlc) / 1e6, plots::MarkerKind::Fault, tr("incident began")}};
+    if (incident.until_hlc != 0)
+        bounds.push_back({static_cast<double>(incident.until_hlc) / 1e6, plots::MarkerKind::Restart, tr("incident ended")});
     m_chart->setMarkers(bounds);
     showTables(reading->figures);
 }
@@ -162,7 +152,8 @@ void IncidentsPage::showChart(const report::Figures& figures) {
     // The range ends within the last bar, which would look like a drop.
     const qsizetype whole = std::max<qsizetype>(times.size() - 1, 0);
     for (std::size_t i = 0; i < rates.size(); ++i) m_chart->setData(static_cast<int>(i), times.first(whole), rates.at(i).first(whole));
-    m_chart->setBigNumber(feed::countText(flow.all.committed), tr("paid in the time shown"));
+    const double average = static_cast<double>(flow.all.committed) / std::max(1.0, width * static_cast<double>(times.size()));
+    m_chart->setBigNumber(QString::number(average, 'f', 1), tr("paid/s on average, %1 in total").arg(feed::countText(flow.all.committed)));
     m_chart->setOffsetMinutes(feed::offsetMinutes(figures.span.until_hlc, m_context.session->zone()));
     m_chart->setWindow(static_cast<double>(figures.span.from_hlc) / 1e6, static_cast<double>(figures.span.until_hlc) / 1e6);
     m_chart->setEndLabel(feed::timeText(figures.span.until_hlc, m_context.session->zone(), feed::Precision::Seconds));
@@ -176,17 +167,17 @@ void IncidentsPage::showTables(const report::Figures& figures) {
         actions << widgets::CellRow{
             {{time}, {feed::qs(note.actor)}, {.text = feed::localized(note.action), .tail = feed::localized(note.reason)}}};
     }
-    m_actions.rows->setRows(actions);
+    m_actions->rows()->setRows(actions);
     for (const view::Transaction& one : figures.range.first)
         payments << widgets::CellRow{{{feed::referenceText(one)},
                                       {one.payment ? feed::qs(events::amounts_text(*one.payment)) : QString()},
                                       {feed::statusWord(one, m_context.feed->liveHlc())}},
                                      widgets::RowTint::None,
                                      feed::exact(one.xid.text())};
-    m_payments.rows->setRows(payments);
-    m_payments.head->setRemark(tr("the first that waited or failed"));
+    m_payments->rows()->setRows(payments);
+    m_payments->head()->setRemark(tr("the first that waited or failed"));
 }
 
-QList<QWidget*> IncidentsPage::regions() const { return {m_list.view, m_report, m_actions.view, m_payments.view}; }
+QList<QWidget*> IncidentsPage::regions() const { return {m_list->table(), m_report, m_actions->table(), m_payments->table()}; }
 
 }  // namespace indoubt::console::watch

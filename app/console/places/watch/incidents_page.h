@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The current and past incidents. The selected one is shown with its causes, its impact, a chart, the actions taken and its payments.
 #pragma once
-#include <QWidget>
-
 #include "places/watch/incident_reader.h"
-#include "ui/widgets/column.h"
+#include "places/watch/table_pane.h"
 #include "ui/widgets/fwd.h"
-
-class QPushButton;
 
 namespace indoubt::console::plots {
 class TimeSeriesPlot;
@@ -17,20 +13,14 @@ namespace indoubt::console::watch {
 
 class ImpactRows;
 
-class IncidentsPage : public QWidget {
+class IncidentsPage : public feed::Page {
     Q_OBJECT
   public:
     IncidentsPage(const feed::Context& context, QWidget* parent);
-    void refresh() { m_reader.read(); }
-    QList<QWidget*> regions() const;
+    void activate() override { m_reader.read(); }
+    QList<QWidget*> regions() const override;
 
   private:
-    struct Table {
-        widgets::PaneHead* head;
-        widgets::CellsModel* rows;
-        widgets::DataTable* view;
-    };
-    Table addTable(QLayout* row, const char* name, const QString& title, const QList<widgets::Column>& columns);
     QWidget* makeDetail();
     QString moment(std::int64_t hlc) const;
     void showReading();
@@ -39,7 +29,7 @@ class IncidentsPage : public QWidget {
 
     feed::Context m_context;
     IncidentReader m_reader;
-    Table m_list{}, m_actions{}, m_payments{};
+    TablePane *m_list = nullptr, *m_actions = nullptr, *m_payments = nullptr;
     QWidget* m_detail = nullptr;
     widgets::EmptyState* m_empty = nullptr;
     widgets::PaneHead* m_head = nullptr;

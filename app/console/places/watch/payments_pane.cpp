@@ -2,7 +2,6 @@
 #include "places/watch/payments_pane.h"
 
 #include <QHeaderView>
-#include <QInputDialog>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPushButton>
@@ -30,6 +29,7 @@
 #include "ui/widgets/chip.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/questions.h"
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/typed_text.h"
 #include "view/queries/payment_status.h"
@@ -247,7 +247,7 @@ void PaymentsPane::arrange() {
     m_table->setColumnHidden(M::Started, stuck);
     // Names before what is nearly always 0 or empty.
     m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Age, M::Decision, M::LastEvent}
-                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Age, M::Started, M::Decision});
+                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Age, M::Decision, M::Started});
     m_table->fitAnew();
     letters();
 }
@@ -383,19 +383,13 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     menu.addAction(tr("Open in a separate window"), this, &PaymentsPane::tearOffRequested);
     menu.addAction(tr("Copy table as CSV"), this, &PaymentsPane::copyListed);
     menu.addAction(tr("Export all matches..."), this, &PaymentsPane::exportAll);
-    if (!m_filter.isEmpty()) {
-        menu.addAction(tr("Pin this filter..."), this, [this] {
-            bool ok = false;
-            const QString name = QInputDialog::getText(this, tr("Pin filter"), tr("Name"), QLineEdit::Normal, m_filter, &ok).trimmed();
-            if (!ok || name.isEmpty()) return;
-            QSettings settings;
-            auto pinned = settings.value(QStringLiteral("watch/pinned")).toStringList();
-            pinned << name + u'\t' + m_filter;
-            settings.setValue(QStringLiteral("watch/pinned"), pinned);
-            addPinned(name, m_filter);
-            fitHead();
-        });
-    }
+    const auto pin = [this, filter = m_filter](const QString& name) {
+        const QString key = QStringLiteral("watch/pinned");
+        QSettings().setValue(key, QSettings().value(key).toStringList() << name + u'\t' + filter);
+        addPinned(name, filter);
+        fitHead();
+    };
+    if (!m_filter.isEmpty()) menu.addAction(tr("Pin this filter..."), this, [this, pin] { widgets::askText(this, {"pinFilter", tr("Pin filter"), {}, tr("Pin")}, {tr("Name"), m_filter}, pin); });
     for (const widgets::Chip* chip : std::as_const(m_chips))
         if (chip->isHidden()) menu.addAction(theme::glyphIcon(theme::Glyph::Pin), widgets::buttonText(chip->text()), this, [this, chip] { setFilter(chip->property("filter").toString()); });
     menu.exec(pos);

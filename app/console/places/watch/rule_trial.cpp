@@ -38,10 +38,8 @@ RuleTrial::RuleTrial(const feed::Context& context, QWidget* parent) : QWidget(pa
     m_progress->setRange(0, trial_steps);
     m_stop = widgets::secondaryButton(tr("Stop"), this, true);
     m_stop->setObjectName(QStringLiteral("trial.stop"));
-    m_rows = new widgets::CellsModel({{"since", tr("Would have fired"), 150, Qt::AlignLeft},
-                                      {"for", tr("Duration"), 90, Qt::AlignRight},
-                                      {"worst", tr("Worst value"), -1, Qt::AlignLeft}},
-                                     this);
+    m_rows = new widgets::CellsModel(
+        {{"since", tr("would have fired"), 150}, {"for", tr("duration"), 90, Qt::AlignRight}, {"worst", tr("worst value"), -1}}, this);
     m_table = new widgets::DataTable("trialTable", tr("Times when the alert would have fired"), m_rows, this);
     m_table->sortByHead();
 

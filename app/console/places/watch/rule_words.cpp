@@ -3,6 +3,10 @@
 
 #include <QCoreApplication>
 
+#include "alerts/rules/built_in.h"
+#include "alerts/rules/silence.h"
+#include "feed/text/localized.h"
+#include "feed/text/sentences.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::watch {
@@ -48,9 +52,24 @@ QString severityName(rules::Severity severity) {
     return severity == rules::Severity::warning ? Rules::tr("Warning") : Rules::tr("Info");
 }
 
+widgets::Cell severityCell(rules::Severity severity) {
+    widgets::Cell cell{severityName(severity), widgets::Tone::Muted, theme::Glyph::Dot};
+    if (severity == rules::Severity::warning) cell = {cell.text, widgets::Tone::Text, theme::Glyph::Bell};
+    if (severity == rules::Severity::critical) cell = {cell.text, widgets::Tone::Strong, theme::Glyph::Blocked};
+    cell.number = static_cast<qint64>(severity);
+    return cell;
+}
+
+QString alertTitle(const std::string& name) {
+    const auto [rule, subject] = rules::built_in_name(name);
+    if (!rule) return name == rules::all_alerts ? Rules::tr("All alerts") : feed::qs(name);
+    const QString problem = feed::capitalized(feed::localized(base::term(rule->problem)));
+    return subject.empty() || subject == rules::whole_cluster ? problem : Rules::tr("%1: %2").arg(problem, feed::qs(subject));
+}
+
 QString whoWatches(const feed::Context& context) {
     return context.session->endsWithWindow()
-               ? Rules::tr("Rules are evaluated only while this window is open. For continuous monitoring, run the cluster with indoubtd.")
+               ? Rules::tr("Rules are evaluated only while this window is open; Admin > Settings can move the cluster to the background.")
                : Rules::tr("The cluster evaluates rules even when no console is open.");
 }
 

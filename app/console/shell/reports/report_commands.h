@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens reports from the palette ("report.payment", "report.incident", "report.list" and "report.shift"), from the Report buttons, and from
-// a time range on the time bar. All reports share one window.
+// Opens the reports of payments and incidents, which share one window, from the palette and from the Report buttons. It also lets the
+// time bar show and drag the time range of a report.
 #pragma once
-#include <QObject>
 #include <QPointer>
-#include <functional>
 
-#include "shell/reports/report_window.h"
+#include "places/watch/report_view.h"
 
 namespace indoubt::console::shell {
 
@@ -18,17 +16,15 @@ class ReportCommands : public QObject {
     ReportCommands(const feed::Context& context, TimeBarLink* bar, QWidget* window);
 
   private:
-    ReportWindow* show();
+    watch::ReportView* show();
+    void linkToBar(watch::ReportView* report);
     void ofPayment(const base::Xid& xid);
-    // The last incident that had begun at the time shown. Without one, it is the last 15 minutes.
-    void ofShownIncident(bool offersOthers);
-    void ofPastIncident(std::int64_t fromHlc, std::int64_t untilHlc);
-    void ofSpan(ReportOf of, report::Span span);
+    void ofShownIncident();  // The last incident that had begun at the time shown. Without one, it is the last 15 minutes.
+    void ofIncident(std::int64_t fromHlc, std::int64_t untilHlc) { show()->showSpan(watch::ReportOf::Incident, {fromHlc, untilHlc}); }
     feed::Context m_context;
     TimeBarLink* m_bar;
     QWidget* m_window;
-    QPointer<ReportWindow> m_report;
-    ReportOf m_of = ReportOf::Incident;
+    QPointer<watch::ReportView> m_report, m_onBar;
 };
 
 }  // namespace indoubt::console::shell

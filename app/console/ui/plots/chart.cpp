@@ -4,10 +4,18 @@
 #include <qcustomplot.h>
 
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 
 namespace indoubt::console::plots {
 
 Chart::Chart(QWidget* parent) : QWidget(parent), m_plot(new QCustomPlot(this)) {
+    // Unless a subclass describes the chart, the texts in it do.
+    widgets::describe(this, QAccessible::Chart, [this] {
+        QStringList texts;
+        for (int i = 0; i < m_plot->itemCount(); ++i)
+            if (const auto* item = qobject_cast<const QCPItemText*>(m_plot->item(i))) texts << item->text();
+        return accessibleDescription().isEmpty() ? texts.join(QStringLiteral(", ")) : accessibleDescription();
+    });
     m_plot->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_plot->setFocusPolicy(Qt::NoFocus);
     m_plot->setNotAntialiasedElements(QCP::aeAll);

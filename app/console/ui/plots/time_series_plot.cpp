@@ -4,10 +4,8 @@
 #include <qcustomplot.h>
 
 #include <QContextMenuEvent>
-#include <QDialog>
 #include <QMenu>
 #include <QPainter>
-#include <QStandardItemModel>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <cmath>
@@ -20,8 +18,10 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
+#include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/typed_text.h"
+#include "ui/widgets/document_window.h"
 
 namespace indoubt::console::plots {
 
@@ -36,7 +36,6 @@ QColor inkOf(SeriesInk ink, const theme::Tokens& t) {
     switch (ink) {
         case SeriesInk::Committed: return t.committed;
         case SeriesInk::Aborted: return t.aborted;
-        case SeriesInk::Rejected: return t.blocked;
         case SeriesInk::InDoubt: return t.inDoubt;
         case SeriesInk::Text: return t.text;
         case SeriesInk::Muted: return t.muted;
@@ -45,21 +44,19 @@ QColor inkOf(SeriesInk ink, const theme::Tokens& t) {
 }
 
 void openTable(QWidget* parent, const QString& title, const QStringList& heads, const QList<TableRow>& rows) {
-    auto* dialog = new QDialog(parent);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(widgets::titleText(title));
-    auto* model = new QStandardItemModel(static_cast<int>(rows.size()), static_cast<int>(heads.size()), dialog);
-    model->setHorizontalHeaderLabels(heads);
-    for (int r = 0; r < rows.size(); ++r) {
-        model->setItem(r, 0, new QStandardItem(rows[r].time));
-        for (int c = 0; c < rows[r].values.size(); ++c) model->setItem(r, c + 1, new QStandardItem(rows[r].values[c]));
+    auto* window = new widgets::DocumentWindow("plotTable", title, parent);
+    QList<widgets::Column> columns;
+    for (const QString& head : heads) columns << widgets::Column{"", head, columns.isEmpty() ? -1 : 90, columns.isEmpty() ? Qt::AlignLeft : Qt::AlignRight};
+    QList<widgets::CellRow> cells;
+    for (const TableRow& row : rows) {
+        cells << widgets::CellRow{{{row.time}}};
+        for (const QString& value : row.values) cells.last().cells << widgets::Cell{value};
     }
-    auto* table = new widgets::DataTable(dialog);
-    table->setModel(model);
-    table->setAccessibleName(title);
-    theme::tight<QVBoxLayout>(dialog)->addWidget(table);
-    dialog->resize(420, 480);
-    dialog->open();
+    auto* model = new widgets::CellsModel(columns, window);
+    model->setRows(cells);
+    theme::tight<QVBoxLayout>(window)->addWidget(new widgets::DataTable("", title, model, window));
+    window->resize(420, 480);
+    window->show();
 }
 
 struct Series {
@@ -116,7 +113,6 @@ struct TimeSeriesPlot::Impl {
         layout();
         placeItems();
         placeLabels();
-        self->setAccessibleDescription(self->asText());
         plot->replot(QCustomPlot::rpQueuedRefresh);
     }
     QRectF axisBox() const {
@@ -215,7 +211,8 @@ void TimeSeriesPlot::Impl::fitValues() {
         return;
     }
     // Upwards at once, downwards only when most of the room stands empty: an axis that follows every value cannot be read.
-    const double top = roundTop(std::max(most, std::isfinite(threshold) ? threshold : 0) * 1.02);
+    double top = roundTop(std::max(most, std::isfinite(threshold) ? threshold : 0) * 1.02);
+    if (!durations) top = std::ceil(top / 4) * 4;  // Counts have whole ticks.
     if (top > high || most < high * 0.3) high = top;
     low = 0;
 }
@@ -281,12 +278,23 @@ void TimeSeriesPlot::Impl::placeItems() {
     };
     gap(xOf(gapFrom), box.right(), gapText);
     gap(box.left(), xOf(unknownTo), unknownText);
+    QList<QRectF> labels;
     for (const Marker& marker : markers) {
         if (marker.atMs < from || marker.atMs > to) continue;
         const double x = xOf(marker.atMs);
         const bool crash = marker.kind == MarkerKind::Crash;
         const Qt::PenStyle style = crash ? Qt::SolidLine : marker.kind == MarkerKind::Restart ? Qt::DotLine : Qt::DashLine;
         line({x, box.bottom()}, {x, box.top()}, crash ? t.blocked : t.muted, style, 1.5);
+        // A name stands beside its line, below those that it would cover.
+        const QFontMetricsF metrics(theme::font(TextRole::Axis));
+        const QString name = metrics.elidedText(marker.name, Qt::ElideRight, 140);
+        QRectF label(x + 6, box.top(), metrics.horizontalAdvance(name), labelGap);
+        if (label.right() > box.right()) label.moveRight(x - 6);
+        while (std::ranges::any_of(labels, [&](const QRectF& other) { return other.intersects(label); })) label.translate(0, labelGap);
+        if (!name.isEmpty() && label.bottom() <= box.top() + 3 * labelGap) {
+            labels << label;
+            words(name, theme::font(TextRole::Axis), t.muted, Qt::AlignTop | Qt::AlignLeft)->position->setCoords(label.topLeft());
+        }
         if (!crash) continue;
         for (const double rise : {-4.0, 4.0})
             line({x - 4, box.top() - rise}, {x + 4, box.top() + rise}, t.blocked, Qt::SolidLine, 2)->setAntialiased(true);
@@ -329,6 +337,7 @@ void TimeSeriesPlot::Impl::placeLabels() {
 
 TimeSeriesPlot::TimeSeriesPlot(const QString& title, QWidget* parent) : QWidget(parent), m_impl(std::make_unique<Impl>(this, title)) {
     setAccessibleName(title);
+    widgets::describe(this, QAccessible::Chart, [this] { return asText(); });
     setFocusPolicy(Qt::TabFocus);
     setProperty("indoubtRing", true);
     m_impl->restyle();
@@ -342,7 +351,6 @@ void TimeSeriesPlot::setBigNumber(const QString& value, const QString& unit) {
     if (m_impl->number == value && m_impl->unit == unit) return;
     m_impl->number = value;
     m_impl->unit = unit;
-    setAccessibleDescription(asText());
     update(0, 0, width(), headHigh);
 }
 

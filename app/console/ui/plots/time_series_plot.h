@@ -11,7 +11,7 @@
 
 namespace indoubt::console::plots {
 
-enum class SeriesInk { Committed, Aborted, Rejected, InDoubt, Text, Muted };
+enum class SeriesInk { Committed, Aborted, InDoubt, Text, Muted };
 
 struct SeriesStyle {
     QString name;             // at the line's right end: "commit", "p99"

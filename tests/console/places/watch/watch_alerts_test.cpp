@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The alert bar names the affected nodes, stays acknowledged while the cause lasts, and says that it refers to the present while the past
 // is shown.
+#include <QAccessible>
 #include <QRegularExpression>
 #include <QSettings>
 #include <QtTest>
@@ -121,6 +122,20 @@ class WatchAlertsTest : public QObject {
         QTRY_VERIFY2(watch.alert->text().contains(QRegularExpression(R"(^Coordinator T is down .*\. New payments are rejected)")),
                      qPrintable(watch.alert->text()));
         QCOMPARE(watch.alert->accessibleDescription(), QStringLiteral("1 payment is stuck"));
+    }
+
+    void the_banner_and_the_map_tell_screen_readers_what_they_show() {
+        auto made = undetermined();
+        Surroundings all;
+        Open watch(all);
+        const QAccessibleInterface* banner = QAccessible::queryAccessibleInterface(watch.alert);
+        const QAccessibleInterface* map = QAccessible::queryAccessibleInterface(watch.place.findChild<QWidget*>("clusterMap"));
+        QCOMPARE(banner->role(), QAccessible::AlertMessage);
+        QCOMPARE(map->role(), QAccessible::Graphic);
+        show(all, *made);
+        QTRY_VERIFY(banner->text(QAccessible::Description).contains("Coordinator T is down"));
+        QVERIFY(banner->text(QAccessible::Description).contains("1 payment is stuck"));
+        QTRY_VERIFY2(map->text(QAccessible::Description).contains("T: down"), qPrintable(map->text(QAccessible::Description)));
     }
 
     void in_the_past_the_bar_shows_the_present_and_names_the_causes_of_that_time() {

@@ -206,7 +206,7 @@ class WatchCausesTest : public QObject {
         QStringList visible;
         for (const auto* row : watch.pane->findChildren<widgets::CountRow*>())
             if (row->isVisible()) visible << row->accessibleName();
-        QCOMPARE(visible, QStringList{QStringLiteral("stuck in all: 3")});
+        QCOMPARE(visible, QStringList{QStringLiteral("stuck: 3")});
     }
 
     void a_forced_payment_is_listed_once_and_read_in_full() {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// The page Day of Watch over a live cluster.
+// The daily report on Watch over a live cluster.
 #include <QFile>
 #include <QMenu>
 #include <QTemporaryDir>
@@ -50,6 +50,9 @@ class WatchDayTest : public QObject {
         Chart* failures = openChart(console, "day.failures");
         QVERIFY(failures);
         QCOMPARE(failures->bars().at(0).text, QStringLiteral("2"));
+        QCOMPARE(console.text("dayHeadline"), "Payments: 5, of which 3 paid (30.00 EUR).");
+        QCOMPARE(console.find<Chart>("day.value")->bars().at(0).text, "30.00 EUR");
+        tests::keepPicture(console.window().grab().toImage(), "reports-day");
         QTest::mouseClick(failures, Qt::LeftButton, {}, failures->cell(0).center());
         QVERIFY(lists(console, "refusal:", 2));
 
@@ -97,6 +100,7 @@ class WatchDayTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(console.rows("assessedTable").size(), 1, 30000);
         const QString row = console.rows("assessedTable").first();
         QVERIFY2(row.contains("REJECTED") && row.contains("large +60, huge +60"), qPrintable(row));
+        tests::keepPicture(console.find<QWidget>("assessedWindow")->grab().toImage(), "assessed");
         emit console.find<QWidget>("assessedTable")->customContextMenuRequested({1, 1});
         auto* menu = console.find<QMenu>("customersMenu");
         QVERIFY(menu);

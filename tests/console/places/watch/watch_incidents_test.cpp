@@ -120,6 +120,18 @@ class WatchIncidentsTest : public QObject {
         QCOMPARE(charted(console), (QList<int>{1, 0, 0}));  // Waiting for this would pass once a second copy has left the chart.
     }
 
+    void a_sandbox_that_was_stopped_has_no_incident() {
+        const tests::EmptyHome home;
+        for (int run = 0; run < 2; ++run) {
+            tests::ConsoleUnderTest console(QStringList{"--data", home.file("data")});
+            QVERIFY(console.untilLive());
+            QVERIFY(console.context().commands->run("watch.incidents"));
+            QTRY_VERIFY(console.find<QWidget>("incidentsTable") ||
+                        console.find<QWidget>("incidents.empty")->accessibleName() == "No incidents.");
+            QVERIFY2(!console.find<QWidget>("incidentsTable"), qPrintable(console.rows("incidentsTable").join(u'\n')));
+        }
+    }
+
     void the_impact_and_the_chart_survive_a_restart() {
         const tests::EmptyHome home;
         const QStringList options{"--data", home.file("data")};
@@ -150,6 +162,8 @@ class WatchIncidentsTest : public QObject {
                 const auto* list = console.find<console::widgets::DataTable>("paymentsTable");
                 QVERIFY2(list->viewport()->height() >= 10 * list->rowHeight(0), qPrintable(QString::number(list->viewport()->height())));
                 QVERIFY(console.find<QWidget>("flowPane")->width() > 500);
+                QVERIFY(!list->isColumnHidden(list->columnOf("started")));
+                console.shoot("overview-charts");
                 QVERIFY(console.client().node(base::NodeId::of("T"), client::NodeAction::restart, "Mara").ok());
             }
             QTRY_COMPARE_WITH_TIMEOUT(charted(console), (QList<int>{1, 1, 3}), patience_ms);
@@ -159,6 +173,8 @@ class WatchIncidentsTest : public QObject {
             QVERIFY2(console.text("incident.causes").contains("Coordinator T is down"), qPrintable(console.text("incident.causes")));
             QTRY_VERIFY(console.row("incidentPayments", "STUCK").contains("failed"));  // It is stuck until the banks have ended it.
             QTRY_VERIFY_WITH_TIMEOUT(console.row("incidentActions", "restart node T").contains("Mara"), patience_ms);
+            QVERIFY(!console.find<QWidget>("incident.impact.delayed"));  // A zero takes no row.
+            QVERIFY(console.rows("incidentsTable").first().startsWith("T down"));
             QVERIFY(tests::cutTexts(console.window()).isEmpty());
             if (!restarted) console.shoot("incident");
             QVERIFY(console.press("incident.report") && tests::appears(console, "reportPage"));

@@ -252,7 +252,8 @@ class WatchLiveTest : public QObject {
         QTRY_VERIFY2(console.rows("historyTable").join('\n').contains("Incident began · T down"),
                      qPrintable(console.rows("historyTable").join('\n')));
         QVERIFY(console.context().commands->run("watch.incidents"));
-        QTRY_VERIFY2(console.rows("incidentsTable").value(0).endsWith("1 failed (120.00 EUR), 3 rejected (360.00 EUR) | T down"),
+        QTRY_VERIFY2(console.rows("incidentsTable").value(0).startsWith("T down | ") &&
+                         console.rows("incidentsTable").value(0).endsWith("1 failed (120.00 EUR), 3 rejected (360.00 EUR)"),
                      qPrintable(console.rows("incidentsTable").join('\n')));
     }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Watch as a person meets it in an incident: the counters stay whole, hidden columns are said.
 #include <QAbstractButton>
+#include <QLineEdit>
 #include <QMenu>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSettings>
@@ -20,6 +22,7 @@
 #include "ui/widgets/alert_bar.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/dialog_frame.h"
 
 namespace indoubt::tests {
 
@@ -258,6 +261,27 @@ class WatchPlaceTest : public QObject {
         QVERIFY(!table->isColumnHidden(PaymentsModel::EndToEnd) && table->isColumnHidden(PaymentsModel::Waiting));
         QVERIFY(choose(QStringLiteral("Default columns")));
         QCOMPARE(shown(), usual);
+    }
+
+    void a_filter_is_pinned_under_a_name() {
+        Surroundings all;
+        watch::WatchPlace place(all.context());
+        place.resize(1208, 648);
+        place.show();
+        place.setFilter(QStringLiteral("party:Mara"));
+        QTimer::singleShot(0, &place, [] {
+            QWidget* menu = QApplication::activePopupWidget();
+            for (QAction* entry : menu->actions())
+                if (entry->text() == QLatin1String("Pin this filter...")) entry->trigger();
+            menu->close();
+        });
+        place.findChild<QAbstractButton*>(QStringLiteral("paymentsMore"))->click();
+        auto* dialog = place.findChild<widgets::DialogFrame*>(QStringLiteral("pinFilter"));
+        QVERIFY(dialog);
+        dialog->findChild<QLineEdit*>()->setText(QStringLiteral("Mara"));
+        dialog->actButton()->click();
+        QTRY_COMPARE(QSettings().value(QStringLiteral("watch/pinned")).toStringList(), QStringList{QStringLiteral("Mara\tparty:Mara")});
+        QVERIFY(place.findChild<QWidget*>(QStringLiteral("pinned.Mara")));
     }
 
     void the_columns_stand_in_the_order_of_their_numbers() {

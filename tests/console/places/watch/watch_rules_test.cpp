@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Watch's Rules page on a live cluster. A rule is written, tested against history, saved, fired and removed.
+// The rules of the Alerts tab on a live cluster. A rule is written, tested against history, saved, fired and removed.
 #include "client/api/call.h"
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
@@ -28,8 +28,8 @@ class WatchRulesTest : public QObject {
             return false;
         pages->setFocus();
         while (pages->currentIndex() > 0) QTest::keyClick(pages, Qt::Key_Left);
-        for (int i = 0; i < 3; ++i) QTest::keyClick(pages, Qt::Key_Right);
-        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("rulesPage")) != nullptr; }, tests::wait_limit_ms);
+        QTest::keyClick(pages, Qt::Key_Right);
+        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("alertsPage")) != nullptr; }, tests::wait_limit_ms);
     }
     // Half of these payments exceed the available funds and are rejected.
     static bool payAndBeRefused(tests::ConsoleUnderTest& console) {
@@ -111,7 +111,7 @@ class WatchRulesTest : public QObject {
         QTRY_VERIFY(console.find<QDialog>(QStringLiteral("removeRule")));
         QTest::keyClicks(console.find<QDialog>(QStringLiteral("removeRule"))->findChildren<QLineEdit*>().first(), QStringLiteral("a test"));
         QVERIFY(console.press(QStringLiteral("dialog.act")));
-        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("rules.empty")));
+        QTRY_VERIFY(row().startsWith(QStringLiteral("no row")));
         QVERIFY(console.client().rules().list()->rules.empty());
     }
 
@@ -119,7 +119,7 @@ class WatchRulesTest : public QObject {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(openRules(console));
-        const auto shown = [&] { return console.text(QStringLiteral("rules.threshold")); };
+        const auto shown = [&] { return console.text(QStringLiteral("rules.note")); };
         QTRY_VERIFY2(shown().contains(QStringLiteral("when 20 %")), qPrintable(shown()));
         console.shoot(QStringLiteral("rules-threshold"));
         QVERIFY(console.press(QStringLiteral("rules.threshold.change")));
@@ -184,10 +184,9 @@ class WatchRulesTest : public QObject {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(openRules(console));
-        QStringList words;
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")));
-        for (const auto* label : console.find<QWidget>(QStringLiteral("rules.empty"))->findChildren<QLabel*>()) words << label->text();
-        QVERIFY2(words.join(u' ').contains(QStringLiteral("only while this window is open")), qPrintable(words.join(u' ')));
+        const QString note = console.text(QStringLiteral("rules.note"));
+        QVERIFY2(note.contains(QStringLiteral("only while this window is open; Admin > Settings")), qPrintable(note));
         console.context().navigator->run(QStringLiteral("rule.new"));
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("ruleEditor")));
         const auto answer = [&] { return console.text(QStringLiteral("trial.answer")); };

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <QAccessible>
 #include <QApplication>
 #include <QPainter>
 #include <cmath>
@@ -110,7 +111,9 @@ void PlotsTimeSeriesTest::table_tells_what_the_lines_show() {
     QCOMPARE(table[0].values, (QList<QString>{"6.20", "12.00"}));
     QCOMPARE(table[1].values, (QList<QString>{"", "13.00"}));
     QVERIFY(plot.asText().contains("6.2 ms p50"));
-    QCOMPARE(plot.accessibleDescription(), plot.asText());
+    const QAccessibleInterface* accessible = QAccessible::queryAccessibleInterface(&plot);
+    QCOMPARE(accessible->role(), QAccessible::Chart);
+    QCOMPARE(accessible->text(QAccessible::Description), plot.asText());
 }
 
 void PlotsTimeSeriesTest::before_it_has_a_window_it_names_no_time() {
