@@ -149,7 +149,7 @@ QString PaymentSearch::explanation() const {
     }
     for (const view::TypedWord& word : m_typed.words)
         if (!word.first_day.empty())
-            sentences << tr("\"%1\" means %2 to %3.").arg(qs(word.text), dayShort(word.first_day), dayShort(word.last_day));
+            sentences << tr("\"%1\" means %2 to %3.").arg(qs(word.text), dayText(word.first_day), dayText(word.last_day));
     sentences.removeAll(QString());
     return sentences.join(u' ');
 }

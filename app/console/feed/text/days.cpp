@@ -22,8 +22,6 @@ QDate businessToday() { return QDate(1970, 1, 1).addDays(events::day_of_ns(QDate
 
 QString dayText(std::string_view day) { return QString::fromUtf8(day.data(), static_cast<qsizetype>(day.size())); }
 
-QString dayShort(std::string_view day) { return dayText(day); }
-
 QString spelledDay(std::string_view day) {
     const QDate date = QDate::fromString(dayText(day), Qt::ISODate);
     return date.isValid() ? QLocale::c().toString(date, Days::tr("d MMMM yyyy", "a date as Qt writes it: 3 January 2027")) : dayText(day);

@@ -10,7 +10,6 @@ namespace indoubt::console::feed {
 QDate businessToday();  // in the cluster's time zone
 
 QString dayText(std::string_view day);  // "2027-01-03"
-QString dayShort(std::string_view day);
 // "3 January 2027", only for asking which of two numbers is the month. Text that is not a date is returned unchanged.
 QString spelledDay(std::string_view day);
 

@@ -756,7 +756,6 @@ widgets::DialogFrame* ManyPane::askWhy(Why why, const QString& title, const QStr
     reason->setObjectName(QStringLiteral("manyReason"));
     reason->setMaxLength(120);  // 500 bytes in any script
     const auto* due = why == Why::Order ? nullptr : new DueField(m_context, dialog);
-    dialog->setSafeButton(tr("Cancel"));
     dialog->setActButton(act, why == Why::Order);
     dialog->actButton()->setObjectName(QStringLiteral("manyConfirm"));
     connect(dialog, &widgets::DialogFrame::acted, this, [dialog, reason, due, then] {

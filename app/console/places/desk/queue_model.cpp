@@ -363,7 +363,7 @@ QueueModel::Columns QueueModel::describe() const {
     const auto due = [this](const view::Transaction& t) {
         if (t.to_tell()) return tr("now", "a reminder is due");
         const std::int64_t at = feed::shownDue(t);
-        if (t.stored && at) return feed::dayShort(t.stored->due);
+        if (t.stored && at) return feed::dayText(t.stored->due);
         return at ? feed::dueShort(at, m_context.feed->nowHlc(), m_context.session->zone()) : QStringLiteral("–");
     };
     // The design gives the queue 264 px: each column begins with what its head needs, and grows with what is listed.

@@ -503,7 +503,6 @@ void FilePage::arrange() {
     m_table->setColumnHidden(FileRows::Day, !dated || (small && repeats));
     widgets::Widths widths;
     if (m_rows->rowCount() > 9'000) widths << std::pair{"row", 92};
-    if (m_rows->namesYears()) widths << std::pair{"day", 148};
     if (small) widths << std::pair{"reference", 116} << std::pair{"earlier", 170};
     if (narrow || repeats || dated) widths << std::pair{"why", small ? 220 : narrow ? 280 : 300};
     m_table->setWidths(widths);

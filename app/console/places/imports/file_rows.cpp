@@ -2,7 +2,6 @@
 #include "places/imports/file_rows.h"
 
 #include <algorithm>
-#include <set>
 #include <string_view>
 
 #include "feed/text/days.h"
@@ -71,20 +70,17 @@ void FileRows::arrange() {
     m_sorting.request_stop();
     beginResetModel();
     m_rows.clear();
-    m_repeats = m_dated = m_years = false;
+    m_repeats = m_dated = false;
     const bool known = m_run.preview() && (m_run.stage() == Stage::Ready || m_run.stage() == Stage::Paying || m_run.stage() == Stage::Done);
     if (m_only && (!known || in(m_run.totals(), *m_only).payments == 0)) m_only.reset();
     if (known) {
         const std::size_t count = m_run.file()->orders.size();
         std::array<std::vector<std::int32_t>, standings> kinds;
-        std::set<std::string_view> days;
         for (std::size_t i = 0; i < count; ++i) {
             kinds[static_cast<std::size_t>(m_run.standing(i))].push_back(static_cast<std::int32_t>(i));
             m_repeats = m_repeats || m_run.earlier(i).has_value();
-            if (const std::string& day = m_run.file()->orders[i].execution_date; !day.empty()) days.insert(day);
+            m_dated = m_dated || !m_run.file()->orders[i].execution_date.empty();
         }
-        m_dated = !days.empty();
-        m_years = std::any_of(days.begin(), days.end(), [](std::string_view day) { return feed::dayShort(day) == feed::dayText(day); });
         m_rows.reserve(count + standings);
         for (std::size_t kind = 0; kind < standings; ++kind) {
             if (kinds[kind].empty() || (m_only && static_cast<std::size_t>(*m_only) != kind)) continue;
@@ -139,9 +135,9 @@ QString FileRows::earlierText(std::size_t order) const {
     const QString name = qs(!earlier->reference.empty()       ? earlier->reference
                             : !earlier->end_to_end_id.empty() ? earlier->end_to_end_id
                                                               : earlier->xid.short_text());
-    if (!earlier->parked_until.empty()) return tr("%1, scheduled for %2").arg(name, feed::dayShort(earlier->parked_until));
-    if (!earlier->withdrawn_by.empty()) return tr("%1, cancelled on %2").arg(name, feed::dayShort(earlier->withdrawn_on));
-    return earlier->paid_on.empty() ? name : QStringLiteral("%1, %2").arg(name, feed::dayShort(earlier->paid_on));
+    if (!earlier->parked_until.empty()) return tr("%1, scheduled for %2").arg(name, feed::dayText(earlier->parked_until));
+    if (!earlier->withdrawn_by.empty()) return tr("%1, cancelled on %2").arg(name, feed::dayText(earlier->withdrawn_on));
+    return earlier->paid_on.empty() ? name : QStringLiteral("%1, %2").arg(name, feed::dayText(earlier->paid_on));
 }
 
 FileRows::Columns FileRows::describe() const {
@@ -156,7 +152,7 @@ FileRows::Columns FileRows::describe() const {
     const auto account = of([](const Order& one, const Session& session) { return feed::accountText(one.creditor.account, session); });
     const auto amount = of([](const Order& one, const Session&) { return feed::amountText(one.amount.minor, one.amount.currency); });
     const auto day =
-        of([](const Order& one, const Session&) { return one.execution_date.empty() ? QString() : feed::dayShort(one.execution_date); });
+        of([](const Order& one, const Session&) { return one.execution_date.empty() ? QString() : feed::dayText(one.execution_date); });
     return {{{"state", tr("status"), 116}, [this](std::size_t order) { return wordOf(m_run.standing(order)); }},
             {{"row", tr("line"), 68, left, Tone::Muted},
              of([](const Order& one, const Session&) { return feed::localized(msg("line %1", one.line)); })},

@@ -29,7 +29,6 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     QString earlierText(std::size_t order) const;  // "INV-2042, 12 December"
     bool repeats() const { return m_repeats; }     // a row duplicates an earlier payment
     bool dated() const { return m_dated; }         // a row has an execution date
-    bool namesYears() const { return m_years; }    // a day is so far away that its year is shown
 
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
@@ -49,7 +48,7 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     std::optional<Standing> m_only;
     widgets::ChosenSort m_sort;
     std::stop_source m_sorting;
-    bool m_repeats = false, m_dated = false, m_years = false;
+    bool m_repeats = false, m_dated = false;
 };
 
 }  // namespace indoubt::console::imports

@@ -101,7 +101,7 @@ QString payWords(const Doing& doing) {
     using feed::countText;
     QString words;
     const QString now = countText(doing.now), ahead = countText(doing.ahead),
-                  day = doing.day.empty() ? QString() : feed::dayShort(doing.day);
+                  day = doing.day.empty() ? QString() : feed::dayText(doing.day);
     if (doing.now && doing.ahead)
         words = day.isEmpty() ? PaymentFile::tr("Pay %1 now, schedule %2").arg(now, ahead)
                               : PaymentFile::tr("Pay %1 now, schedule %2 for %3").arg(now, ahead, day);

@@ -94,7 +94,7 @@ void StandingTiles::setTotals(const Totals& totals, const std::string& day) {
     for (auto* tile : m_tiles) {
         const Total& total = in(totals, tile->standing());
         const bool kept = tile->standing() == Standing::Ahead && !day.empty();
-        tile->setTotal(total, kept ? tr("scheduled for %1").arg(feed::dayShort(day)) : totalWordOf(tile->standing()));
+        tile->setTotal(total, kept ? tr("scheduled for %1").arg(feed::dayText(day)) : totalWordOf(tile->standing()));
         tile->setVisible(total.payments > 0);
     }
 }

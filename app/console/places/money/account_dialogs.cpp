@@ -65,7 +65,6 @@ void AccountDialog::addReasonAndAction(const QString& action) {
     m_ticket = addField(tr("Ticket"), false);
     m_ticket->setMaximumWidth(220);
     endRow();
-    setSafeButton(tr("Cancel"));
     setActButton(action);
     actButton()->setObjectName(QStringLiteral("account.confirm"));
 }

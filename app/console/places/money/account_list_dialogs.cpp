@@ -86,7 +86,7 @@ void ImportAccountsDialog::setPlan(workload::AccountPlan plan) {
 }
 
 void ImportAccountsDialog::proceed() {
-    if (typed(m_file).empty()) return showResult(tr("Choose a file."), true);
+    if (typed(m_file).empty()) return showResult(tr("Choose a file."), true, m_file);
     if (m_plan.to_open.empty()) {
         const auto check = [path = typedPath(m_file)](client::OperatorClient& client) { return workload::plan_account_file(client, path); };
         return call(tr("Checking..."), check, [this](const workload::AccountPlan& plan) {

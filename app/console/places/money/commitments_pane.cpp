@@ -146,7 +146,7 @@ void CommitmentsPane::showScheduled() {
     for (const view::TransactionPtr& payment : payments)  // One at a time, so that they stay in the order of their dates.
         for (const advice::ActivityRow& row : advice::account_activity(m_account, {{}, {}, true, {&payment, 1}})) {
             lines.push_back(activityLine(row, m_context));
-            if (payment->stored) lines.back().cells[0] = {feed::dayShort(payment->stored->due), widgets::Tone::Muted};
+            if (payment->stored) lines.back().cells[0] = {feed::dayText(payment->stored->due), widgets::Tone::Muted};
         }
     showList(Scheduled, std::move(lines), commitmentsCaveat(*m_waiting));
 }

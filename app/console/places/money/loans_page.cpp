@@ -217,7 +217,6 @@ void LoansPage::confirmPayoff(const std::string& name, const rpcs::Payoff& quote
     dialog->addConsequence(theme::Glyph::None, tr("Interest of due instalments"), amount(quote.due_interest_minor));
     dialog->addConsequence(theme::Glyph::None, feed::counted(quote.accrued_days, tr("Interest for 1 day"), tr("Interest for %1 days")),
                            amount(quote.accrued_interest_minor));
-    dialog->setSafeButton(tr("Cancel"));
     dialog->setActButton(tr("Pay %1").arg(amount(quote.total_minor())));
     const rpcs::PayoffRequest request{name, quote.total_minor(), session.actor()};
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, request, name = feed::qs(name)] {

@@ -51,7 +51,6 @@ OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* pare
     m_dayLimit = add(tr("Daily limit"), "open.dayLimit", false);
     endRow();
     for (auto* bound : {m_credit, m_ceiling, m_dayLimit}) bound->setPlaceholderText(tr("none"));
-    setSafeButton(tr("Cancel"));
     setActButton(tr("Open account"));
     actButton()->setObjectName(QStringLiteral("open.confirm"));
     connect(m_bank, &QComboBox::currentIndexChanged, this, &OpenAccountDialog::review);

@@ -278,7 +278,6 @@ void RiskPage::confirmLoad() {
                   .arg(m_thresholds.review)
                   .arg(m_thresholds.reject));
     auto* reason = dialog->addField(tr("Reason"));
-    dialog->setSafeButton(tr("Cancel"));
     dialog->setActButton(tr("Load rules"), false);
     const auto done = [this, text](const base::Result<client::RiskRules>& answer) {
         if (answer && draft() == text) m_editor->document()->setModified(false);

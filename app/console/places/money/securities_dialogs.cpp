@@ -107,7 +107,7 @@ void TradesDialog::addTerms() {
 
 void TradesDialog::preview() {
     const std::string path = m_file ? typedPath(m_file) : "";
-    if (m_file && path.empty()) return showResult(tr("Choose a file."), true);
+    if (m_file && path.empty()) return showResult(tr("Choose a file."), true, m_file);
     const auto plan = [path, order = m_file ? securities::TradeOrder{} : m_order()](client::OperatorClient& client) {
         return path.empty() ? securities::plan_trade(client, order) : securities::plan_trade_file(client, path);
     };
@@ -167,7 +167,8 @@ MarginDialog::MarginDialog(const feed::Context& context, client::Connection clus
 }
 
 void MarginDialog::preview() {
-    if (typed(m_positions).empty() || typed(m_prices).empty()) return showResult(tr("Choose a file."), true);
+    if (typed(m_positions).empty() || typed(m_prices).empty())
+        return showResult(tr("Choose a file."), true, typed(m_positions).empty() ? m_positions : m_prices);
     const auto plan = [house = m_house->choice().account, positions = typedPath(m_positions), prices = typedPath(m_prices)](
                           client::OperatorClient& client) { return securities::plan_margin(client, house, positions, prices); };
     start(

@@ -74,7 +74,6 @@ widgets::DialogFrame* SettlementActs::dialog(const QString& heading, const char*
     auto* made = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(), heading, m_parent->window());
     made->setObjectName(QLatin1String(name));
     made->setAttribute(Qt::WA_DeleteOnClose);
-    made->setSafeButton(tr("Cancel"));
     return made;
 }
 

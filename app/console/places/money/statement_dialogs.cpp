@@ -44,7 +44,7 @@ StatementDialog::StatementDialog(const feed::Context& context, client::Connectio
 
 void StatementDialog::chooseFile() {
     const QString account = feed::exact(m_account->choice().account);
-    if (account.isEmpty()) return showResult(tr("Enter an account."), true);
+    if (account.isEmpty()) return showResult(tr("Enter an account."), true, m_account);
     auto* dialog = new widgets::ExportDialog(
         tr("Export a statement"), account + u'-' + m_period->fileName(),
         {{QStringLiteral("camt.053.001.08"), QStringLiteral("xml")}, {QStringLiteral("CSV"), QStringLiteral("csv")}}, this);
@@ -138,7 +138,7 @@ void ReconcileDialog::act() {
         return accept();
     }
     const books::ReconcileRequest wanted = request();
-    if (wanted.files.front().empty()) return showResult(tr("Enter the file of the statement."), true);
+    if (wanted.files.front().empty()) return showResult(tr("Enter the file of the statement."), true, m_file);
     if (wanted.ledger.account.empty()) return proposeAccount();
     const auto reconcile = [wanted](client::OperatorClient& client) { return books::reconcile(client, wanted); };
     const auto show = [this, recorded = !wanted.dry_run](const books::Reconciled& run) { showRun(run, recorded); };

@@ -73,7 +73,6 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     body()->addWidget(m_legs);
     m_words = addWords({});
     m_words->setObjectName(QStringLiteral("follow.fees"));
-    setSafeButton(tr("Cancel"));
     setActButton(feed::localized(types::title(m_type.name)));
     for (QLineEdit* field : {m_amount, m_code})
         if (field) connect(field, &QLineEdit::textChanged, this, &FollowDialog::review);

@@ -45,7 +45,8 @@ class SharingDialog : public feed::JobDialog {
         setActButton(action);
         connect(this, &DialogFrame::acted, this, [this, address, &cluster] {
             const rpcs::SharingChange change{address ? typed(address) : std::string(), this->context().session->actor()};
-            if (address && change.address.empty()) return showResult(tr("Enter the address at which colleagues reach this machine."), true);
+            if (address && change.address.empty())
+                return showResult(tr("Enter the address at which colleagues reach this machine."), true, address);
             const auto save = [change](client::OperatorClient& client) { return client::set_sharing(client, change); };
             call(tr("Saving..."), save, [this, &cluster](const rpcs::Sharing&) {
                 cluster.readSharing();

@@ -96,7 +96,7 @@ void SubscriptionDialog::save() {
     }
     if (m_posts && m_posts->isChecked()) {
         change.webhook = {typed(m_url), typed(m_secret)};
-        if (change.webhook.url.empty()) return showResult(tr("Enter the URL of the webhook."), true);
+        if (change.webhook.url.empty()) return showResult(tr("Enter the URL of the webhook."), true, m_url);
     }
     if (m_start) change.position = m_start->currentData().toString().toStdString();
     if (m_start && change.position.empty()) {
@@ -105,7 +105,7 @@ void SubscriptionDialog::save() {
             change.from_ns = time->offset_s ? time->covers.from - *time->offset_s * 1'000'000'000
                                             : view::first_shown(time->covers.from, feed::clockOf(context().session->zone()));
         if (change.from_ns <= 0 || change.from_ns > QDateTime::currentMSecsSinceEpoch() * 1'000'000)
-            return showResult(tr("Enter a date and time in the past, such as 2026-11-20 09:15."), true);
+            return showResult(tr("Enter a date and time in the past, such as 2026-11-20 09:15."), true, m_time);
     }
     const client::By by{context().session->actor(), typed(m_reason)};
     call(

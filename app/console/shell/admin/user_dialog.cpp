@@ -112,7 +112,7 @@ void UserDialog::save() {
                             feed::newKey()};
     for (const auto& [permission, check] : m_permissions) change.person.*permission = check->isChecked();
     std::string file = m_tokenFile ? typedPath(m_tokenFile) : std::string();
-    if (change.person.name.empty()) return showResult(tr("Enter the user's name."), true);
+    if (change.person.name.empty()) return showResult(tr("Enter the user's name."), true, m_name);
     if (m_tokenFile && file.empty()) file = m_tokenFile->placeholderText().toStdString();
     const QString done = invites() ? tr("The invitation is in %2. Give it only to %1.") : tr("The token of %1 is in %2.");
     call(

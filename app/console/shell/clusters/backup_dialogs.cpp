@@ -44,7 +44,7 @@ BackupDialog::BackupDialog(const feed::Context& context, const client::Connectio
     setActButton(tr("Back up"), false);
     connect(this, &DialogFrame::acted, this, [=, this] {
         const std::string path = typedPath(directory);
-        if (path.empty()) return showResult(tr("Enter a directory."), true);
+        if (path.empty()) return showResult(tr("Enter a directory."), true, directory);
         const auto work = [=](feed::Job& job) { return maintenance::back_up({cluster}, path, progressOf(job), progressOf(job)); };
         start(tr("Copying and verifying the logs..."), work, [=, this](const maintenance::Backup& made) {
             QSettings().setValue(key, QFileInfo(feed::exact(path)).absolutePath());
@@ -98,7 +98,7 @@ void RestoreDialog::restore() {
         accept();
         return emit restored(*m_restored);
     }
-    if (typed(m_backup).empty()) return showResult(tr("Enter the directory of the backup."), true);
+    if (typed(m_backup).empty()) return showResult(tr("Enter the directory of the backup."), true, m_backup);
     const std::string directory = typed(m_directory).empty() ? m_directory->placeholderText().toStdString() : typedPath(m_directory);
     const auto work = [source = typedPath(m_backup), directory](feed::Job& job) -> base::Result<backup::Manifest> {
         auto manifest = backup::restore(source, directory, std::nullopt, progressOf(job));

@@ -46,13 +46,14 @@ KeysSheet::KeysSheet(QWidget* parent) : DialogFrame(tr("Keyboard shortcuts"), pa
     everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Previous or next view and payment")}, {tr("Ctrl+C"), tr("Copy the selected rows")},
                                  {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open the notification; Esc dismisses it")}, {tr("Ctrl++, Ctrl+-"), tr("Zoom in or out; Ctrl+0 resets")}, {tr("F11"), tr("Full screen")}, {tr("F1"), tr("Manual")}, {tr("F10"), tr("Menu bar")},
                                  {tr("Ctrl+Q"), tr("Quit")}};
+    for (auto* column : {left, right}) column->setSpacing(8);
     left->addWidget(block(tr("General"), everywhere, this));
     right->addWidget(block(tr("Time"), {{tr("F8"), tr("Pause the view; the cluster keeps running")}, {tr("End"), tr("Back to live; in a list or text, go to the end")}, {tr("Ctrl+G"), tr("Go to a time")}}, this));
     right->addWidget(block(tr("Timeline and lists (when focused)"), {{tr("j k"), tr("Next or previous row")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
                                                                             {tr("x"), tr("Axis: folded, order, clock")}, {tr("m"), tr("Mark")}, {tr("Enter"), tr("Open the timeline")}}, this));
     right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("Go from the list to the recommended action")}, {tr("Ctrl+Shift+K"), tr("Claim, release or take over the selection")}}, this));
     left->addWidget(block(tr("Faults"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
-    right->addWidget(block(tr("Dialogs"), {{tr("Ctrl+Enter"), tr("Press the highlighted button")}}, this));
+    left->addWidget(block(tr("Dialogs"), {{tr("Ctrl+Enter"), tr("Press the highlighted button")}}, this));
     left->addStretch();
     right->addStretch();
     columns->addLayout(left);

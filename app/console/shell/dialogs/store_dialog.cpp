@@ -39,9 +39,7 @@ StoreDialog::StoreDialog(const feed::Context& context, base::NodeId node, QWidge
     m_table->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
     body()->addWidget(m_table);
     m_skip->setObjectName("storeSkip");
-    m_skip->setAutoDefault(false);
     m_skipAll->setObjectName("storeSkipAll");
-    m_skipAll->setAutoDefault(false);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_skip);
     buttons->addWidget(m_skipAll);

@@ -95,6 +95,7 @@ DialogFrame::DialogFrame(theme::Environment environment, const QString& cluster,
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
     foot->addLayout(m_buttonRow);
     m_buttonRow->addWidget(m_act);
+    m_buttonRow->addSpacing(0);
     m_buttonRow->addStretch(1);
     m_buttonRow->addWidget(m_safe);
     m_safe->setObjectName(QStringLiteral("dialog.safe"));
@@ -130,6 +131,7 @@ void DialogFrame::highlight() {
     const bool informs = m_act->isHidden();
     theme::setButtonKind(m_safe, informs ? theme::ButtonKind::Primary : theme::ButtonKind::Secondary);
     m_buttonRow->removeWidget(m_key);
+    m_buttonRow->itemAt(1)->spacerItem()->changeSize(informs ? 0 : 24, 0, QSizePolicy::Fixed);  // The hint is not about the next button.
     m_buttonRow->insertWidget(informs ? m_buttonRow->indexOf(m_safe) : 1, m_key);
 }
 
@@ -198,7 +200,7 @@ void DialogFrame::setActButton(const QString& label, bool dangerous) {
 void DialogFrame::addButton(QPushButton* button) {
     theme::setButtonKind(button, theme::ButtonKind::Secondary);
     int stretch = 0;
-    while (!m_buttonRow->itemAt(stretch)->spacerItem()) ++stretch;
+    while (m_buttonRow->stretch(stretch) == 0) ++stretch;
     m_buttonRow->insertWidget(stretch, button);
 }
 
