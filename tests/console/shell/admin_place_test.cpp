@@ -89,9 +89,9 @@ class AdminPlaceTest : public QObject {
         QTRY_COMPARE(m_console->row("paymentTypes", "top-up"), QString("top-up | built in | debit payer amount; credit payee amount"));
         const QString legs = "debit payer amount; fee payer.bank/fees 2%; credit payee rest";
         QVERIFY(m_console->press("types.load") && previewTypes(("wages " + legs + "\nwithdraw " + legs).toUtf8()));
-        QTRY_COMPARE(
-            m_console->rows("loadTypes.changes"),
-            QStringList({"withdraw | changed | " + legs, " | before | " + QString(legs).replace("2%", "1%"), "wages | added | " + legs}));
+        QTRY_COMPARE(m_console->rows("loadTypes.changes"),
+                     QStringList({"withdraw | modified | " + legs, " | previously | " + QString(legs).replace("2%", "1%"),
+                                  "wages | added | " + legs}));
         QVERIFY(tests::confirm(*m_console, "loadTypes") && tests::resultOf(*m_console).contains("reason"));
         keep("loadTypes");
         QCOMPARE(loadedTypes(), QStringList());
@@ -136,11 +136,11 @@ class AdminPlaceTest : public QObject {
             QTRY_COMPARE(m_console->row("peopleTable", name), name + " | view | invited");
         }
         QVERIFY(client::accept_invitation(m_home.file("Ben.invitation").toStdString(), {}).ok());
-        QTRY_COMPARE(m_console->row("peopleTable", "Ben"), QString("Ben | view | active"));
+        QTRY_COMPARE(m_console->row("peopleTable", "Ben"), QString("Ben | view | has access"));
         QVERIFY(m_console->row("peopleTable", "Chen").contains("invited"));
         keep("peopleTable");
         QVERIFY(m_console->client().change_users({view::UserChange::Change::token, {"Chen"}, {}, "test", {}, "token"}).ok());
-        QTRY_COMPARE(m_console->row("peopleTable", "Chen"), QString("Chen | view | active"));
+        QTRY_COMPARE(m_console->row("peopleTable", "Chen"), QString("Chen | view | has access"));
     }
 
     void an_invitation_opens_from_the_command_line() {

@@ -159,7 +159,7 @@ class ShellMenusTest : public QObject {
         QVERIFY(m_console->press("users.set") && tests::appears(*m_console, "user"));
         for (const char* box : {"user.act", "user.approve"}) m_console->find<QCheckBox>(box)->click();
         QVERIFY(tests::confirm(*m_console, "user"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->row("peopleTable", "Ben"), QString("Ben | approve | active"), patienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->row("peopleTable", "Ben"), QString("Ben | approve | has access"), patienceMs);
         tests::PaymentFiles files;
         const QString taken = files.write("old.token", QByteArray::fromStdString(*old));
         QVERIFY(QFile::setPermissions(taken, QFile::ReadOwner | QFile::WriteOwner));

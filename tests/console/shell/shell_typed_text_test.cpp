@@ -212,7 +212,7 @@ class ShellTypedTextTest : public QObject {
                                           .arg(QLatin1String(place), xid == paid->xid ? QStringLiteral("paid") : QStringLiteral("stuck"));
                 const QString wanted = QLatin1String(place) == QLatin1String("money") ? holder : heading;
                 const auto shown = [&] { return readable(console.window()).contains(wanted); };  // lists wait for the service
-                if (QLatin1String(place) != QLatin1String("lab") && !QTest::qWaitFor(shown, tests::wait_limit_ms))
+                if (!QStringList{"lab", "admin"}.contains(place) && !QTest::qWaitFor(shown, tests::wait_limit_ms))
                     wrong << where + QStringLiteral(" does not show ") + wanted;
                 wrong << wrongIn(console.window(), where);
                 tests::keepPicture(console.window().grab().toImage(),

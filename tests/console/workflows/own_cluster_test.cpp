@@ -88,13 +88,24 @@ class OwnClusterTest : public QObject {
         QCOMPARE(sql("INSERT INTO indoubt_accounts VALUES ('bob', 'EUR', 0)"), 0);
     }
 
+    void find_the_external_bank_in_admin() {
+        auto& console = *m_console;
+        QVERIFY(console.context().commands->run("admin.banks"));
+        QTRY_VERIFY(console.click("banksTable", "B | ") && console.row("banksTable", "B | ").contains("PostgreSQL"));
+        console.shoot("admin-banks");
+        for (const auto& [button, dialog] : {std::pair{"admin.node.store", "storeDialog"}, {"admin.node.postings", "postingsDialog"}}) {
+            QVERIFY(console.press(button) && tests::appears(console, dialog));
+            QVERIFY(console.find<QWidget>(dialog)->close());
+        }
+    }
+
     void add_a_user() {
         auto& console = *m_console;
         QVERIFY(console.context().commands->run("people.rights") && console.press("users.add") && tests::appears(console, "user"));
         QVERIFY(console.type("user.name", "Ben") && console.type("user.tokenFile", m_home.file("ben.token")));
         console.find<QCheckBox>("user.resolve")->click();
         QVERIFY(tests::confirm(console, "user") && tests::resultOf(console).contains("ben.token") && console.press("dialog.safe"));
-        QTRY_COMPARE(console.row("peopleTable", "Ben"), QString("Ben | resolve | active"));
+        QTRY_COMPARE(console.row("peopleTable", "Ben"), QString("Ben | resolve | has access"));
         const auto ben = client::connect({{console.window().host()->connection().target, m_home.file("ben.token").toStdString()}});
         QCOMPARE((*ben)->people().value().you.name, std::string("Ben"));
     }

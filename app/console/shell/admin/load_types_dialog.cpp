@@ -45,10 +45,10 @@ void LoadTypesDialog::preview() {
     call(tr("Reading the file..."), read, [this](const workload::TypePreview& preview) {
         QList<widgets::CellRow> rows;
         for (const auto& [name, before, after] : preview.changes) {
-            const QString change = before.empty() ? tr("added") : after.empty() ? tr("removed") : tr("changed");
+            const QString change = before.empty() ? tr("added") : after.empty() ? tr("removed") : tr("modified");
             rows << widgets::CellRow{{{feed::qs(name)}, {change}, {legsText(after.empty() ? before : after)}}};
             if (!before.empty() && !after.empty())
-                rows << widgets::CellRow{{{}, {tr("before"), widgets::Tone::Muted}, {legsText(before), widgets::Tone::Muted}}};
+                rows << widgets::CellRow{{{}, {tr("previously"), widgets::Tone::Muted}, {legsText(before), widgets::Tone::Muted}}};
         }
         m_changes->setRows(rows);
         m_text = preview.text;

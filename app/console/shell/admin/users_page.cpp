@@ -139,7 +139,7 @@ void UsersPage::readInvitations() {
 widgets::Cell UsersPage::stateOf(const view::Person& user) const {
     if (!m_invitations) return {tr("unknown"), widgets::Tone::Muted};
     const auto open = m_invitations->find(user.name);
-    if (open == m_invitations->end()) return {tr("active")};
+    if (open == m_invitations->end()) return {tr("has access")};
     const QDateTime end = QDateTime::fromMSecsSinceEpoch(open->second / 1'000'000);
     if (end <= QDateTime::currentDateTime()) return {tr("invitation expired"), widgets::Tone::Text, theme::Glyph::Lost};
     return {.text = tr("invited"), .glyph = theme::Glyph::Clock, .tail = tr("expires %1").arg(end.date().toString(Qt::ISODate))};
@@ -147,7 +147,7 @@ widgets::Cell UsersPage::stateOf(const view::Person& user) const {
 
 void UsersPage::showUsers() {
     const view::Users& people = context().session->people();
-    QList<widgets::CellRow> rows{{{{tr("cluster owner")}, {tr("all")}, {tr("active")}}}};
+    QList<widgets::CellRow> rows{{{{tr("cluster owner")}, {tr("all")}, {tr("has access")}}}};
     for (const auto& person : people.people)
         rows << widgets::CellRow{{{qs(person.name)}, {permissionsText(person)}, stateOf(person)}, {}, feed::exact(person.name)};
     m_users.rows->setRows(rows);
