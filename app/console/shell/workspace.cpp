@@ -117,7 +117,7 @@ QWidget* Workspace::buildBody(imports::FileRun& file, ClusterConnection& cluster
     add(new log::LogPlace(m_context, m_places), theme::Glyph::Log);
     add(new money::MoneyPlace(m_context, m_places, &file), theme::Glyph::Money);
     add(new lab::LabPlace(m_context, m_places), theme::Glyph::Lab);
-    add(new AdminPlace(m_context, cluster, m_places), theme::Glyph::Person);
+    add(new AdminPlace(m_context, cluster, m_places), theme::Glyph::Admin);
     m_firstRun = new FirstRun(m_context, m_places, m_body);
     middle->addWidget(m_firstRun->reminder());
     m_firstSteps = new FirstSteps(m_context, m_body);

@@ -47,6 +47,7 @@ QString glyphWord(Glyph glyph) {
         {Glyph::Log, QT_TRANSLATE_NOOP("Glyph", "Log")},
         {Glyph::Money, QT_TRANSLATE_NOOP("Glyph", "Money")},
         {Glyph::Lab, QT_TRANSLATE_NOOP("Glyph", "Lab")},
+        {Glyph::Admin, QT_TRANSLATE_NOOP("Glyph", "Admin")},
         {Glyph::Search, QT_TRANSLATE_NOOP("Glyph", "search")},
         {Glyph::Pin, QT_TRANSLATE_NOOP("Glyph", "pin")},
         {Glyph::Copy, QT_TRANSLATE_NOOP("Glyph", "copy")},

@@ -85,6 +85,7 @@ const QPainterPath& linePath(Glyph glyph) {
         set(Glyph::Log, "M2.5 4h2M7 4h10.5M2.5 8h2M7 8h10.5M2.5 12h2M7 12h7M2.5 16h2M7 16h10.5");
         set(Glyph::Money, "M2.5 4h15M10 4v13M4 8h3.5M4 11.5h3.5M12.5 8H16M12.5 11.5H16M12.5 15H16");
         set(Glyph::Lab, "M7.5 2.5h5M8.5 2.5V8L3.6 16a1 1 0 0 0 .9 1.5h11a1 1 0 0 0 .9-1.5L11.5 8V2.5M6 13h8");
+        set(Glyph::Admin, "M2.5 6H5M10 6h7.5M5 6a2.5 2.5 0 1 1 5 0a2.5 2.5 0 1 1 -5 0M2.5 14H10M15 14h2.5M10 14a2.5 2.5 0 1 1 5 0a2.5 2.5 0 1 1 -5 0");
         set(Glyph::Search, "M2.2 6.9a4.6 4.6 0 1 1 9.2 0a4.6 4.6 0 1 1 -9.2 0M10.2 10.3L14.2 14.3");
         set(Glyph::Pin, "M5 2.5H11M6 2.5V7L4 9.5H12L10 7V2.5M8 9.5V14");
         set(Glyph::Copy, "M5.5 5.5H13.5V13.5H5.5ZM3.5 10.5H2.5V2.5H10.5V3.5");
@@ -276,7 +277,7 @@ class GlyphEngine final : public QIconEngine {
     Glyph m_glyph;
 };
 
-bool isRailIcon(Glyph glyph) { return glyph >= Glyph::Watch && glyph <= Glyph::Lab; }
+bool isRailIcon(Glyph glyph) { return glyph >= Glyph::Watch && glyph <= Glyph::Admin; }
 
 }  // namespace
 

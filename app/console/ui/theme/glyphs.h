@@ -22,7 +22,7 @@ enum class Glyph {
     Durable, Syncing, LazyWrite, Crash, Restart, Suspended, HeldBack, Lock, Lost, Undetermined, FaultTag,
     Check, Bell, Clock, Send, Receive, Partition, Person, Dot,
     // rail, 20 px box
-    Watch, Desk, Timeline, Log, Money, Lab,
+    Watch, Desk, Timeline, Log, Money, Lab, Admin,
     // icons in text colour
     Search, Pin, Copy, TearOff, More, Close, ChevronDown, ChevronRight, ChevronUp, ChevronLeft,
     StepFirst, StepBack, StepForward, StepLast, Pause, Play
