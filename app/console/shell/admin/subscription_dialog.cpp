@@ -39,7 +39,8 @@ SubscriptionDialog::SubscriptionDialog(const feed::Context& context, Subscriptio
     : JobDialog(context, "subscription", verb(action), Scope::OpenCluster, parent), m_change{action, name.toStdString()} {
     if (action == SubscriptionAction::add) {
         m_name = addLine("name", tr("Name"));
-        m_types = addLine("types", tr("Event types"), tr("optional, e.g. payment.committed, payment.aborted"));
+        m_types = addLine("types", tr("Event types"), tr("optional, e.g. payment.committed"));
+        putSideBySide({m_name, m_types});
         m_full = addRow("full", tr("Data"), new QCheckBox(tr("Include names and full account numbers")));
         m_byPayment = addRow("partition", tr("Partitions"), new QCheckBox(tr("Keep a payment and its follow-ups in one partition")));
     } else {
@@ -61,6 +62,7 @@ void SubscriptionDialog::addStart() {
     m_start->addItem(tr("at the first event"), QStringLiteral("start"));
     m_start->addItem(tr("after the newest event"), QStringLiteral("now"));
     m_time = addLine("time", tr("Time"), QStringLiteral("2026-11-20 09:15"));
+    putSideBySide({m_start, m_time});
     connect(m_start, &QComboBox::currentIndexChanged, this, [this](int index) { setRowVisible(m_time, index == 0); });
     if (m_change.action == SubscriptionAction::add) m_start->setCurrentIndex(2);
 }
