@@ -22,7 +22,7 @@ DayField::DayField(QWidget* parent) : QDateEdit(feed::businessToday(), parent) {
     const auto& tokens = theme::tokensOf(parent);
     QTextCharFormat plain, gone;
     plain.setForeground(tokens.text);
-    gone.setForeground(tokens.faint);
+    gone.setForeground(tokens.onDisabled);
     for (const auto day : {Qt::Saturday, Qt::Sunday}) calendar->setWeekdayTextFormat(day, plain);
     for (QDate day = today.addDays(-today.day() - 6); day < today; day = day.addDays(1)) calendar->setDateTextFormat(day, gone);
     for (const auto& [name, glyph] :

@@ -28,7 +28,7 @@ Tokens makeTokens(bool dark) {
     t.track = pick(0xDFE4E9, 0x2B343E);
     t.text = pick(0x1B2128, 0xE6EAEE);
     t.muted = pick(0x5A6472, 0x9AA5B1);
-    t.faint = pick(0x98A1AC, 0x5F6B78);
+    t.faint = pick(0x8A94A0, 0x66727F);  // for bars and marks; it is too faint for text
     t.accent = pick(0x120657, 0xD9D2FF);
     t.accentHover = pick(0x2A1C80, 0xE9E4FF);
     t.accentPressed = pick(0x0A0338, 0xB9AFEE);
