@@ -41,6 +41,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/list_page.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/typed_text.h"
 #include "ui/widgets/wrapping_row.h"
 #include "view/fold/accounts/external.h"
 
@@ -207,7 +208,7 @@ void MoneyPlace::showAccountMenu(const QModelIndex& index, QPoint at) {
     auto* menu = new QMenu(this);
     menu->setObjectName(QStringLiteral("accountMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (QPushButton* button : m_account->controls()->buttons()) menu->addAction(button->text(), button, &QPushButton::click)->setEnabled(button->isEnabled());
+    for (QPushButton* button : m_account->controls()->buttons()) menu->addAction(widgets::buttonText(button->text()), button, &QPushButton::click)->setEnabled(button->isEnabled());
     menu->addAction(tr("Export a statement..."), this, [this] { context().navigator->run(QStringLiteral("statement.export")); });
     menu->popup(at);
 }
