@@ -95,7 +95,7 @@ class TotalsTest : public QObject {
         QVERIFY2(QTest::qWaitFor([&] { return audited() == 1400; }, indoubt::tests::wait_limit_ms), QByteArray::number(audited()));
         const Answer report = m_daemon->ctl({"report", "shift"});
         QVERIFY2(report.out.contains(QRegularExpression("successful +1,400 +280.00 EUR")), report.text());
-        QVERIFY2(report.out.contains("note, for 1400 payments"), report.text());
+        QVERIFY2(report.out.contains("note, for 1,400 payments"), report.text());
     }
 
     void answers_stay_exact_while_the_coordinator_is_down() {

@@ -430,7 +430,7 @@ class SpanReportsTest : public QObject {
         const report::Report report = incident(cluster, 0, 60);
         const auto* orders = table(report, "Operator actions");
         QCOMPARE(orders->rows.size(), std::size_t{100});
-        QCOMPARE(orders->rows.back()[2], std::string("deliver, for 59925 payments"));
+        QCOMPARE(orders->rows.back()[2], std::string("deliver, for 59,925 payments"));
         QCOMPARE(orders->remarks, std::vector<Text>{"Older actions are not shown. The audit log lists all of them."});
         QCOMPARE(report.figures->range.actions.records, std::uint64_t{120'000});
     }
@@ -459,7 +459,7 @@ class SpanReportsTest : public QObject {
         std::vector<std::string> rows;
         for (const auto& row : table(report, "Operator actions")->rows)
             rows.push_back(row[1].english() + "|" + row[2].english() + "|" + row[3].english() + "|" + row[6].english());
-        const std::vector<std::string> expected{"shop|pay, for 1200 payments||committed: 900, aborted: 300", "ana|pay|INV-1201|committed",
+        const std::vector<std::string> expected{"shop|pay, for 1,200 payments||committed: 900, aborted: 300", "ana|pay|INV-1201|committed",
                                                 "ben|restart node T||done"};
         QCOMPARE(rows, expected);
         QCOMPARE(report.figures->range.actions.records, std::uint64_t{1202});

@@ -296,6 +296,7 @@ class ShellReportTest : public QObject {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().submit(tests::story_payment("OK"), std::nullopt, client::Wait::applied).ok());
+        console.window().resize(1280, 720);
         console.go(2);
         QVERIFY(console.context().commands->run(QStringLiteral("report.shift")));
         const ReportView* shift = made(console);

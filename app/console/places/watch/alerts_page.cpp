@@ -77,6 +77,7 @@ QWidget* AlertsPage::makeLists(const feed::RequestReader& requests) {
     auto* column = theme::tight<QVBoxLayout>(lists);
     for (TablePane* pane : {m_alerts, m_silences}) {
         pane->table()->sortByHead();
+        pane->table()->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);  // It would cover a row.
         pane->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
         column->addWidget(pane);
         column->addWidget(new widgets::Rule(Qt::Horizontal, false, lists));

@@ -13,7 +13,7 @@ ReportToolbar::ReportToolbar(QWidget* parent)
 
 void ReportToolbar::add(const char* name, QWidget* control) {
     control->setObjectName(QLatin1String(name));
-    m_row->insertWidget(m_row->count() - 1 - static_cast<int>(m_uses.size()), control);
+    m_row->insertWidget(m_left++, control);
 }
 
 QPushButton* ReportToolbar::addButton(const char* name, const QString& text, const std::function<void()>& action) {
@@ -29,6 +29,7 @@ void ReportToolbar::addUse(const char* name, const QString& text, const std::fun
 }
 
 void ReportToolbar::moveToEnd(QWidget* control) {
+    --m_left;
     m_row->removeWidget(control);
     m_row->addWidget(control);
 }

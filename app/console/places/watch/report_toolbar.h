@@ -18,8 +18,8 @@ class ReportToolbar : public QWidget {
     void addUse(const char* name, const QString& text, const std::function<void()>& action);
     // Adds "Save...", which offers PDF, HTML and `others`, and proposes `fileName()`.
     void addSave(const char* name, const QList<widgets::ExportKind>& others, const std::function<QString()>& fileName);
-    void moveToEnd(QWidget* control);
-    void setUsable(bool usable);  // whether there is a report
+    void moveToEnd(QWidget* control);  // from the left
+    void setUsable(bool usable);       // whether there is a report
     void indent(int width);
 
   signals:
@@ -27,6 +27,7 @@ class ReportToolbar : public QWidget {
 
   private:
     QHBoxLayout* m_row;
+    int m_left = 0;  // the number of controls at the left
     QList<QPushButton*> m_uses;
 };
 

@@ -34,6 +34,7 @@ ReportView::ReportView(const feed::Context& context, QWidget* parent)
         wait(tr("The report was cancelled."));
         showStop(tr("Retry"));
     });
+    m_toolbar->moveToEnd(m_stopButton);  // It comes and goes there without moving another button.
     m_toolbar->addUse("reportCopy", tr("Copy as text"), [this] {
         widgets::copyText(feed::exact(report::plain_text(*m_report)));
         m_notice->say(tr("Report copied to the clipboard."));

@@ -47,12 +47,13 @@ class WatchDayTest : public QObject {
         }
         QTRY_COMPARE_WITH_TIMEOUT(console.client().list("is:finished", 10)->transactions.size(), std::size_t{5}, 30000);
 
+        console.window().resize(1280, 720);
         Chart* failures = openChart(console, "day.failures");
         QVERIFY(failures);
         QCOMPARE(failures->bars().at(0).text, QStringLiteral("2"));
         QCOMPARE(console.text("dayHeadline"), "Payments: 5, of which 3 paid (30.00 EUR).");
         QCOMPARE(console.find<Chart>("day.value")->bars().at(0).text, "30.00 EUR");
-        tests::keepPicture(console.window().grab().toImage(), "reports-day");
+        console.shoot("reports-day");
         QTest::mouseClick(failures, Qt::LeftButton, {}, failures->cell(0).center());
         QVERIFY(lists(console, "refusal:", 2));
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QAccessible>
+#include <QAction>
+#include <QTableView>
 #include <QApplication>
 #include <QPainter>
 #include <cmath>
@@ -114,6 +116,16 @@ void PlotsTimeSeriesTest::table_tells_what_the_lines_show() {
     const QAccessibleInterface* accessible = QAccessible::queryAccessibleInterface(&plot);
     QCOMPARE(accessible->role(), QAccessible::Chart);
     QCOMPARE(accessible->text(QAccessible::Description), plot.asText());
+    QTimer::singleShot(0, &plot, [] {
+        QWidget* menu = QApplication::activePopupWidget();
+        menu->actions().constLast()->trigger();  // "Show as table"
+        menu->close();
+    });
+    QContextMenuEvent click(QContextMenuEvent::Keyboard, {}, {});
+    QApplication::sendEvent(&plot, &click);
+    const auto* window = plot.findChild<QWidget*>("plotTable");
+    QVERIFY(window && window->isWindow() && !window->inherits("QDialog"));
+    QCOMPARE(window->findChild<QTableView*>()->model()->index(0, 2).data().toString(), QString("12.00"));
 }
 
 void PlotsTimeSeriesTest::before_it_has_a_window_it_names_no_time() {
