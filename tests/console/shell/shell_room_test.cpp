@@ -224,6 +224,11 @@ class ShellRoomTest : public QObject {
         console.window().resize(1016, 550);  // 1280 x 720 at 1.25, without the frame
         const auto* table = console.find<DataTable>(QStringLiteral("queueTable"));
         QTRY_VERIFY(table && table->model()->rowCount() > 4);
+        // The due times stay in view, in their column or below the amounts.
+        const auto isDue = [&](const tests::PaintedText& one) {
+            return one.text.startsWith(QLatin1String("due")) && table->isAncestorOf(one.by);
+        };
+        for (int pass = 0; pass < 2; ++pass, QTest::qWait(20)) QVERIFY(std::ranges::any_of(tests::paintedTexts(console.window()), isDue));
         const auto seen = [&] { return table->viewport()->visibleRegion().boundingRect().height() / console::theme::grid::row; };
         QTRY_VERIFY2(seen() >= 4, qPrintable(QString::number(seen())));
         // Every other queue is two keys away.

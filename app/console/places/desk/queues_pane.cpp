@@ -108,7 +108,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     m_table = new widgets::DataTable("queueTable", tr("Payments in the queue"), m_model, this);
     m_table->setStretchMinimum(85);  // "INV-2041"
-    m_table->setGivingWay({QueueModel::State});  // A long reference is elided instead of displacing the due time.
+    m_table->setGivingWay({QueueModel::State, QueueModel::Due});  // The due time then moves below the amount.
     m_table->setItemDelegateForColumn(QueueModel::State, new widgets::StateDelegate(m_table));
     auto* amounts = new ResultAmountDelegate(m_table);
     amounts->setAligned(true);

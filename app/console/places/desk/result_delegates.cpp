@@ -2,6 +2,7 @@
 #include "places/desk/result_delegates.h"
 
 #include <QPainter>
+#include <QTableView>
 #include <algorithm>
 #include <cmath>
 
@@ -48,9 +49,14 @@ void ResultAmountDelegate::paintCell(QPainter& painter, const QRect& cell, const
     constexpr int glyph_size = 14, gap = 4;
     AmountDelegate::paintCell(painter, upperLine(cell), option, index, tokens);
     if (const QString age = index.data(QueueModel::AgeRole).toString(); !age.isEmpty()) {  // A queue has a column for the state.
+        // If the references leave no room for the due column, its time replaces the age.
+        const QString due = index.siblingAtColumn(QueueModel::Due).data().toString();
+        const bool showsDue = static_cast<const QTableView*>(parent())->isColumnHidden(QueueModel::Due) && due != QStringLiteral("–");
+        const QString text = showsDue ? QueueModel::tr("due %1").arg(due) : age;
+        if (const int missing = smallTextWidth(text) - cell.width(); showsDue && missing > 0) needRoom(index, missing);
         painter.setFont(theme::font(theme::TextRole::Small));
         painter.setPen(tokens.muted);
-        return theme::drawTabular(painter, lowerLine(cell), Qt::AlignRight | Qt::AlignVCenter, age);
+        return theme::drawTabular(painter, lowerLine(cell), Qt::AlignRight | Qt::AlignVCenter, text);
     }
     const QModelIndex state = index.siblingAtColumn(QueueModel::State);
     const QVariant value = state.data(QueueModel::GlyphRole);
