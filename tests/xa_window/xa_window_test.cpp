@@ -230,7 +230,7 @@ class XaWindowTest : public QObject {
         EVENTUALLY(m_user.visible("attach.password"));
         m_user.type("attach.password", "wr0ng");
         QVERIFY(m_user.press("attach.go"));
-        EVENTUALLY(m_user.visible<QLabel>("attach.said")->text().contains("Access denied"));
+        EVENTUALLY(m_user.visible("attach.said") && m_user.visible<QLabel>("attach.said")->text().contains("Access denied"));
         m_user.type("attach.password", password);
         QVERIFY(m_user.press("attach.go"));
         EVENTUALLY(m_user.rows() == 4);

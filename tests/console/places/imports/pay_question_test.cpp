@@ -59,7 +59,7 @@ class PayQuestionTest : public QObject {
         QVERIFY(console.press(QStringLiteral("fileQuestion.second")));
         QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 1"}));
         const auto& run = *console.window().findChild<QTableView*>(QStringLiteral("fileTable"))->model();
-        QVERIFY(run.index(1, FileRows::Day).data().toString().contains(QStringLiteral("March")));
+        QVERIFY(run.index(1, FileRows::Day).data().toString().contains(QStringLiteral("2026-03-04")));
     }
 
     void a_date_whose_year_may_stand_first_is_two_buttons() {
@@ -75,7 +75,7 @@ class PayQuestionTest : public QObject {
         QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 1"}));
         const auto& table = *console.window().findChild<QTableView*>(QStringLiteral("fileTable"));
         const QString day = table.model()->index(1, FileRows::Day).data().toString();
-        QCOMPARE(day, QStringLiteral("22 September 2021"));
+        QCOMPARE(day, QStringLiteral("2021-09-22"));
         QVERIFY2(table.columnWidth(FileRows::Day) >= QFontMetrics(table.font()).horizontalAdvance(day) + 16, "the year is cut off");
     }
 
