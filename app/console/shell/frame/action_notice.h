@@ -18,10 +18,6 @@ class ActionNotice : public widgets::Notice {
         m_act = std::move(act);
         say(text, glyph, action);
     }
-    void offerUntilDismissed(const QString& text, theme::Glyph glyph, const QString& action, std::function<void()> act) {
-        m_act = std::move(act);
-        keep(text, glyph, action);
-    }
 
   private:
     std::function<void()> m_act;
