@@ -6592,6 +6592,10 @@
         <translation>在执行日开始时支付，而不是在 %1</translation>
     </message>
     <message>
+        <source>sample traffic</source>
+        <translation>示例流量</translation>
+    </message>
+    <message>
         <source>participant restarted</source>
         <translation>参与者已重启</translation>
     </message>
@@ -8568,6 +8572,38 @@
         <translation>文件超过 4 MiB</translation>
     </message>
     <message>
+        <source>Two-phase commit: the basics</source>
+        <translation>两阶段提交基础</translation>
+    </message>
+    <message>
+        <source>Timeouts and recovery</source>
+        <translation>超时与恢复</translation>
+    </message>
+    <message>
+        <source>Three-phase commit</source>
+        <translation>三阶段提交</translation>
+    </message>
+    <message>
+        <source>Consensus: Paxos and Raft</source>
+        <translation>共识：Paxos 与 Raft</translation>
+    </message>
+    <message>
+        <source>Locks, leases and fencing</source>
+        <translation>锁、租约与隔离</translation>
+    </message>
+    <message>
+        <source>Heuristic decisions</source>
+        <translation>启发式决定</translation>
+    </message>
+    <message>
+        <source>Sagas and separate transfers</source>
+        <translation>Saga 与分步转账</translation>
+    </message>
+    <message>
+        <source>Start with lesson 1, and take the topics in this order. If you have only one hour, take lessons 1, 2, 3, 6, 7, 8 and 9.</source>
+        <translation>请从第 1 课开始，按以下顺序学习各个主题。如果只有一小时，请学习第 1、2、3、6、7、8、9 课。</translation>
+    </message>
+    <message>
         <source>append entry %1</source>
         <translation>追加条目 %1</translation>
     </message>
@@ -8706,6 +8742,10 @@
     <message>
         <source>Show the answer</source>
         <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>%1 minutes</source>
+        <translation>%1 分钟</translation>
     </message>
     <message>
         <source>Correct.</source>

@@ -101,7 +101,7 @@ void WindowCommands::addApplicationCommands(FileOpener* files, Language language
     QWidget* window = m_workspace.window();
     add("file.open", tr("Open file..."), "Ctrl+O", [files] { files->chooseFile(); });
     add("lessons.open", tr("Lessons window"), "", [files] { files->openLessons(); });
-    add("find.anything", tr("Find..."), "Ctrl+K", [this] { m_workspace.palette()->open(); });
+    add("find.anything", tr("Find"), "Ctrl+K", [this] { m_workspace.palette()->open(); });
     add("find.filter", tr("Filter"), "Ctrl+F", [this] {
         if (auto* place = m_workspace.places()->currentPlace()) place->focusFilter();
     }, true);

@@ -2,6 +2,7 @@
 #include "console/support/usability.h"
 
 #include <QAccessible>
+#include <QComboBox>
 #include <QDialog>
 #include <QHeaderView>
 #include <QLabel>
@@ -41,6 +42,7 @@ QString described(const QWidget& widget) {
 
 bool isControl(const QWidget& widget) {
     if (qobject_cast<const QScrollBar*>(&widget) || widget.objectName().startsWith(QLatin1String("qt_"))) return false;
+    if (qobject_cast<const QComboBox*>(widget.parentWidget())) return false;  // The box has the name.
     return widget.focusPolicy() != Qt::NoFocus || qobject_cast<const QAbstractButton*>(&widget) ||
            qobject_cast<const QHeaderView*>(&widget);
 }
@@ -78,6 +80,8 @@ QStringList conventionFaults(QWidget& window) {
 
 }  // namespace
 
+bool showsPages(const QTabBar& tabs) { return tabs.objectName() != QLatin1String("trafficRate"); }
+
 QStringList pageFaults(QWidget& window) {
     QStringList faults = cutTexts(window) + spoiltTexts(window) + conventionFaults(window);
     for (auto* widget : shownIn<QWidget>(window))
@@ -85,7 +89,7 @@ QStringList pageFaults(QWidget& window) {
     for (const auto* button : shownIn<QPushButton>(window))
         if (isHighlighted(button) && !isWhollyInView(*button)) faults << QStringLiteral("'%1' is out of view").arg(button->text());
     for (const auto* tabs : shownIn<QTabBar>(window))
-        for (int tab = 0; tab < tabs->count(); ++tab)
+        for (int tab = 0; tab < tabs->count() && showsPages(*tabs); ++tab)
             if (!tabs->isTabVisible(tab)) faults << QStringLiteral("tab %1 of %2 is hidden").arg(tab).arg(described(*tabs));
     return faults;
 }

@@ -4,9 +4,13 @@
 #include <QStringList>
 
 class QDialog;
+class QTabBar;
 class QWidget;
 
 namespace indoubt::tests {
+
+// False for the control that only looks like tabs, and sets the rate of traffic.
+bool showsPages(const QTabBar& tabs);
 
 // Clipped text, a primary button out of view, a control without an accessible name, a hidden tab, and headings, dates and empty states that
 // break the conventions.

@@ -27,8 +27,17 @@ namespace {
 
 bool asks(const QString& label) { return label.endsWith("...") || label.endsWith(u'…'); }
 
+int indoubtctl(const QStringList& arguments) {
+    QProcess process;
+    process.start(tests::program("indoubtctl"), arguments);
+    process.waitForFinished(tests::wait_limit_ms);
+    if (process.exitCode() != 0) qWarning().noquote() << process.readAllStandardError();
+    return process.exitCode();
+}
+
 // These dialogs change no cluster, so they need not show an environment.
-const QStringList without_band{"app.preferences", "cluster.new", "cluster.connect", "backup.restore", "time.go", "help.keys", "help.about"};
+const QStringList without_band{"app.preferences", "cluster.new",  "cluster.connect", "backup.restore",
+                               "time.go",         "person.other", "help.keys",       "help.about"};
 
 }  // namespace
 
@@ -61,20 +70,23 @@ class ConsoleWalkTest : public QObject {
     // Runs an action, and checks and closes the windows that it opens. Only a label with an ellipsis may ask something, and it must.
     void follow(const QString& where, const QString& label, const std::function<void()>& act, bool changesCluster = false) {
         const QList<QWidget*> before = otherWindows();
-        bool asked = false;
+        const QSignalSpy notices(m_console->context().navigator, &console::feed::Navigator::noticeRequested);
+        bool asked = false, offered = false;
         const auto inspect = [&] {
             for (const QPointer<QWidget> window : otherWindows()) {
                 if (!window || before.contains(window)) continue;
                 auto* dialog = qobject_cast<QDialog*>(window);
                 const auto* frame = qobject_cast<console::widgets::DialogFrame*>(window);
-                const bool chooses = qobject_cast<QFileDialog*>(window) || qobject_cast<QMenu*>(window);
-                asked = asked || chooses || (frame && frame->actButton()->isVisible());
-                if (!chooses) {
+                const bool isChooser = window->inherits("QFileDialog"), isMenu = window->inherits("QMenu");
+                asked = asked || isChooser || (frame && frame->actButton()->isVisible());
+                offered = offered || isMenu;
+                if (!isChooser && !isMenu) {
                     keepPicture(*window, where);
                     m_dialogs += dialog ? 1 : 0;
                     if (frame && changesCluster && frame->actButton()->isVisible() && !frame->windowTitle().contains("Local sandbox"))
                         note(where, {"'" + label + "' does not show the environment"});
                     note(where, dialog ? tests::dialogFaults(*dialog) : tests::pageFaults(*window));
+                    if (!dialog) pressButtons(where, *window);
                 }
                 if (window) window->close();
             }
@@ -88,7 +100,8 @@ class ConsoleWalkTest : public QObject {
         settle();
         inspect();
         settle();
-        if (asked != asks(label))
+        // A command may also say why it does not apply, or offer a menu.
+        if (asked != asks(label) && (asked || (notices.isEmpty() && !offered)))
             note(where, {"'" + label + (asked ? "' asks, but has no ellipsis" : "' has an ellipsis, but asks nothing")});
     }
 
@@ -99,6 +112,19 @@ class ConsoleWalkTest : public QObject {
         note(where, tests::pageFaults(m_console->window()));
         const auto* room = m_console->find<QScrollArea>("placesRoom");
         if (room->verticalScrollBar()->maximum() + room->horizontalScrollBar()->maximum() > 0) note(where, {where + " scrolls as a whole"});
+        pressButtons(where, page);
+        // Some buttons need a selected row.
+        for (auto* table : page.findChildren<QTableView*>())
+            if (m_selectsRows && table->isVisible() && table->model()->rowCount() > 0) {
+                table->selectRow(table->model()->rowCount() - 1);
+                settle();
+                note(where, tests::pageFaults(m_console->window()));
+                pressButtons(where, page);
+                break;
+            }
+    }
+
+    void pressButtons(const QString& where, const QWidget& page) {
         QList<QPointer<QPushButton>> buttons;
         for (auto* button : page.findChildren<QPushButton*>()) buttons << button;
         for (const auto& button : buttons) {
@@ -114,7 +140,7 @@ class ConsoleWalkTest : public QObject {
     void walkTabs(const QString& where, QWidget& page, QList<QTabBar*> visited = {}) {
         settle();
         QList<QTabBar*> rows = page.findChildren<QTabBar*>();
-        rows.removeIf([&visited](QTabBar* row) { return !row->isVisible() || !row->isEnabled() || visited.contains(row); });
+        rows.removeIf([&visited](QTabBar* row) { return !row->isVisible() || !tests::showsPages(*row) || visited.contains(row); });
         if (rows.isEmpty()) return checkPage(where, page);
         visited << rows;
         for (QTabBar* row : rows) {
@@ -140,11 +166,13 @@ class ConsoleWalkTest : public QObject {
     void walkCommands() {
         static const QRegularExpression changesWindow("^(view|theme|language|zone|time|window|story|databases)\\.");
         for (const auto& command : m_console->context().commands->list()) {
+            if (m_pressed.contains(command.id)) continue;
             if (!asks(command.text) && (console::shell::commandActs(command.id) || command.id.contains(changesWindow))) continue;
             m_console->context().navigator->openPayment("desk", m_stuck);
             settle();
             if (const auto now = m_console->context().commands->find(command.id); !now || (now->whyNot && !now->whyNot().isEmpty()))
                 continue;
+            m_pressed << command.id;
             const auto run = [&] { m_console->context().commands->run(command.id); };
             follow(command.id, command.text, run, !without_band.contains(command.id));
         }
@@ -161,19 +189,35 @@ class ConsoleWalkTest : public QObject {
     void fillCluster() {
         const auto paid = m_console->client().submit(tests::story_payment("INV-2043"), std::nullopt, client::Wait::applied);
         QVERIFY(paid.ok());
-        QCOMPARE(QProcess::execute(tests::program("indoubtctl"), {"loan", "open", "CAR-7", "--account", tests::maras_account, "--amount",
-                                                                  "1000.00", "--rate", "10", "--months", "12"}),
+        QCOMPARE(indoubtctl(
+                     {"loan", "open", "CAR-7", "--account", tests::maras_account, "--amount", "1000.00", "--rate", "10", "--months", "12"}),
                  0);
         const QString file = m_files.csv("rent.csv", {{"R-1", tests::velo, "10.00", ""}, {"R-2", tests::velo, "12.00", ""}});
         QVERIFY(tests::dropOn(m_console->window(), {QUrl::fromLocalFile(file)}));
+        QTRY_VERIFY(m_console->find<QWidget>("file.map"));
+        QVERIFY(m_console->client().change_users({view::UserChange::Change::add, {"Ben", true}, {}, "test", {}, "add"}).ok());
+        m_console->context().session->setUsers(*m_console->client().people());
         m_console->context().selection->selectAccount(base::NodeId::parse("A").value(), tests::maras_account);
         m_console->context().selection->selectPayment(paid->xid);
         walkPlaces("paid");
+        m_selectsRows = true;
+        walkPlaces("rows");
+        m_selectsRows = false;
         QVERIFY(m_console->client().add_fault("crash before force COMMIT at T", "Ana Ruiz").ok());
         const auto stuck = m_console->client().submit(tests::story_payment("INV-2044"), std::nullopt, client::Wait::none);
         QVERIFY(stuck.ok());
         QTRY_VERIFY(m_console->feed().newest().counters(m_console->feed().liveHlc()).stuck > 0);
         m_console->context().selection->selectPayment(m_stuck = stuck->xid);
+    }
+
+    // The dialogs that close a case exist only after an outcome has been forced.
+    void walkForcedCase() {
+        m_console->context().navigator->openPayment("desk", m_stuck);
+        QCOMPARE(indoubtctl({"tx", "resolve", "INV-2044", "--commit", "--all-branches", "--reason", "test", "--yes"}), 0);
+        QCOMPARE(indoubtctl({"node", "restart", "T"}), 0);
+        QVERIFY(m_console->until(m_stuck, [](const view::Transaction& payment) { return payment.damage_open(); }));
+        walkTabs("damaged desk", *m_console->window().places()->currentPlace());
+        walkCommands();
     }
 
     tests::EmptyHome m_home;
@@ -182,6 +226,7 @@ class ConsoleWalkTest : public QObject {
     base::Xid m_stuck;
     QMap<QString, QString> m_faults;  // with the place where each was first seen
     QStringList m_pressed;
+    bool m_selectsRows = false;
     int m_pages = 0, m_dialogs = 0;
 
   private slots:
@@ -208,6 +253,7 @@ class ConsoleWalkTest : public QObject {
         fillCluster();
         walkPlaces("stuck");
         walkCommands();
+        walkForcedCase();
         for (const QAction* menu : m_console->window().menuBar()->actions()) walkMenu(*menu->menu());
 
         qInfo("%d pages and %d dialogs", m_pages, m_dialogs);

@@ -300,7 +300,7 @@ class StoryTest : public QObject {
         console.go(2);
         console.keys(Qt::Key_K, Qt::ControlModifier);
         QTRY_VERIFY(console.find<QLineEdit>(QStringLiteral("palette.query")) != nullptr);
-        QTest::keyClicks(console.find<QLineEdit>(QStringLiteral("palette.query")), QStringLiteral("abort the selected"));
+        QTest::keyClicks(console.find<QLineEdit>(QStringLiteral("palette.query")), QStringLiteral("abort at the"));
         QTest::keyClick(console.find<QLineEdit>(QStringLiteral("palette.query")), Qt::Key_Return);
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("abortDialog")) != nullptr);
         QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));

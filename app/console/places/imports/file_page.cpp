@@ -102,7 +102,7 @@ void FilePage::makeHead() {
     m_next->setObjectName(QStringLiteral("file.next"));
     m_close = widgets::iconButton(theme::Glyph::Close, tr("Close this file"), this);
     m_close->setObjectName(QStringLiteral("file.close"));
-    m_map = widgets::secondaryButton(tr("Map columns..."), this, true);
+    m_map = widgets::secondaryButton(tr("Map columns"), this, true);
     m_map->setObjectName(QStringLiteral("file.map"));
     connect(m_map, &QPushButton::clicked, this, [this] { setMapping(!m_mapping); });
     m_answers = widgets::secondaryButton(tr("Ask again"), this, true);
@@ -273,7 +273,7 @@ void FilePage::showHead() {
                          : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file queued"), tr("%1 more files queued")));
     m_answers->setVisible(m_run.canMap() && m_run.file() && std::ranges::any_of(m_run.file()->ignored, &workload::IgnoredPart::covered));
     m_map->setVisible(m_run.canMap() && !m_run.needsSheet());
-    m_map->setText(m_mapping ? tr("Cancel mapping") : tr("Map columns..."));
+    m_map->setText(m_mapping ? tr("Cancel mapping") : tr("Map columns"));
     m_next->setVisible(!waiting.isEmpty());
     for (auto* button : {m_next, m_close}) button->setEnabled(!m_run.busy());
 }

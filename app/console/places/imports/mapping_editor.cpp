@@ -156,7 +156,8 @@ void MappingEditor::reset() {
         QStringList cells;
         for (const std::string& cell : row.cells)
             if (!cell.empty() && cells.size() < 3) cells << cellText(cell).left(40);
-        m_header->addItem(tr("Line %1: %2").arg(row.line).arg(cells.join(QStringLiteral(", "))), static_cast<int>(row.line));
+        const QString text = tr("Line %1: %2").arg(row.line).arg(cells.join(QStringLiteral(", ")));
+        m_header->addItem(fontMetrics().elidedText(text, Qt::ElideRight, m_header->width() - 40), static_cast<int>(row.line));
     }
     const auto line = m_sample.header_line ? m_sample.header_line : readings.header_line;
     m_header->setCurrentIndex(line ? m_header->findData(static_cast<int>(*line)) : -1);
