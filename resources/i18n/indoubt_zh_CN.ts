@@ -2,6 +2,61 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>AcceptRecoveryDialog</name>
+    <message>
+        <source>Book the correction</source>
+        <translation>记入更正</translation>
+    </message>
+    <message>
+        <source>Accept %1</source>
+        <translation>接受 %1</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Accept the item</source>
+        <translation>接受该事项</translation>
+    </message>
+    <message>
+        <source>Accepting the item...</source>
+        <translation>正在接受该事项...</translation>
+    </message>
+    <message>
+        <source>The correction is booked.</source>
+        <translation>更正已入账。</translation>
+    </message>
+    <message>
+        <source>How the banks settle the payment</source>
+        <translation>各银行如何结算这笔支付</translation>
+    </message>
+    <message>
+        <source>Choose paid or unpaid</source>
+        <translation>请选择已支付或未支付</translation>
+    </message>
+    <message>
+        <source>The banks settle it as paid</source>
+        <translation>各银行按已支付结算</translation>
+    </message>
+    <message>
+        <source>The banks settle it as unpaid</source>
+        <translation>各银行按未支付结算</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>Postings of the correction</source>
+        <translation>更正的分录</translation>
+    </message>
+</context>
+<context>
     <name>ActivityLines</name>
     <message>
         <source>no posting</source>
@@ -710,11 +765,6 @@
         <comment>a date as Qt writes it: 3 January 2027</comment>
         <translation>yyyy年M月d日</translation>
     </message>
-    <message>
-        <source>d MMMM</source>
-        <comment>a date as Qt writes it: 3 January</comment>
-        <translation>M月d日</translation>
-    </message>
 </context>
 <context>
     <name>Diagram</name>
@@ -768,10 +818,6 @@
     <message>
         <source>time</source>
         <translation>时间</translation>
-    </message>
-    <message>
-        <source>%1 %2 %3, %4&apos;s clock</source>
-        <translation>%1 %2 %3，%4 的时钟</translation>
     </message>
     <message>
         <source>hybrid time</source>
@@ -1180,6 +1226,10 @@
     <message>
         <source>kept in external accounts</source>
         <translation>保存在外部账户中</translation>
+    </message>
+    <message>
+        <source>%1 %2, %3&apos;s clock</source>
+        <translation>%1 %2，%3 的时钟</translation>
     </message>
 </context>
 <context>
@@ -1677,6 +1727,10 @@
         <source>unknown</source>
         <translation>未知</translation>
     </message>
+    <message>
+        <source>Admin</source>
+        <translation>管理</translation>
+    </message>
 </context>
 <context>
     <name>Invariants</name>
@@ -1790,6 +1844,68 @@
     <message>
         <source>Export...</source>
         <translation>导出...</translation>
+    </message>
+</context>
+<context>
+    <name>LoanSchedule</name>
+    <message>
+        <source>#</source>
+        <translation>#</translation>
+    </message>
+    <message>
+        <source>date</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>instalment</source>
+        <translation>每期还款额</translation>
+    </message>
+    <message>
+        <source>interest</source>
+        <translation>利息</translation>
+    </message>
+    <message>
+        <source>principal</source>
+        <translation>本金</translation>
+    </message>
+    <message>
+        <source>remaining</source>
+        <translation>剩余本金</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
+    <name>MoneyCommands</name>
+    <message>
+        <source>Export a statement...</source>
+        <translation>导出对账单...</translation>
+    </message>
+    <message>
+        <source>Reconcile a statement...</source>
+        <translation>核对对账单...</translation>
+    </message>
+    <message>
+        <source>Export the journal...</source>
+        <translation>导出日记账...</translation>
+    </message>
+    <message>
+        <source>Settle a trade...</source>
+        <translation>交收证券交易…</translation>
+    </message>
+    <message>
+        <source>Import trades...</source>
+        <translation>导入证券交易…</translation>
+    </message>
+    <message>
+        <source>Run variation margin...</source>
+        <translation>结算变动保证金…</translation>
     </message>
 </context>
 <context>
@@ -1920,6 +2036,14 @@
     <message>
         <source>Environment of the bundled cluster: sandbox, test, drill or production (default: the data directory&apos;s setting, or sandbox).</source>
         <translation>内置集群的环境：sandbox、test、drill 或 production（默认：数据目录的设置，否则为 sandbox）。</translation>
+    </message>
+    <message>
+        <source>An invitation to a shared cluster.</source>
+        <translation>共享集群的邀请文件。</translation>
+    </message>
+    <message>
+        <source>an invitation cannot be used with options that name another cluster</source>
+        <translation>邀请不能与指定其他集群的选项同时使用</translation>
     </message>
 </context>
 <context>
@@ -2221,12 +2345,12 @@
         <translation>笔数</translation>
     </message>
     <message>
-        <source>Export</source>
-        <translation>导出</translation>
-    </message>
-    <message>
         <source>Export all matching payments as CSV</source>
         <translation>将所有匹配的支付导出为 CSV</translation>
+    </message>
+    <message>
+        <source>Export...</source>
+        <translation>导出...</translation>
     </message>
 </context>
 <context>
@@ -2298,16 +2422,24 @@
         <translation>邮件</translation>
     </message>
     <message>
-        <source>Rules are evaluated only while this window is open. For continuous monitoring, run the cluster with indoubtd.</source>
-        <translation>规则仅在此窗口打开期间评估。如需持续监控，请用 indoubtd 运行集群。</translation>
-    </message>
-    <message>
         <source>The cluster evaluates rules even when no console is open.</source>
         <translation>即使未打开控制台，集群也会评估规则。</translation>
     </message>
     <message>
         <source>over %1 failed within %2</source>
         <translation>%2 内超过 %1 失败</translation>
+    </message>
+    <message>
+        <source>All alerts</source>
+        <translation>所有告警</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Rules are evaluated only while this window is open; Admin &gt; Settings can move the cluster to the background.</source>
+        <translation>规则仅在此窗口打开期间评估；可在“管理 &gt; 设置”中将集群转到后台运行。</translation>
     </message>
 </context>
 <context>
@@ -2365,6 +2497,48 @@
     <message>
         <source>%1, payment %2 of %3</source>
         <translation>%1，第 %2 笔，共 %3 笔</translation>
+    </message>
+</context>
+<context>
+    <name>SharingDialog</name>
+    <message>
+        <source>This disconnects all colleagues. They can connect again if you share the same address later.</source>
+        <translation>这会断开所有同事的连接。如果之后在同一地址重新共享，他们可以再次连接。</translation>
+    </message>
+    <message>
+        <source>Invited users can then connect from other machines. A host name is served on all network interfaces.</source>
+        <translation>之后，受邀用户可以从其他机器连接。使用主机名时，将在所有网络接口上提供服务。</translation>
+    </message>
+    <message>
+        <source>Shared address</source>
+        <translation>共享地址</translation>
+    </message>
+    <message>
+        <source>this machine&apos;s name or IP address, and a port</source>
+        <translation>本机的主机名或 IP 地址，以及端口</translation>
+    </message>
+    <message>
+        <source>Enter the address at which colleagues reach this machine.</source>
+        <translation>请输入同事访问本机所用的地址。</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
+    </message>
+</context>
+<context>
+    <name>StopDaemonDialog</name>
+    <message>
+        <source>Stop the cluster</source>
+        <translation>停止集群</translation>
+    </message>
+    <message>
+        <source>This stops the cluster and disconnects its other clients. It makes no scheduled payments until it starts again.</source>
+        <translation>此操作将停止集群，并断开其他客户端。在再次启动之前，集群不会执行计划支付。</translation>
+    </message>
+    <message>
+        <source>Stopping the cluster</source>
+        <translation>正在停止集群</translation>
     </message>
 </context>
 <context>
@@ -2483,20 +2657,69 @@
     </message>
 </context>
 <context>
+    <name>ThresholdDialog</name>
+    <message>
+        <source>Set the approval threshold</source>
+        <translation>设置审批阈值</translation>
+    </message>
+    <message>
+        <source>A second user must approve a forced outcome above this amount. Each currency has its own threshold.</source>
+        <translation>超过此金额的强制结果必须由另一位用户批准。每种货币有各自的阈值。</translation>
+    </message>
+    <message>
+        <source>Approval above</source>
+        <translation>审批阈值</translation>
+    </message>
+    <message>
+        <source>empty: no approval required</source>
+        <translation>留空则无需审批</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>Set threshold</source>
+        <translation>设置阈值</translation>
+    </message>
+    <message>
+        <source>This is the current setting.</source>
+        <translation>与当前设置相同。</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
+    </message>
+</context>
+<context>
     <name>TimeJump</name>
     <message>
         <source>Go to a time</source>
         <translation>跳转到时间点</translation>
     </message>
     <message>
-        <source>Enter a time, such as 09:15, 18 Dec 09:15, 2026-12-18 09:15, or 20 min (ago).
-All views will show that point in time. The history starts at %1.</source>
-        <translation>请输入时间，例如 09:15、18 Dec 09:15、2026-12-18 09:15 或 20 min（之前）。
-所有视图都将显示该时间点。历史记录始于 %1。</translation>
+        <source>&quot;%1&quot; is not a valid time.</source>
+        <translation>“%1”不是有效的时间。</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a valid time. Examples: 09:15, 18 Dec 09:15.</source>
-        <translation>“%1”不是有效的时间。示例：09:15、18 Dec 09:15。</translation>
+        <source>All views will show that point in time. The history starts at %1.</source>
+        <translation>所有视图都将显示该时间点的状态。历史记录始于 %1。</translation>
+    </message>
+    <message>
+        <source>Go</source>
+        <translation>跳转</translation>
+    </message>
+    <message>
+        <source>Time, such as 09:15, 2027-01-04 09:15, or 20 min (ago)</source>
+        <translation>时间，例如 09:15、2027-01-04 09:15 或 20 min（之前）</translation>
     </message>
 </context>
 <context>
@@ -4407,14 +4630,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>驳回</translation>
     </message>
     <message>
-        <source>Approve the request to force an outcome</source>
-        <translation>批准强制结果的审批请求</translation>
-    </message>
-    <message>
-        <source>Decline or withdraw the request to force an outcome</source>
-        <translation>驳回或撤回强制结果的审批请求</translation>
-    </message>
-    <message>
         <source>no payment is selected</source>
         <translation>未选择支付</translation>
     </message>
@@ -4451,20 +4666,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>所有分支均已是该结果</translation>
     </message>
     <message>
-        <source>Commit this payment at all banks...</source>
-        <translation>在所有银行提交这笔支付...</translation>
-    </message>
-    <message>
-        <source>Roll back this payment at all banks...</source>
-        <translation>在所有银行回滚这笔支付...</translation>
-    </message>
-    <message>
         <source>no attempt is under way</source>
         <translation>没有进行中的尝试</translation>
-    </message>
-    <message>
-        <source>Force an outcome at one branch...</source>
-        <translation>在单个分支强制结果...</translation>
     </message>
     <message>
         <source>Show actions for single banks</source>
@@ -4489,10 +4692,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Commit...</source>
         <translation>提交...</translation>
-    </message>
-    <message>
-        <source>At one bank only...</source>
-        <translation>仅在一家银行...</translation>
     </message>
     <message>
         <source>Nothing copied: this payment has not been loaded yet.</source>
@@ -4545,6 +4744,34 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Each follow-up is a new payment.</source>
         <translation>每个后续操作都是一笔新的支付。</translation>
+    </message>
+    <message>
+        <source>Force one bank...</source>
+        <translation>在一家银行强制…</translation>
+    </message>
+    <message>
+        <source>it has no forced outcome to review</source>
+        <translation>它没有待核对的强制结果</translation>
+    </message>
+    <message>
+        <source>the selected payment</source>
+        <translation>所选支付</translation>
+    </message>
+    <message>
+        <source>Approve the request to force an outcome...</source>
+        <translation>批准强制结果的审批请求…</translation>
+    </message>
+    <message>
+        <source>Decline or withdraw the request to force an outcome...</source>
+        <translation>驳回或撤回强制结果的审批请求…</translation>
+    </message>
+    <message>
+        <source>Close as unpaid...</source>
+        <translation>按未支付结案...</translation>
+    </message>
+    <message>
+        <source>Close as paid...</source>
+        <translation>按已支付结案...</translation>
     </message>
 </context>
 <context>
@@ -4863,14 +5090,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>由 %1 认领</translation>
     </message>
     <message>
-        <source>Release</source>
-        <translation>取消认领</translation>
-    </message>
-    <message>
-        <source>Take over</source>
-        <translation>接管</translation>
-    </message>
-    <message>
         <source>Show other users that you are no longer working on this payment</source>
         <translation>向其他用户表明您不再处理这笔支付</translation>
     </message>
@@ -4911,10 +5130,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 已认领</translation>
     </message>
     <message>
-        <source>shown in its history</source>
-        <translation>显示在支付的历史中</translation>
-    </message>
-    <message>
         <source>Payment released.</source>
         <translation>已取消认领。</translation>
     </message>
@@ -4937,6 +5152,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Not recorded. %1</source>
         <translation>未记录。%1</translation>
+    </message>
+    <message>
+        <source>Release...</source>
+        <translation>取消认领…</translation>
+    </message>
+    <message>
+        <source>Take over...</source>
+        <translation>接管…</translation>
+    </message>
+    <message>
+        <source>the selected payment</source>
+        <translation>所选支付</translation>
+    </message>
+    <message>
+        <source>Release claim...</source>
+        <translation>取消认领…</translation>
     </message>
 </context>
 <context>
@@ -5052,18 +5283,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>处置台</translation>
     </message>
     <message>
-        <source>Select all payments listed on the Desk</source>
-        <translation>选择处置台列表中的全部支付</translation>
-    </message>
-    <message>
-        <source>for a bulk action</source>
-        <translation>用于批量操作</translation>
-    </message>
-    <message>
-        <source>Select payments by cause...</source>
-        <translation>按原因选择支付…</translation>
-    </message>
-    <message>
         <source>lists the causes of stuck payments</source>
         <translation>列出支付滞留的原因</translation>
     </message>
@@ -5115,6 +5334,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>held for review</source>
         <translation>待审核</translation>
     </message>
+    <message>
+        <source>Select all payments</source>
+        <translation>选择全部支付</translation>
+    </message>
+    <message>
+        <source>listed on the Desk, for a bulk action</source>
+        <translation>处置台列表中的支付，用于批量操作</translation>
+    </message>
+    <message>
+        <source>Select payments by cause</source>
+        <translation>按原因选择支付</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::DifferenceList</name>
@@ -5133,10 +5364,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The statement opens with %1, but the ledger and earlier differences add up to %2.</source>
         <translation>对账单期初余额为 %1，但账本余额加上此前的差异为 %2。</translation>
-    </message>
-    <message>
-        <source>statement differences</source>
-        <translation>对账差异</translation>
     </message>
     <message>
         <source>Loading...</source>
@@ -5211,10 +5438,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有未处理的差异。</translation>
     </message>
     <message>
-        <source>To compare a bank&apos;s statement with an account, run %1.</source>
-        <translation>要核对银行对账单与账户，请运行 %1。</translation>
-    </message>
-    <message>
         <source>A branch of this payment was forced against the decision. Reconcile again after it has been compensated.</source>
         <translation>此支付的一个分支被强制执行了与决定相反的结果。请在补偿后重新对账。</translation>
     </message>
@@ -5269,6 +5492,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Counterparty account: %1</source>
         <translation>对方账户：%1</translation>
+    </message>
+    <message>
+        <source>Reconcile a statement...</source>
+        <translation>核对对账单...</translation>
+    </message>
+    <message>
+        <source>Reconciling a bank&apos;s statement with an account lists its differences here.</source>
+        <translation>将银行对账单与账户核对后，差异会列在此处。</translation>
     </message>
 </context>
 <context>
@@ -5813,10 +6044,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>交接备注</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>Release</source>
         <translation>取消认领</translation>
     </message>
@@ -5903,6 +6130,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>the timeline is pinned to another payment</source>
         <translation>时间线固定在另一笔支付上</translation>
+    </message>
+    <message>
+        <source>Add note...</source>
+        <translation>添加备注...</translation>
+    </message>
+    <message>
+        <source>Release...</source>
+        <translation>取消认领…</translation>
     </message>
 </context>
 <context>
@@ -6078,24 +6313,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>复制客户答复</translation>
     </message>
     <message>
-        <source>Capture this payment</source>
-        <translation>对此支付请款</translation>
+        <source>Capture this payment...</source>
+        <translation>对此支付请款…</translation>
     </message>
     <message>
-        <source>Capture part of this payment</source>
-        <translation>对此支付部分请款</translation>
+        <source>Capture part of this payment...</source>
+        <translation>对此支付部分请款…</translation>
     </message>
     <message>
-        <source>Release this authorisation</source>
-        <translation>解除此预授权</translation>
+        <source>Release this authorisation...</source>
+        <translation>解除此预授权…</translation>
     </message>
     <message>
-        <source>Refund this payment</source>
-        <translation>对此支付退款</translation>
+        <source>Refund this payment...</source>
+        <translation>对此支付退款…</translation>
     </message>
     <message>
-        <source>Return this payment</source>
-        <translation>对此支付退汇</translation>
+        <source>Return this payment...</source>
+        <translation>对此支付退汇…</translation>
     </message>
 </context>
 <context>
@@ -6256,6 +6491,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>status</source>
         <translation>状态</translation>
     </message>
+    <message>
+        <source>due %1</source>
+        <translation>到期 %1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::QueuesPane</name>
@@ -6287,10 +6526,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>nothing is stuck</source>
         <translation>没有滞留的支付</translation>
-    </message>
-    <message>
-        <source>Other queues...</source>
-        <translation>其他队列……</translation>
     </message>
     <message>
         <source>Search payments</source>
@@ -6484,6 +6719,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Watched by me</source>
         <translation>我关注的</translation>
+    </message>
+    <message>
+        <source>Other queues</source>
+        <translation>其他队列</translation>
     </message>
 </context>
 <context>
@@ -7295,6 +7534,17 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::feed::TabbedPlace</name>
+    <message>
+        <source>Tabs of %1</source>
+        <translation>%1的标签页</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::feed::Traffic</name>
     <message>
         <source>not connected</source>
@@ -7356,10 +7606,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::imports::FilePage</name>
     <message>
-        <source>Map columns...</source>
-        <translation>映射列...</translation>
-    </message>
-    <message>
         <source>the column mapping is being edited</source>
         <translation>正在编辑列映射</translation>
     </message>
@@ -7392,10 +7638,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>保存状态报告...</translation>
     </message>
     <message>
-        <source>Pay the open payment file</source>
-        <translation>支付已打开的支付文件</translation>
-    </message>
-    <message>
         <source>no payment file is ready</source>
         <translation>没有就绪的支付文件</translation>
     </message>
@@ -7406,10 +7648,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>no file is being paid</source>
         <translation>没有正在支付的文件</translation>
-    </message>
-    <message>
-        <source>Save the status report of the payment file</source>
-        <translation>保存支付文件的状态报告</translation>
     </message>
     <message>
         <source>Close the payment file</source>
@@ -7462,10 +7700,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Payments in progress will finish. The others will not be submitted.</source>
         <translation>进行中的支付会继续完成，其余的不再发起。</translation>
-    </message>
-    <message>
-        <source>Check remaining rows</source>
-        <translation>检查剩余行</translation>
     </message>
     <message>
         <source>Checks each row again. No payment is made twice.</source>
@@ -7552,10 +7786,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1；正在完成进行中的支付</translation>
     </message>
     <message>
-        <source>Select a row to see its details.</source>
-        <translation>选择一行以查看详情。</translation>
-    </message>
-    <message>
         <source>Earlier payment: %1.</source>
         <translation>此前的支付：%1。</translation>
     </message>
@@ -7611,6 +7841,30 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The payments in the preview will be submitted. Once paid, a payment cannot be cancelled.</source>
         <translation>将发起预览中的支付。支付完成后无法取消。</translation>
+    </message>
+    <message>
+        <source>Map columns</source>
+        <translation>映射列</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>Pay the open payment file...</source>
+        <translation>支付已打开的支付文件…</translation>
+    </message>
+    <message>
+        <source>Save the status report of the payment file...</source>
+        <translation>保存支付文件的状态报告…</translation>
+    </message>
+    <message>
+        <source>Import a pain.001, CSV or Excel file, or drop it on the window. You see a preview before anything is paid.</source>
+        <translation>导入 pain.001、CSV 或 Excel 文件，或将其拖放到窗口中。付款前会先显示预览。</translation>
+    </message>
+    <message>
+        <source>Import file...</source>
+        <translation>导入文件…</translation>
     </message>
 </context>
 <context>
@@ -8058,6 +8312,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Open</source>
         <translation>打开</translation>
     </message>
+    <message>
+        <source>Step through a payment under any protocol, on a simulated cluster and without a lesson.</source>
+        <translation>不使用课程，在模拟集群上按任意协议单步执行一笔支付。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::lab::ClassroomWindow</name>
@@ -8118,8 +8376,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>End the class? Results that you have not exported from the class page will be lost.</source>
-        <translation>结束课堂？尚未从课堂页面导出的成绩将会丢失。</translation>
+        <source>End the class...</source>
+        <translation>结束课堂…</translation>
+    </message>
+    <message>
+        <source>Results that you have not exported from the class page will be lost.</source>
+        <translation>尚未从课堂页面导出的成绩将会丢失。</translation>
+    </message>
+    <message>
+        <source>End the class?</source>
+        <translation>结束课堂？</translation>
     </message>
 </context>
 <context>
@@ -8529,24 +8795,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>探索</translation>
     </message>
     <message>
-        <source>Lab page</source>
-        <translation>实验室页面</translation>
-    </message>
-    <message>
         <source>Lessons</source>
         <translation>课程</translation>
     </message>
     <message>
-        <source>not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>Open the lessons</source>
-        <translation>打开课程列表</translation>
-    </message>
-    <message>
         <source>this cluster does not allow faults</source>
         <translation>此集群不允许注入故障</translation>
+    </message>
+    <message>
+        <source>Compare the protocols</source>
+        <translation>比较各协议</translation>
+    </message>
+    <message>
+        <source>Explore the states of a protocol</source>
+        <translation>探索协议的状态</translation>
     </message>
 </context>
 <context>
@@ -9191,10 +9453,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未选择事件</translation>
     </message>
     <message>
-        <source>Export matching events</source>
-        <translation>导出匹配的事件</translation>
-    </message>
-    <message>
         <source>Clear the log filter</source>
         <translation>清除日志筛选条件</translation>
     </message>
@@ -9250,6 +9508,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Open the payment</source>
         <translation>打开支付</translation>
     </message>
+    <message>
+        <source>Export matching events...</source>
+        <translation>导出匹配的事件…</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::log::LogFilterBar</name>
@@ -9286,16 +9548,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>仍按 %1 筛选</translation>
     </message>
     <message>
-        <source>Name for &quot;%1&quot;</source>
-        <translation>“%1”的名称</translation>
-    </message>
-    <message>
         <source>Pinned filter %1: %2</source>
         <translation>已固定的筛选 %1：%2</translation>
     </message>
     <message>
         <source>Unpin %1</source>
         <translation>取消固定 %1</translation>
+    </message>
+    <message>
+        <source>Pin filter...</source>
+        <translation>固定筛选条件…</translation>
+    </message>
+    <message>
+        <source>A button beside the filter field will apply &quot;%1&quot;.</source>
+        <translation>筛选框旁将出现一个按钮，用于应用“%1”。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
     </message>
 </context>
 <context>
@@ -9383,10 +9653,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>将列出的事件以 CSV 复制，最多 10,000 个</translation>
     </message>
     <message>
-        <source>Open in its own window</source>
-        <translation>在独立窗口中打开</translation>
-    </message>
-    <message>
         <source>Detail</source>
         <translation>详情</translation>
     </message>
@@ -9447,14 +9713,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>更早的事件</translation>
     </message>
     <message>
-        <source>events from all nodes up to %1</source>
-        <translation>截至 %1 所有节点的事件</translation>
-    </message>
-    <message>
-        <source>events from all nodes</source>
-        <translation>所有节点的事件</translation>
-    </message>
-    <message>
         <source>Log mode</source>
         <translation>日志模式</translation>
     </message>
@@ -9494,6 +9752,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 events match</source>
         <translation>%1 个事件匹配</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>from all nodes, up to %1</source>
+        <translation>来自所有节点，截至 %1</translation>
+    </message>
+    <message>
+        <source>from all nodes</source>
+        <translation>来自所有节点</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::log::LogPlace</name>
@@ -9510,16 +9780,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>审计日志：操作记录</translation>
     </message>
     <message>
-        <source>Log pages</source>
-        <translation>日志页面</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>事件</translation>
     </message>
     <message>
         <source>Audit</source>
         <translation>审计</translation>
+    </message>
+    <message>
+        <source>Events from all nodes</source>
+        <translation>所有节点的事件</translation>
     </message>
 </context>
 <context>
@@ -9605,17 +9875,47 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Change the limits and aliases, or allow only credits</source>
         <translation>更改限额和别名，或设为只收不付</translation>
     </message>
+    <message>
+        <source>no account is selected</source>
+        <translation>未选择账户</translation>
+    </message>
+    <message>
+        <source>the account is already frozen</source>
+        <translation>该账户已冻结</translation>
+    </message>
+    <message>
+        <source>Freeze the selected account...</source>
+        <translation>冻结所选账户…</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::AccountDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
+    </message>
+    <message>
+        <source>The account of %1 was updated.</source>
+        <translation>%1 的账户已更新。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::AccountField</name>
+    <message>
+        <source>type its number or its holder</source>
+        <translation>输入账号或户名</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::AccountPage</name>
-    <message>
-        <source>No account is selected.</source>
-        <translation>未选择账户。</translation>
-    </message>
-    <message>
-        <source>Select an account in the list, or click a name above a payment.</source>
-        <translation>请在列表中选择账户，或点击支付上方的名称。</translation>
-    </message>
     <message>
         <source>%1 is reserved for card payments, and was already deducted from the balance.</source>
         <translation>%1 已因银行卡预授权而冻结，并已从余额中扣除。</translation>
@@ -9805,10 +10105,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>别名，例如电话号码</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>The account can neither send nor receive payments.</source>
         <translation>该账户不能收款，也不能付款。</translation>
     </message>
@@ -9837,28 +10133,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有需要保存的更改。</translation>
     </message>
     <message>
-        <source>Saving...</source>
-        <translation>正在保存...</translation>
-    </message>
-    <message>
-        <source>The account of %1 was updated.</source>
-        <translation>%1 的账户已更新。</translation>
-    </message>
-    <message>
         <source>Open</source>
         <translation>正常</translation>
     </message>
     <message>
         <source>Frozen</source>
         <translation>停用</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
     </message>
     <message>
         <source>none</source>
@@ -9910,18 +10190,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Transfer the balance to</source>
         <translation>余额转入</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>Close account</source>
@@ -10044,6 +10312,57 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::money::FirstAccountsDialog</name>
+    <message>
+        <source>Open two accounts</source>
+        <translation>开立两个账户</translation>
+    </message>
+    <message>
+        <source>First account</source>
+        <translation>第一个账户</translation>
+    </message>
+    <message>
+        <source>Second account</source>
+        <translation>第二个账户</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Open the accounts</source>
+        <translation>开立账户</translation>
+    </message>
+    <message>
+        <source>name of the holder</source>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>账号</translation>
+    </message>
+    <message>
+        <source>An account number or an IBAN</source>
+        <translation>账号或 IBAN</translation>
+    </message>
+    <message>
+        <source>Bank</source>
+        <translation>开户行</translation>
+    </message>
+    <message>
+        <source>Each account needs a holder, a number and a bank.</source>
+        <translation>每个账户都需要户名、账号和银行。</translation>
+    </message>
+    <message>
+        <source>Opening...</source>
+        <translation>正在开户...</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::money::FreezeAccountDialog</name>
     <message>
         <source>Unfreeze the account of %1</source>
@@ -10056,18 +10375,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The account will be able to send and receive payments again.</source>
         <translation>该账户将可以重新付款和收款。</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>Unfreeze account</source>
@@ -10083,6 +10390,247 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::money::ImportAccountsDialog</name>
+    <message>
+        <source>Import accounts</source>
+        <translation>导入账户</translation>
+    </message>
+    <message>
+        <source>CSV file</source>
+        <translation>CSV 文件</translation>
+    </message>
+    <message>
+        <source>The first row names the columns account, holder, bank, currency and optionally balance.</source>
+        <translation>第一行须为列名 account、holder、bank、currency，以及可选的 balance。</translation>
+    </message>
+    <message>
+        <source>Check the file</source>
+        <translation>检查文件</translation>
+    </message>
+    <message>
+        <source>Open the accounts</source>
+        <translation>开立账户</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>请选择文件。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Opening...</source>
+        <translation>正在开户...</translation>
+    </message>
+    <message>
+        <source>Accounts opened: %1.</source>
+        <translation>已开立账户：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::InstrumentDialog</name>
+    <message>
+        <source>Add an instrument</source>
+        <translation>添加金融工具</translation>
+    </message>
+    <message>
+        <source>ISIN or code</source>
+        <translation>ISIN 或代码</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Decimals</source>
+        <translation>小数位数</translation>
+    </message>
+    <message>
+        <source>Register</source>
+        <translation>登记</translation>
+    </message>
+    <message>
+        <source>Registering...</source>
+        <translation>正在登记…</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::JournalDialog</name>
+    <message>
+        <source>Export the journal</source>
+        <translation>导出日记账</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>期间</translation>
+    </message>
+    <message>
+        <source>Save as...</source>
+        <translation>另存为...</translation>
+    </message>
+    <message>
+        <source>Reading the postings...</source>
+        <translation>正在读取入账记录...</translation>
+    </message>
+    <message>
+        <source>Saved %1. Rows: %2.</source>
+        <translation>已保存 %1。行数：%2。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::LoansPage</name>
+    <message>
+        <source>Reading the loans...</source>
+        <translation>正在读取贷款...</translation>
+    </message>
+    <message>
+        <source>loan</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <source>borrower</source>
+        <translation>借款人</translation>
+    </message>
+    <message>
+        <source>principal</source>
+        <translation>本金</translation>
+    </message>
+    <message>
+        <source>interest rate</source>
+        <translation>利率</translation>
+    </message>
+    <message>
+        <source>outstanding</source>
+        <translation>未还本金</translation>
+    </message>
+    <message>
+        <source>arrears</source>
+        <translation>逾期金额</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Loans</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <source>Filter loans</source>
+        <translation>筛选贷款</translation>
+    </message>
+    <message>
+        <source>loan or borrower</source>
+        <translation>贷款或借款人</translation>
+    </message>
+    <message>
+        <source>Schedule of the selected loan</source>
+        <translation>所选贷款的还款计划</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <comment>of a loan</comment>
+        <translation>还款计划</translation>
+    </message>
+    <message>
+        <source>Open a loan...</source>
+        <translation>发放贷款…</translation>
+    </message>
+    <message>
+        <source>Pay off...</source>
+        <translation>提前结清...</translation>
+    </message>
+    <message>
+        <source>Cancel loan...</source>
+        <translation>取消贷款...</translation>
+    </message>
+    <message>
+        <source>The list may be incomplete, because a node is unreachable or the history is behind.</source>
+        <translation>有节点不可达或历史记录滞后，因此列表可能不完整。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The loans are unknown.</source>
+        <translation>贷款情况未知。</translation>
+    </message>
+    <message>
+        <source>There are no loans.</source>
+        <translation>还没有贷款。</translation>
+    </message>
+    <message>
+        <source>A loan is paid out to an account, which repays it in monthly instalments.</source>
+        <translation>贷款发放到一个账户，再由该账户按月分期偿还。</translation>
+    </message>
+    <message>
+        <source>No results.</source>
+        <translation>没有结果。</translation>
+    </message>
+    <message>
+        <source>%1: %2 at %3 a year</source>
+        <translation>%1：%2，年利率 %3</translation>
+    </message>
+    <message>
+        <source>Select a loan</source>
+        <translation>请选择一笔贷款</translation>
+    </message>
+    <message>
+        <source>This loan is already repaid.</source>
+        <translation>这笔贷款已还清。</translation>
+    </message>
+    <message>
+        <source>Only an active or overdue loan can be cancelled here.</source>
+        <translation>此处只能取消还款中或已逾期的贷款。</translation>
+    </message>
+    <message>
+        <source>as they are now</source>
+        <translation>当前状态</translation>
+    </message>
+    <message>
+        <source>Pay off %1</source>
+        <translation>结清 %1</translation>
+    </message>
+    <message>
+        <source>The total is debited from %1 now, and no further instalment is collected.</source>
+        <translation>总额将立即从 %1 扣除，此后不再收取分期还款。</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>本金</translation>
+    </message>
+    <message>
+        <source>Interest of due instalments</source>
+        <translation>已到期分期的利息</translation>
+    </message>
+    <message>
+        <source>Interest for 1 day</source>
+        <translation>1 天的利息</translation>
+    </message>
+    <message>
+        <source>Interest for %1 days</source>
+        <translation>%1 天的利息</translation>
+    </message>
+    <message>
+        <source>Pay %1</source>
+        <translation>支付 %1</translation>
+    </message>
+    <message>
+        <source>pay off %1</source>
+        <translation>结清 %1</translation>
+    </message>
+    <message>
+        <source>%1 was paid off.</source>
+        <translation>%1 已结清。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::money::LockPicture</name>
     <message>
         <source>Lock queue</source>
@@ -10094,6 +10642,65 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::money::MarginDialog</name>
+    <message>
+        <source>Variation margin</source>
+        <translation>变动保证金</translation>
+    </message>
+    <message>
+        <source>Clearing house</source>
+        <translation>清算所</translation>
+    </message>
+    <message>
+        <source>Futures positions</source>
+        <translation>期货持仓</translation>
+    </message>
+    <message>
+        <source>Settlement prices</source>
+        <translation>结算价</translation>
+    </message>
+    <message>
+        <source>member</source>
+        <translation>会员</translation>
+    </message>
+    <message>
+        <source>margin</source>
+        <translation>保证金</translation>
+    </message>
+    <message>
+        <source>unsettled</source>
+        <translation>未结算</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>请选择文件。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Settling...</source>
+        <translation>正在结算…</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Pay the correction</source>
+        <translation>收付更正差额</translation>
+    </message>
+    <message>
+        <source>Collect and pay</source>
+        <translation>收取并支付</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::money::MoneyPlace</name>
     <message>
         <source>Risk</source>
@@ -10102,10 +10709,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Risk rules and backtests</source>
         <translation>风控规则与回测</translation>
-    </message>
-    <message>
-        <source>Money, Risk</source>
-        <translation>资金，风控</translation>
     </message>
     <message>
         <source>Accounts</source>
@@ -10184,20 +10787,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>预约支付</translation>
     </message>
     <message>
-        <source>Money tabs</source>
-        <translation>资金标签页</translation>
-    </message>
-    <message>
         <source>Scheduled %1</source>
         <translation>预约支付 %1</translation>
     </message>
     <message>
         <source>Scheduled payments</source>
         <translation>预约支付</translation>
-    </message>
-    <message>
-        <source>Money, Scheduled</source>
-        <translation>资金，预约支付</translation>
     </message>
     <message>
         <source>Interbank positions and settlement</source>
@@ -10216,10 +10811,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>将所有匹配的账户导出为 CSV</translation>
     </message>
     <message>
-        <source>a current account or a wallet</source>
-        <translation>活期账户或钱包</translation>
-    </message>
-    <message>
         <source>in transit</source>
         <translation>在途</translation>
     </message>
@@ -10234,10 +10825,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>duration</source>
         <translation>时长</translation>
-    </message>
-    <message>
-        <source>Holds or lock waits</source>
-        <translation>冻结或锁等待</translation>
     </message>
     <message>
         <source>%1 more</source>
@@ -10317,16 +10904,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>头寸</translation>
     </message>
     <message>
-        <source>Money, Positions</source>
-        <translation>资金，头寸</translation>
-    </message>
-    <message>
         <source>New account...</source>
         <translation>新账户…</translation>
-    </message>
-    <message>
-        <source>Open an account</source>
-        <translation>开立账户</translation>
     </message>
     <message>
         <source>node, account, holder, currency; held; amount&gt;100</source>
@@ -10385,16 +10964,80 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未选择含该账户的支付</translation>
     </message>
     <message>
-        <source>Totals and locks</source>
-        <translation>合计与锁</translation>
-    </message>
-    <message>
-        <source>Money, Totals and locks</source>
-        <translation>资金，合计与锁</translation>
-    </message>
-    <message>
         <source>Show the selected account</source>
         <translation>查看所选账户</translation>
+    </message>
+    <message>
+        <source>Payment files</source>
+        <translation>支付文件</translation>
+    </message>
+    <message>
+        <source>Loans</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <source>Loans and their schedules</source>
+        <translation>贷款及还款计划</translation>
+    </message>
+    <message>
+        <source>Securities</source>
+        <translation>证券</translation>
+    </message>
+    <message>
+        <source>Securities and instruments</source>
+        <translation>证券与金融工具</translation>
+    </message>
+    <message>
+        <source>Books</source>
+        <translation>账簿</translation>
+    </message>
+    <message>
+        <source>Books and totals</source>
+        <translation>账簿与合计</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>试算平衡表</translation>
+    </message>
+    <message>
+        <source>Money, Books</source>
+        <translation>资金，账簿</translation>
+    </message>
+    <message>
+        <source>Import accounts...</source>
+        <translation>导入账户...</translation>
+    </message>
+    <message>
+        <source>open a current account or a wallet</source>
+        <translation>开立活期账户或钱包</translation>
+    </message>
+    <message>
+        <source>Export a statement...</source>
+        <translation>导出对账单...</translation>
+    </message>
+    <message>
+        <source>Reconcile a statement...</source>
+        <translation>核对对账单...</translation>
+    </message>
+    <message>
+        <source>Export the journal...</source>
+        <translation>导出日记账...</translation>
+    </message>
+    <message>
+        <source>Trial balance, holds or lock waits</source>
+        <translation>试算平衡表、冻结资金或锁等待</translation>
+    </message>
+    <message>
+        <source>There are no accounts.</source>
+        <translation>还没有账户。</translation>
+    </message>
+    <message>
+        <source>No results.</source>
+        <translation>没有结果。</translation>
+    </message>
+    <message>
+        <source>A payment needs an account for its payer and one for its payee.</source>
+        <translation>一笔支付需要付款方和收款方各有一个账户。</translation>
     </message>
 </context>
 <context>
@@ -10416,10 +11059,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 至 %2：%3</translation>
     </message>
     <message>
-        <source>Example with three banks</source>
-        <translation>三家银行的示例</translation>
-    </message>
-    <message>
         <source>gross payments</source>
         <translation>支付总额</translation>
     </message>
@@ -10431,13 +11070,17 @@ All views will show that point in time. The history starts at %1.</source>
         <source>at %1</source>
         <translation>在 %1</translation>
     </message>
+    <message>
+        <source>Example: netting reduces %1 to %2</source>
+        <translation>示例：轧差将 %1 减少到 %2</translation>
+    </message>
+    <message>
+        <source>The banks and amounts are invented.</source>
+        <translation>银行和金额均为虚构。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::OpenAccountDialog</name>
-    <message>
-        <source>Open an account</source>
-        <translation>开立账户</translation>
-    </message>
     <message>
         <source>Current account</source>
         <translation>活期账户</translation>
@@ -10495,16 +11138,102 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>The accounts of %1 are external. Open the account in that service or database.</source>
         <translation>%1 使用外部账户。请在相应的服务或数据库中开户。</translation>
     </message>
     <message>
         <source>Currency or instrument</source>
         <translation>币种或证券</translation>
+    </message>
+    <message>
+        <source>New account</source>
+        <translation>新账户</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::OpenLoanDialog</name>
+    <message>
+        <source>Open a loan</source>
+        <translation>发放贷款</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>a name never pays twice; for example CAR-7</source>
+        <translation>同一名称不会重复放款；例如 CAR-7</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>in the currency of the account</source>
+        <translation>以账户的币种计</translation>
+    </message>
+    <message>
+        <source>Annual rate in %</source>
+        <translation>年利率（%）</translation>
+    </message>
+    <message>
+        <source>Months</source>
+        <translation>期数（月）</translation>
+    </message>
+    <message>
+        <source>one instalment each month</source>
+        <translation>每月偿还一期</translation>
+    </message>
+    <message>
+        <source>Payout date</source>
+        <translation>放款日期</translation>
+    </message>
+    <message>
+        <source>YYYY-MM-DD; empty for today</source>
+        <translation>YYYY-MM-DD；留空表示今天</translation>
+    </message>
+    <message>
+        <source>A loan needs a name and an account.</source>
+        <translation>贷款需要名称和账户。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Pay out %1</source>
+        <translation>放款 %1</translation>
+    </message>
+    <message>
+        <source>Payout to %1 on %2. Scheduled interest: %3.</source>
+        <translation>于 %2 向 %1 放款。计划利息：%3。</translation>
+    </message>
+    <message>
+        <source>Opening...</source>
+        <translation>正在开户...</translation>
+    </message>
+    <message>
+        <source>The loan %1 already exists. Nothing was paid again.</source>
+        <translation>贷款 %1 已存在，没有重复放款。</translation>
+    </message>
+    <message>
+        <source>The loan %1 was accepted.</source>
+        <translation>贷款 %1 已受理。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::PeriodField</name>
+    <message>
+        <source>First day</source>
+        <translation>起始日</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>截止日</translation>
     </message>
 </context>
 <context>
@@ -10732,10 +11461,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>设置上限...</translation>
     </message>
     <message>
-        <source>Review corrections...</source>
-        <translation>复核更正...</translation>
-    </message>
-    <message>
         <source>Book an adjustment...</source>
         <translation>记入调整...</translation>
     </message>
@@ -10755,6 +11480,136 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Settlement is stopped</source>
         <translation>结算已停止</translation>
     </message>
+    <message>
+        <source>Review corrections</source>
+        <translation>复核更正</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::PreviewedDialog</name>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::ReconcileDialog</name>
+    <message>
+        <source>Reconcile a statement</source>
+        <translation>核对对账单</translation>
+    </message>
+    <message>
+        <source>Statement</source>
+        <translation>对账单</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Number at the bank</source>
+        <translation>银行方账号</translation>
+    </message>
+    <message>
+        <source>only if the statement uses another number</source>
+        <translation>仅在对账单使用其他账号时填写</translation>
+    </message>
+    <message>
+        <source>difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>in the statement</source>
+        <translation>对账单金额</translation>
+    </message>
+    <message>
+        <source>in the ledger</source>
+        <translation>账本金额</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>a camt.053 file</source>
+        <translation>camt.053 文件</translation>
+    </message>
+    <message>
+        <source>Reading the statement...</source>
+        <translation>正在读取对账单...</translation>
+    </message>
+    <message>
+        <source>The statement has %1 accounts. Enter the one to reconcile.</source>
+        <translation>对账单包含 %1 个账户。请输入要核对的账户。</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>对比</translation>
+    </message>
+    <message>
+        <source>Enter the file of the statement.</source>
+        <translation>请输入对账单文件。</translation>
+    </message>
+    <message>
+        <source>Recording the result...</source>
+        <translation>正在记录结果...</translation>
+    </message>
+    <message>
+        <source>Comparing the statement with the ledger...</source>
+        <translation>正在比对对账单与账本...</translation>
+    </message>
+    <message>
+        <source>probable match</source>
+        <translation>可能匹配</translation>
+    </message>
+    <message>
+        <source>%1 of %2 entries match. Closing balance: %3 in the statement, %4 in the ledger.</source>
+        <translation>%2 个条目中有 %1 个匹配。期末余额：对账单为 %3，账本为 %4。</translation>
+    </message>
+    <message>
+        <source>Entries that are not booked yet: %1.</source>
+        <translation>尚未入账的条目：%1。</translation>
+    </message>
+    <message>
+        <source>The account mirrors that of the statement, so the signs are reversed.</source>
+        <translation>此账户是对账单账户的镜像，因此正负号相反。</translation>
+    </message>
+    <message>
+        <source>Differences: %1 new, %2 closed, %3 open.</source>
+        <translation>差异：新增 %1，关闭 %2，未处理 %3。</translation>
+    </message>
+    <message>
+        <source>Differences: %1. Nothing is recorded yet.</source>
+        <translation>差异：%1。尚未记录。</translation>
+    </message>
+    <message>
+        <source>A statement may be missing after %1.</source>
+        <translation>%1 之后可能缺少对账单。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show the differences on the Desk</source>
+        <translation>在处置台查看差异</translation>
+    </message>
+    <message>
+        <source>Record the result</source>
+        <translation>记录结果</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::RiskPage</name>
@@ -10769,14 +11624,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Load rules...</source>
         <translation>加载规则...</translation>
-    </message>
-    <message>
-        <source>Alerts a day</source>
-        <translation>日均告警</translation>
-    </message>
-    <message>
-        <source>Payments that would be reviewed or rejected. A shorter period counts as one day.</source>
-        <translation>将被审核或拒绝的支付。不足一天按一天计。</translation>
     </message>
     <message>
         <source>Precision</source>
@@ -10801,22 +11648,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The share of the fraudulent money that raises an alert.</source>
         <translation>欺诈金额中触发告警的比例。</translation>
-    </message>
-    <message>
-        <source>Rule</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Points</source>
-        <translation>分值</translation>
-    </message>
-    <message>
-        <source>Hits</source>
-        <translation>命中</translation>
-    </message>
-    <message>
-        <source>Fraud</source>
-        <translation>欺诈</translation>
     </message>
     <message>
         <source>Results by rule</source>
@@ -10899,10 +11730,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>理由</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>Load rules</source>
         <translation>加载规则</translation>
     </message>
@@ -10934,13 +11761,41 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The risk rules are in force, but parts of them cannot match. See the warnings below the rules.</source>
         <translation>风控规则已生效，但部分内容无法匹配。请查看规则下方的警告。</translation>
     </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Payments that would be reviewed or rejected.</source>
+        <translation>将被审核或拒绝的支付。</translation>
+    </message>
+    <message>
+        <source>rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>points</source>
+        <translation>分值</translation>
+    </message>
+    <message>
+        <source>hits</source>
+        <translation>命中</translation>
+    </message>
+    <message>
+        <source>fraud</source>
+        <translation>欺诈</translation>
+    </message>
+    <message>
+        <source>precision</source>
+        <translation>精确率</translation>
+    </message>
+    <message>
+        <source>%1 a day</source>
+        <translation>每天 %1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::ScheduledPage</name>
-    <message>
-        <source>New payment</source>
-        <translation>新建支付</translation>
-    </message>
     <message>
         <source>Scheduled</source>
         <translation>预约支付</translation>
@@ -10948,10 +11803,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Cancel payment...</source>
         <translation>取消支付...</translation>
-    </message>
-    <message>
-        <source>Cancel the selected payment before its execution date</source>
-        <translation>在执行日期之前取消所选支付</translation>
     </message>
     <message>
         <source>Filter scheduled payments</source>
@@ -10996,6 +11847,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>open the scheduled payments first</source>
         <translation>请先打开预约支付</translation>
+    </message>
+    <message>
+        <source>Cancel the scheduled payment...</source>
+        <translation>取消预约支付…</translation>
+    </message>
+    <message>
+        <source>New payment...</source>
+        <translation>新建支付...</translation>
     </message>
 </context>
 <context>
@@ -11070,6 +11929,57 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Score %1: %2 fraud, %3 good, %4 unlabelled</source>
         <translation>评分 %1：欺诈 %2 笔，正常 %3 笔，未标记 %4 笔</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::SecuritiesPage</name>
+    <message>
+        <source>code</source>
+        <translation>代码</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>decimals</source>
+        <translation>小数位数</translation>
+    </message>
+    <message>
+        <source>Instruments</source>
+        <translation>证券品种</translation>
+    </message>
+    <message>
+        <source>Reading...</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>Add an instrument...</source>
+        <translation>添加金融工具…</translation>
+    </message>
+    <message>
+        <source>Settle a trade...</source>
+        <translation>交收证券交易…</translation>
+    </message>
+    <message>
+        <source>Import trades...</source>
+        <translation>导入证券交易…</translation>
+    </message>
+    <message>
+        <source>Run variation margin...</source>
+        <translation>结算变动保证金…</translation>
+    </message>
+    <message>
+        <source>The instruments are unknown.</source>
+        <translation>金融工具情况未知。</translation>
+    </message>
+    <message>
+        <source>No instruments are registered.</source>
+        <translation>还没有登记金融工具。</translation>
+    </message>
+    <message>
+        <source>Add a share or a bond here before you open accounts for it and settle trades.</source>
+        <translation>先在此添加股票或债券，再为其开立账户并结算交易。</translation>
     </message>
 </context>
 <context>
@@ -11247,10 +12157,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>该上限高于其可用资金。</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>Select the settlement agent: the bank that keeps a settlement account for each of the others. It cannot be changed later. From then on, each interbank payment updates the banks&apos; positions. This step moves no customer money.</source>
         <translation>请选择结算代理行，即为其他各行开设结算账户的银行，此后不能更改。之后每笔跨行支付都会更新各行头寸。此步骤不涉及客户资金。</translation>
     </message>
@@ -11353,6 +12259,231 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The payment of %1 is not decided yet. Open it on the Desk to see its state.</source>
         <translation>%1 的支付尚未决定。请在处置台打开它以查看状态。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::StatementDialog</name>
+    <message>
+        <source>Export a statement</source>
+        <translation>导出对账单</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>期间</translation>
+    </message>
+    <message>
+        <source>Save as...</source>
+        <translation>另存为...</translation>
+    </message>
+    <message>
+        <source>Enter an account.</source>
+        <translation>请输入账户。</translation>
+    </message>
+    <message>
+        <source>Reading the postings...</source>
+        <translation>正在读取入账记录...</translation>
+    </message>
+    <message>
+        <source>Saved %1. Entries: %2. Opening balance: %3. Closing balance: %4.</source>
+        <translation>已保存 %1。条目：%2。期初余额：%3。期末余额：%4。</translation>
+    </message>
+    <message>
+        <source>The day has not ended, so the statement is provisional.</source>
+        <translation>当天尚未结束，因此对账单是临时的。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::TradesDialog</name>
+    <message>
+        <source>Import trades</source>
+        <translation>导入证券交易</translation>
+    </message>
+    <message>
+        <source>Settle a trade</source>
+        <translation>交收证券交易</translation>
+    </message>
+    <message>
+        <source>CSV file</source>
+        <translation>CSV 文件</translation>
+    </message>
+    <message>
+        <source>trade</source>
+        <translation>交易</translation>
+    </message>
+    <message>
+        <source>date</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>buyer → seller</source>
+        <translation>买方 → 卖方</translation>
+    </message>
+    <message>
+        <source>quantity</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Trade ID</source>
+        <translation>交易编号</translation>
+    </message>
+    <message>
+        <source>the same ID never settles twice</source>
+        <translation>同一编号不会重复交收</translation>
+    </message>
+    <message>
+        <source>Settlement date</source>
+        <translation>交收日</translation>
+    </message>
+    <message>
+        <source>YYYY-MM-DD; empty for today</source>
+        <translation>YYYY-MM-DD；留空表示今天</translation>
+    </message>
+    <message>
+        <source>ISIN or code</source>
+        <translation>ISIN 或代码</translation>
+    </message>
+    <message>
+        <source>Quantity</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>价格</translation>
+    </message>
+    <message>
+        <source>of one unit</source>
+        <translation>每单位</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>instead of the price</source>
+        <translation>用于代替价格</translation>
+    </message>
+    <message>
+        <source>Buyer&apos;s cash</source>
+        <translation>买方资金账户</translation>
+    </message>
+    <message>
+        <source>Buyer&apos;s securities</source>
+        <translation>买方证券账户</translation>
+    </message>
+    <message>
+        <source>Seller&apos;s cash</source>
+        <translation>卖方资金账户</translation>
+    </message>
+    <message>
+        <source>Seller&apos;s securities</source>
+        <translation>卖方证券账户</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>请选择文件。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Settle the trade</source>
+        <translation>交收这笔交易</translation>
+    </message>
+    <message>
+        <source>Settle %1 trades</source>
+        <translation>交收 %1 笔交易</translation>
+    </message>
+    <message>
+        <source>Settling...</source>
+        <translation>正在结算…</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::TrialBalancePane</name>
+    <message>
+        <source>bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>holder</source>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>debit balance</source>
+        <translation>借方余额</translation>
+    </message>
+    <message>
+        <source>credit balance</source>
+        <translation>贷方余额</translation>
+    </message>
+    <message>
+        <source>Save as CSV...</source>
+        <translation>保存为 CSV...</translation>
+    </message>
+    <message>
+        <source>At the end of</source>
+        <translation>截至日终</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>试算平衡表</translation>
+    </message>
+    <message>
+        <source>Save the trial balance</source>
+        <translation>保存试算平衡表</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+    <message>
+        <source>There is no trial balance to save</source>
+        <translation>没有可保存的试算平衡表</translation>
+    </message>
+    <message>
+        <source>Reading the postings...</source>
+        <translation>正在读取入账记录...</translation>
+    </message>
+    <message>
+        <source>Opening balances</source>
+        <translation>开户余额</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>合计</translation>
     </message>
 </context>
 <context>
@@ -11539,13 +12670,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::AccountField</name>
-    <message>
-        <source>type its number or its holder</source>
-        <translation>输入账号或户名</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::shell::AddBankDialog</name>
     <message>
         <source>Add the bank %1</source>
@@ -11578,6 +12702,57 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Changing the configuration...</source>
         <translation>正在更改配置...</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::AdminPlace</name>
+    <message>
+        <source>Admin</source>
+        <translation>管理</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>Cluster settings</source>
+        <translation>集群设置</translation>
+    </message>
+    <message>
+        <source>Banks</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Users and permissions</source>
+        <translation>用户与权限</translation>
+    </message>
+    <message>
+        <source>Integrations</source>
+        <translation>集成</translation>
+    </message>
+    <message>
+        <source>Subscriptions and notification channels</source>
+        <translation>订阅和通知渠道</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>Verify the logs</source>
+        <translation>校验日志</translation>
+    </message>
+    <message>
+        <source>Review the recovery</source>
+        <translation>复核恢复情况</translation>
     </message>
 </context>
 <context>
@@ -11648,6 +12823,328 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>All logs are intact: %1 records.</source>
+        <translation>所有日志完好：共 %1 条记录。</translation>
+    </message>
+    <message>
+        <source>The logs are damaged:</source>
+        <translation>日志已损坏：</translation>
+    </message>
+    <message>
+        <source>A loss of records was accepted at %1.</source>
+        <translation>%1 曾接受记录丢失。</translation>
+    </message>
+    <message>
+        <source>For all problems, run indoubtctl log verify.</source>
+        <translation>要查看全部问题，请运行 indoubtctl log verify。</translation>
+    </message>
+    <message>
+        <source>The built-in ledger is NOT balanced in %1.</source>
+        <translation>内置账本的 %1 借贷不平衡。</translation>
+    </message>
+    <message>
+        <source>The total in %1 cannot be checked, because records were lost.</source>
+        <translation>有记录丢失，因此无法检查 %1 的总额。</translation>
+    </message>
+    <message>
+        <source>The built-in ledger is balanced in %1.</source>
+        <translation>内置账本的 %1 借贷平衡。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::BackupsPage</name>
+    <message>
+        <source>Evidence: %1.</source>
+        <translation>依据：%1。</translation>
+    </message>
+    <message>
+        <source>Before you accept it: %1.</source>
+        <translation>接受之前：%1。</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>Back up...</source>
+        <translation>备份…</translation>
+    </message>
+    <message>
+        <source>Restore as a new cluster...</source>
+        <translation>恢复为新集群…</translation>
+    </message>
+    <message>
+        <source>A backup copies the logs and settings while payments continue. External accounts are not included.</source>
+        <translation>备份会复制日志和设置，期间支付照常进行。不包含外部账户。</translation>
+    </message>
+    <message>
+        <source>Verification</source>
+        <translation>校验</translation>
+    </message>
+    <message>
+        <source>Verify the logs</source>
+        <translation>校验日志</translation>
+    </message>
+    <message>
+        <source>This reads every record, compares the nodes&apos; logs and checks the totals. It changes nothing.</source>
+        <translation>此操作读取每条记录，比对各节点的日志并检查总额，不作任何更改。</translation>
+    </message>
+    <message>
+        <source>Recovery review</source>
+        <translation>恢复复核</translation>
+    </message>
+    <message>
+        <source>what cannot be proved after a loss, a restore or a dismissal</source>
+        <translation>记录丢失、恢复备份或未补偿即清除之后无法证实的事项</translation>
+    </message>
+    <message>
+        <source>Accept the item...</source>
+        <translation>接受该事项…</translation>
+    </message>
+    <message>
+        <source>Nothing waits for a review.</source>
+        <translation>没有等待复核的事项。</translation>
+    </message>
+    <message>
+        <source>Reading the open items...</source>
+        <translation>正在读取待复核事项...</translation>
+    </message>
+    <message>
+        <source>What is unproved</source>
+        <translation>未经证实的事项</translation>
+    </message>
+    <message>
+        <source>item</source>
+        <translation>事项</translation>
+    </message>
+    <message>
+        <source>what waits</source>
+        <translation>等待的内容</translation>
+    </message>
+    <message>
+        <source>payments</source>
+        <translation>笔数</translation>
+    </message>
+    <message>
+        <source>total</source>
+        <translation>合计</translation>
+    </message>
+    <message>
+        <source>Scheduled payments that wait</source>
+        <translation>等待中的预约支付</translation>
+    </message>
+    <message>
+        <source>due</source>
+        <translation>到期</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Verifying the logs...</source>
+        <translation>正在校验日志...</translation>
+    </message>
+    <message>
+        <source>Cancelled.</source>
+        <translation>已取消。</translation>
+    </message>
+    <message>
+        <source>Verifying the logs... %1 records</source>
+        <translation>正在校验日志... %1 条记录</translation>
+    </message>
+    <message>
+        <source>What depends on one of these items waits until you accept it.</source>
+        <translation>依赖这些事项的操作将等待，直到您接受该事项。</translation>
+    </message>
+    <message>
+        <source>correction</source>
+        <translation>更正金额</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::BanksPage</name>
+    <message>
+        <source>built-in ledger</source>
+        <translation>内置账本</translation>
+    </message>
+    <message>
+        <source>store unavailable</source>
+        <translation>存储不可用</translation>
+    </message>
+    <message>
+        <source>Banks</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>Add a bank...</source>
+        <translation>添加银行...</translation>
+    </message>
+    <message>
+        <source>Compare the store...</source>
+        <translation>比较存储…</translation>
+    </message>
+    <message>
+        <source>Show postings...</source>
+        <translation>显示分录…</translation>
+    </message>
+    <message>
+        <source>node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>store</source>
+        <translation>存储</translation>
+    </message>
+    <message>
+        <source>host</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Select a bank with external accounts first</source>
+        <translation>请先选择一家使用外部账户的银行</translation>
+    </message>
+    <message>
+        <source>single host</source>
+        <translation>单主机</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ChannelsPane</name>
+    <message>
+        <source>Notifications are disabled: this cluster was restored from a backup, and the original may still be running.</source>
+        <translation>通知已停用：此集群从备份恢复，原集群可能仍在运行。</translation>
+    </message>
+    <message>
+        <source>Enable notifications</source>
+        <translation>启用通知</translation>
+    </message>
+    <message>
+        <source>always, in every console</source>
+        <translation>始终在所有控制台中显示</translation>
+    </message>
+    <message>
+        <source>on the cluster&apos;s host</source>
+        <translation>在集群所在主机上显示</translation>
+    </message>
+    <message>
+        <source>SMTP server</source>
+        <translation>SMTP 服务器</translation>
+    </message>
+    <message>
+        <source>Enter smtp[s]://[USER:PASSWORD@]HOST[:PORT], or leave this empty to use sendmail.</source>
+        <translation>请输入 smtp[s]://[用户:密码@]主机[:端口]，留空则使用 sendmail。</translation>
+    </message>
+    <message>
+        <source>Sender address</source>
+        <translation>发件人地址</translation>
+    </message>
+    <message>
+        <source>Mail recipients</source>
+        <translation>邮件收件人</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <translation>Webhook URL</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Save: %1</source>
+        <translation>保存：%1</translation>
+    </message>
+    <message>
+        <source>Send test</source>
+        <translation>发送测试</translation>
+    </message>
+    <message>
+        <source>Send test: %1</source>
+        <translation>发送测试：%1</translation>
+    </message>
+    <message>
+        <source>Payload format</source>
+        <translation>请求格式</translation>
+    </message>
+    <message>
+        <source>Notification failed. %1</source>
+        <translation>通知发送失败。%1</translation>
+    </message>
+    <message>
+        <source>No unsaved changes</source>
+        <translation>没有未保存的更改</translation>
+    </message>
+    <message>
+        <source>Sending</source>
+        <translation>正在发送</translation>
+    </message>
+    <message>
+        <source>Save the changes first</source>
+        <translation>请先保存更改</translation>
+    </message>
+    <message>
+        <source>No address is configured</source>
+        <translation>未配置地址</translation>
+    </message>
+    <message>
+        <source>Enable notifications first</source>
+        <translation>请先启用通知</translation>
+    </message>
+    <message>
+        <source>save notification channels</source>
+        <translation>保存通知渠道</translation>
+    </message>
+    <message>
+        <source>Saved. This channel sends no notifications.</source>
+        <translation>已保存。此渠道不发送通知。</translation>
+    </message>
+    <message>
+        <source>Saved. Send a test to check delivery.</source>
+        <translation>已保存。可发送测试以确认能否送达。</translation>
+    </message>
+    <message>
+        <source>enable notifications</source>
+        <translation>启用通知</translation>
+    </message>
+    <message>
+        <source>Sending...</source>
+        <translation>正在发送…</translation>
+    </message>
+    <message>
+        <source>send a test notification</source>
+        <translation>发送测试通知</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>when a test was sent, and what came of it</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1: delivery failed. %2</source>
+        <translation>%1：发送失败。%2</translation>
     </message>
 </context>
 <context>
@@ -11732,10 +13229,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未选择支付</translation>
     </message>
     <message>
-        <source>Abort the selected payment at the coordinator</source>
-        <translation>在协调者处中止所选支付</translation>
-    </message>
-    <message>
         <source>Crash %1</source>
         <translation>使 %1 崩溃</translation>
     </message>
@@ -11764,16 +13257,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已移除 %1 个故障。</translation>
     </message>
     <message>
-        <source>Retry all stuck payments</source>
-        <translation>重试所有滞留的支付</translation>
-    </message>
-    <message>
         <source>does not force an outcome</source>
         <translation>不会强制结果</translation>
-    </message>
-    <message>
-        <source>Ask the coordinator about the selected payment</source>
-        <translation>向协调者查询所选支付</translation>
     </message>
     <message>
         <source>safe while votes are being collected</source>
@@ -11900,16 +13385,32 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>此集群不允许注入故障</translation>
     </message>
     <message>
-        <source>Deliver all known decisions</source>
-        <translation>送达所有已知的决定</translation>
-    </message>
-    <message>
         <source>its status is %1</source>
         <translation>其状态为%1</translation>
     </message>
     <message>
         <source>remove faults</source>
         <translation>移除故障</translation>
+    </message>
+    <message>
+        <source>Retry stuck payments</source>
+        <translation>重试滞留的支付</translation>
+    </message>
+    <message>
+        <source>Deliver known decisions</source>
+        <translation>送达已知的决定</translation>
+    </message>
+    <message>
+        <source>Ask the coordinator</source>
+        <translation>询问协调者</translation>
+    </message>
+    <message>
+        <source>about the selected payment</source>
+        <translation>关于所选支付</translation>
+    </message>
+    <message>
+        <source>Abort at the coordinator...</source>
+        <translation>在协调者处中止…</translation>
     </message>
 </context>
 <context>
@@ -11961,117 +13462,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The cluster could not move to the background, and still runs in this window. %1</source>
         <translation>集群未能转到后台，仍在此窗口中运行。%1</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::ClusterSettingsDialog</name>
-    <message>
-        <source>Cluster settings</source>
-        <translation>集群设置</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Data directory</source>
-        <translation>数据目录</translation>
-    </message>
-    <message>
-        <source>Local address</source>
-        <translation>本机地址</translation>
-    </message>
-    <message>
-        <source>Gateway</source>
-        <translation>网关</translation>
-    </message>
-    <message>
-        <source>The gateways already use TLS. Give each user cluster.json, ca.pem and a token.</source>
-        <translation>网关已使用 TLS。请为每位用户提供 cluster.json、ca.pem 和令牌。</translation>
-    </message>
-    <message>
-        <source>Shared address</source>
-        <translation>共享地址</translation>
-    </message>
-    <message>
-        <source>this machine&apos;s name or IP address, and a port</source>
-        <translation>本机的主机名或 IP 地址，以及端口</translation>
-    </message>
-    <message>
-        <source>Invite a colleague...</source>
-        <translation>邀请同事...</translation>
-    </message>
-    <message>
-        <source>Runs</source>
-        <translation>运行位置</translation>
-    </message>
-    <message>
-        <source>In this window</source>
-        <translation>此窗口</translation>
-    </message>
-    <message>
-        <source>In the background</source>
-        <translation>后台</translation>
-    </message>
-    <message>
-        <source>Move to the background</source>
-        <translation>转到后台</translation>
-    </message>
-    <message>
-        <source>Stop the cluster...</source>
-        <translation>停止集群...</translation>
-    </message>
-    <message>
-        <source>Start the cluster when I log in</source>
-        <translation>登录时启动集群</translation>
-    </message>
-    <message>
-        <source>This stops the cluster and disconnects its other clients. It makes no scheduled payments until it starts again.</source>
-        <translation>此操作将停止集群，并断开其他客户端。在再次启动之前，集群不会执行计划支付。</translation>
-    </message>
-    <message>
-        <source>Stop the cluster</source>
-        <translation>停止集群</translation>
-    </message>
-    <message>
-        <source>Stopping the cluster</source>
-        <translation>正在停止集群</translation>
-    </message>
-    <message>
-        <source>Colleagues cannot connect: %1.</source>
-        <translation>同事无法连接：%1。</translation>
-    </message>
-    <message>
-        <source>Sharing is on. Users can connect to this address over TLS.</source>
-        <translation>共享已开启。用户可以通过 TLS 连接到此地址。</translation>
-    </message>
-    <message>
-        <source>Stop sharing</source>
-        <translation>停止共享</translation>
-    </message>
-    <message>
-        <source>Share over TLS</source>
-        <translation>通过 TLS 共享</translation>
-    </message>
-    <message>
-        <source>Only the cluster owner can start or stop sharing.</source>
-        <translation>只有集群所有者可以开启或停止共享。</translation>
-    </message>
-    <message>
-        <source>Enter the address at which colleagues reach this machine.</source>
-        <translation>请输入同事访问本机所用的地址。</translation>
-    </message>
-    <message>
-        <source>Saving...</source>
-        <translation>正在保存...</translation>
-    </message>
-    <message>
-        <source>Sharing is off. Turn it on to invite colleagues on other machines. A host name is served on all network interfaces.</source>
-        <translation>共享已关闭。开启后可以邀请使用其他计算机的同事。使用主机名时，会在所有网络接口上提供服务。</translation>
-    </message>
-    <message>
-        <source>This disconnects all colleagues. They can connect again if you share the same address later.</source>
-        <translation>这会断开所有同事的连接。如果之后在同一地址重新共享，他们可以再次连接。</translation>
     </message>
 </context>
 <context>
@@ -12232,10 +13622,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>将备份恢复为新集群...</translation>
     </message>
     <message>
-        <source>Verify the logs</source>
-        <translation>校验日志</translation>
-    </message>
-    <message>
         <source>a cluster is starting or stopping</source>
         <translation>集群正在启动或停止</translation>
     </message>
@@ -12260,16 +13646,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>一个集群最多有 %1 家银行</translation>
     </message>
     <message>
-        <source>Review the recovery...</source>
-        <translation>复核恢复情况...</translation>
-    </message>
-    <message>
-        <source>Cluster settings...</source>
-        <translation>集群设置...</translation>
-    </message>
-    <message>
         <source>the cluster does not run in this window; use indoubtctl cluster apply</source>
         <translation>集群不在此窗口中运行；请使用 indoubtctl cluster apply</translation>
+    </message>
+    <message>
+        <source>Move the cluster to the background</source>
+        <translation>将集群转入后台</translation>
+    </message>
+    <message>
+        <source>the cluster does not run in this window</source>
+        <translation>集群不在此窗口中运行</translation>
     </message>
 </context>
 <context>
@@ -12434,14 +13820,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::DayField</name>
-    <message>
-        <source>d MMMM yyyy</source>
-        <comment>a date as Qt writes it: 3 January 2027</comment>
-        <translation>yyyy年M月d日</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::shell::Drill</name>
     <message>
         <source>Drill: resolve a stuck payment</source>
@@ -12498,10 +13876,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>查看</translation>
     </message>
     <message>
-        <source>Open a file</source>
-        <translation>打开文件</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
     </message>
@@ -12521,56 +13895,9 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Payment files, statements, lessons and clusters (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json *.invitation backup)</source>
         <translation>支付文件、对账单、课程和集群 (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json *.invitation backup)</translation>
     </message>
-</context>
-<context>
-    <name>indoubt::console::shell::FirstAccountsDialog</name>
     <message>
-        <source>Open two accounts</source>
-        <translation>开立两个账户</translation>
-    </message>
-    <message>
-        <source>First account</source>
-        <translation>第一个账户</translation>
-    </message>
-    <message>
-        <source>Second account</source>
-        <translation>第二个账户</translation>
-    </message>
-    <message>
-        <source>Currency</source>
-        <translation>币种</translation>
-    </message>
-    <message>
-        <source>Open the accounts</source>
-        <translation>开立账户</translation>
-    </message>
-    <message>
-        <source>name of the holder</source>
-        <translation>户名</translation>
-    </message>
-    <message>
-        <source>Holder</source>
-        <translation>户名</translation>
-    </message>
-    <message>
-        <source>Number</source>
-        <translation>账号</translation>
-    </message>
-    <message>
-        <source>An account number or an IBAN</source>
-        <translation>账号或 IBAN</translation>
-    </message>
-    <message>
-        <source>Bank</source>
-        <translation>开户行</translation>
-    </message>
-    <message>
-        <source>Each account needs a holder, a number and a bank.</source>
-        <translation>每个账户都需要户名、账号和银行。</translation>
-    </message>
-    <message>
-        <source>Opening...</source>
-        <translation>正在开户...</translation>
+        <source>Open file</source>
+        <translation>打开文件</translation>
     </message>
 </context>
 <context>
@@ -12647,16 +13974,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>&lt;b&gt;第 2 步（共 3 步）：存入资金。&lt;/b&gt;存款会将银行收到的资金入账。</translation>
     </message>
     <message>
-        <source>&lt;b&gt;Step 3 of 3: make the first payment.&lt;/b&gt; Watch then shows the vote of each bank.</source>
-        <translation>&lt;b&gt;第 3 步（共 3 步）：发起第一笔支付。&lt;/b&gt;随后可在监控中看到每家银行的投票。</translation>
-    </message>
-    <message>
         <source>Make a deposit...</source>
         <translation>存款...</translation>
     </message>
     <message>
         <source>Make a payment...</source>
         <translation>发起支付...</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Step 3 of 3: make the first payment.&lt;/b&gt; Afterwards, Admin can keep the cluster running in the background and invite colleagues.</source>
+        <translation>&lt;b&gt;第 3 步（共 3 步）：发起第一笔支付。&lt;/b&gt;之后可在“管理”中让集群在后台运行并邀请同事。</translation>
     </message>
 </context>
 <context>
@@ -12692,125 +14019,79 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>主机问题</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
         <source>%1 (since %2)</source>
         <translation>%1（自 %2 起）</translation>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::ImportAccountsDialog</name>
+    <name>indoubt::console::shell::IntegrationsPage</name>
     <message>
-        <source>Import accounts</source>
-        <translation>导入账户</translation>
+        <source>Notification channels</source>
+        <translation>通知渠道</translation>
     </message>
     <message>
-        <source>CSV file</source>
-        <translation>CSV 文件</translation>
+        <source>selected per rule</source>
+        <translation>按规则选用</translation>
     </message>
     <message>
-        <source>The first row names the columns account, holder, bank, currency and optionally balance.</source>
-        <translation>第一行须为列名 account、holder、bank、currency，以及可选的 balance。</translation>
+        <source>Subscriptions</source>
+        <translation>订阅</translation>
     </message>
     <message>
-        <source>Check the file</source>
-        <translation>检查文件</translation>
+        <source>subscription</source>
+        <translation>订阅</translation>
     </message>
     <message>
-        <source>Open the accounts</source>
-        <translation>开立账户</translation>
+        <source>state</source>
+        <translation>状态</translation>
     </message>
     <message>
-        <source>Choose a file.</source>
-        <translation>请选择文件。</translation>
+        <source>lag</source>
+        <translation>延迟</translation>
     </message>
     <message>
-        <source>Checking...</source>
-        <translation>正在检查...</translation>
+        <source>records behind</source>
+        <translation>积压记录数</translation>
     </message>
     <message>
-        <source>Opening...</source>
-        <translation>正在开户...</translation>
+        <source>event types</source>
+        <translation>事件类型</translation>
     </message>
     <message>
-        <source>Accounts opened: %1.</source>
-        <translation>已开立账户：%1。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::InstrumentsDialog</name>
-    <message>
-        <source>Instruments</source>
-        <translation>证券品种</translation>
+        <source>data</source>
+        <translation>数据</translation>
     </message>
     <message>
-        <source>code</source>
-        <translation>代码</translation>
+        <source>webhook</source>
+        <translation>Webhook</translation>
     </message>
     <message>
-        <source>name</source>
-        <translation>名称</translation>
+        <source>last error</source>
+        <translation>最近错误</translation>
     </message>
     <message>
-        <source>decimals</source>
-        <translation>小数位数</translation>
+        <source>Select a subscription first</source>
+        <translation>请先选择订阅</translation>
     </message>
     <message>
-        <source>ISIN or code</source>
-        <translation>ISIN 或代码</translation>
+        <source>all</source>
+        <translation>全部</translation>
     </message>
     <message>
-        <source>Name</source>
-        <translation>姓名</translation>
+        <source>last known state; cannot refresh</source>
+        <translation>最后已知状态，无法刷新</translation>
     </message>
     <message>
-        <source>Decimals</source>
-        <translation>小数位数</translation>
+        <source>No subscriptions.</source>
+        <translation>没有订阅。</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>关闭</translation>
+        <source>A subscription sends the cluster&apos;s events to a webhook or a message broker.</source>
+        <translation>订阅将集群的事件发送到 Webhook 或消息代理。</translation>
     </message>
     <message>
-        <source>Register</source>
-        <translation>登记</translation>
-    </message>
-    <message>
-        <source>Registering...</source>
-        <translation>正在登记…</translation>
-    </message>
-    <message>
-        <source>Reading...</source>
-        <translation>正在读取…</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::JournalDialog</name>
-    <message>
-        <source>Export the journal</source>
-        <translation>导出日记账</translation>
-    </message>
-    <message>
-        <source>Period</source>
-        <translation>期间</translation>
-    </message>
-    <message>
-        <source>Save as...</source>
-        <translation>另存为...</translation>
-    </message>
-    <message>
-        <source>Reading the postings...</source>
-        <translation>正在读取入账记录...</translation>
-    </message>
-    <message>
-        <source>Saved %1. Rows: %2.</source>
-        <translation>已保存 %1。行数：%2。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
+        <source>Cannot list the subscriptions.</source>
+        <translation>无法列出订阅。</translation>
     </message>
 </context>
 <context>
@@ -12818,14 +14099,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Ctrl+K</source>
         <translation>Ctrl+K</translation>
-    </message>
-    <message>
-        <source>Ctrl+1 .. 6</source>
-        <translation>Ctrl+1 .. 6</translation>
-    </message>
-    <message>
-        <source>Watch, Desk, Timeline, Log, Money, Lab</source>
-        <translation>监控、处置台、时间线、日志、资金、实验室</translation>
     </message>
     <message>
         <source>Ctrl+F</source>
@@ -13075,144 +14348,108 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Faults</source>
         <translation>故障注入</translation>
     </message>
+    <message>
+        <source>Ctrl+1 .. 7</source>
+        <translation>Ctrl+1 .. 7</translation>
+    </message>
+    <message>
+        <source>Watch, Desk, Timeline, Log, Money, Lab, Admin</source>
+        <translation>监控、处置台、时间线、日志、资金、实验室、管理</translation>
+    </message>
+    <message>
+        <source>Dialogs</source>
+        <translation>对话框</translation>
+    </message>
+    <message>
+        <source>Ctrl+Enter</source>
+        <translation>Ctrl+Enter</translation>
+    </message>
+    <message>
+        <source>Press the highlighted button</source>
+        <translation>按下高亮的按钮</translation>
+    </message>
 </context>
 <context>
-    <name>indoubt::console::shell::LoansDialog</name>
+    <name>indoubt::console::shell::LoadTypesDialog</name>
     <message>
-        <source>Loans</source>
-        <translation>贷款</translation>
+        <source>Load payment types</source>
+        <translation>加载支付类型</translation>
     </message>
     <message>
-        <source>loan</source>
-        <translation>贷款</translation>
+        <source>File</source>
+        <translation>文件</translation>
     </message>
     <message>
-        <source>borrower</source>
-        <translation>借款人</translation>
+        <source>type</source>
+        <translation>类型</translation>
     </message>
     <message>
-        <source>principal</source>
-        <translation>本金</translation>
+        <source>change</source>
+        <translation>变动</translation>
     </message>
     <message>
-        <source>interest rate</source>
-        <translation>利率</translation>
+        <source>legs</source>
+        <translation>分录</translation>
     </message>
     <message>
-        <source>outstanding</source>
-        <translation>未还本金</translation>
+        <source>The file replaces the one that was loaded before. Existing payments keep their legs.</source>
+        <translation>此文件将替换之前加载的文件。已有支付的分录保持不变。</translation>
     </message>
     <message>
-        <source>arrears</source>
-        <translation>逾期金额</translation>
+        <source>Changes</source>
+        <translation>更改</translation>
     </message>
     <message>
-        <source>state</source>
-        <translation>状态</translation>
+        <source>Reason</source>
+        <translation>理由</translation>
     </message>
     <message>
-        <source>#</source>
-        <translation>#</translation>
+        <source>Preview</source>
+        <translation>预览</translation>
     </message>
     <message>
-        <source>date</source>
-        <translation>日期</translation>
+        <source>Choose a file of payment types.</source>
+        <translation>请选择支付类型文件。</translation>
     </message>
     <message>
-        <source>instalment</source>
-        <translation>每期还款额</translation>
+        <source>Reading the file...</source>
+        <translation>正在读取文件…</translation>
     </message>
     <message>
-        <source>interest</source>
-        <translation>利息</translation>
+        <source>added</source>
+        <translation>新增</translation>
     </message>
     <message>
-        <source>remaining</source>
-        <translation>剩余本金</translation>
+        <source>removed</source>
+        <translation>移除</translation>
     </message>
     <message>
-        <source>Schedule of the selected loan</source>
-        <translation>所选贷款的还款计划</translation>
+        <source>modified</source>
+        <translation>已修改</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>关闭</translation>
+        <source>previously</source>
+        <translation>修改前</translation>
     </message>
     <message>
-        <source>Reading the loans...</source>
-        <translation>正在读取贷款...</translation>
+        <source>The file changes no payment type.</source>
+        <translation>此文件不会更改任何支付类型。</translation>
     </message>
     <message>
-        <source>The list may be incomplete, because a node is unreachable or the history is behind.</source>
-        <translation>有节点不可达或历史记录滞后，因此列表可能不完整。</translation>
+        <source>Load the types</source>
+        <translation>加载类型</translation>
     </message>
     <message>
-        <source>There are no loans. To pay one out, run %1.</source>
-        <translation>没有贷款。要发放贷款，请运行 %1。</translation>
+        <source>Enter a reason for the audit log.</source>
+        <translation>请输入理由，以记入审计日志。</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>未知</translation>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
     </message>
     <message>
-        <source>Pay off...</source>
-        <translation>提前结清...</translation>
-    </message>
-    <message>
-        <source>Select a loan.</source>
-        <translation>请选择一笔贷款。</translation>
-    </message>
-    <message>
-        <source>Calculating the interest...</source>
-        <translation>正在计算利息...</translation>
-    </message>
-    <message>
-        <source>This loan is already repaid.</source>
-        <translation>这笔贷款已还清。</translation>
-    </message>
-    <message>
-        <source>Pay off %1</source>
-        <translation>结清 %1</translation>
-    </message>
-    <message>
-        <source>The total is debited from %1 now, and no further instalment is collected.</source>
-        <translation>总额将立即从 %1 扣除，此后不再收取分期还款。</translation>
-    </message>
-    <message>
-        <source>Principal</source>
-        <translation>本金</translation>
-    </message>
-    <message>
-        <source>Interest of due instalments</source>
-        <translation>已到期分期的利息</translation>
-    </message>
-    <message>
-        <source>Interest for 1 day</source>
-        <translation>1 天的利息</translation>
-    </message>
-    <message>
-        <source>Interest for %1 days</source>
-        <translation>%1 天的利息</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Pay %1</source>
-        <translation>支付 %1</translation>
-    </message>
-    <message>
-        <source>Paying...</source>
-        <translation>正在支付……</translation>
-    </message>
-    <message>
-        <source>Cancel loan...</source>
-        <translation>取消贷款...</translation>
-    </message>
-    <message>
-        <source>Only an active or overdue loan can be cancelled here.</source>
-        <translation>此处只能取消还款中或已逾期的贷款。</translation>
+        <source>The payment types are loaded.</source>
+        <translation>支付类型已加载。</translation>
     </message>
 </context>
 <context>
@@ -13270,65 +14507,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::MarginDialog</name>
-    <message>
-        <source>Variation margin</source>
-        <translation>变动保证金</translation>
-    </message>
-    <message>
-        <source>Clearing house</source>
-        <translation>清算所</translation>
-    </message>
-    <message>
-        <source>Futures positions</source>
-        <translation>期货持仓</translation>
-    </message>
-    <message>
-        <source>Settlement prices</source>
-        <translation>结算价</translation>
-    </message>
-    <message>
-        <source>member</source>
-        <translation>会员</translation>
-    </message>
-    <message>
-        <source>margin</source>
-        <translation>保证金</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Choose a file.</source>
-        <translation>请选择文件。</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>正在检查...</translation>
-    </message>
-    <message>
-        <source>Settling...</source>
-        <translation>正在结算…</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Pay the correction</source>
-        <translation>收付更正差额</translation>
-    </message>
-    <message>
-        <source>Collect and pay</source>
-        <translation>收取并支付</translation>
-    </message>
-    <message>
-        <source>unsettled</source>
-        <translation>未结算</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::shell::MenuBar</name>
     <message>
         <source>Menu bar</source>
@@ -13347,14 +14525,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
-        <source>&amp;Payments</source>
-        <translation>支付(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Books</source>
-        <translation>账务(&amp;B)</translation>
-    </message>
-    <message>
         <source>&amp;Cluster</source>
         <translation>集群(&amp;C)</translation>
     </message>
@@ -13367,12 +14537,36 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>Recent clusters</source>
-        <translation>最近的集群</translation>
-    </message>
-    <message>
         <source>Not available: %1.</source>
         <translation>不可用：%1。</translation>
+    </message>
+    <message>
+        <source>Recent</source>
+        <translation>最近使用</translation>
+    </message>
+    <message>
+        <source>Go to</source>
+        <translation>转到</translation>
+    </message>
+    <message>
+        <source>Zoom</source>
+        <translation>缩放</translation>
+    </message>
+    <message>
+        <source>Close as</source>
+        <translation>结案为</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
+        <source>&amp;Payment</source>
+        <translation>支付(&amp;P)</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
     </message>
 </context>
 <context>
@@ -13505,10 +14699,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::shell::NewPaymentDialog</name>
     <message>
-        <source>New payment: %1 %2</source>
-        <translation>新建支付：%1 %2</translation>
-    </message>
-    <message>
         <source>Payment type</source>
         <translation>支付类型</translation>
     </message>
@@ -13537,20 +14727,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>可选，例如 7d 或 明天 9:00</translation>
     </message>
     <message>
-        <source>Execution date</source>
-        <translation>执行日期</translation>
-    </message>
-    <message>
         <source>Commit protocol</source>
         <translation>提交协议</translation>
     </message>
     <message>
         <source>Pay</source>
         <translation>支付</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>New payment</source>
@@ -13729,14 +14911,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>发起第一笔支付</translation>
     </message>
     <message>
-        <source>No accounts yet. Open or import some from the Books menu.</source>
-        <translation>还没有账户。请在“账务”菜单中开立或导入。</translation>
-    </message>
-    <message>
-        <source>optional; it is compared with the account&apos;s holder</source>
-        <translation>可选；将与账户户名核对</translation>
-    </message>
-    <message>
         <source>Payee&apos;s na&amp;me</source>
         <translation>收款方名称(&amp;M)</translation>
     </message>
@@ -13755,6 +14929,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No match: the account belongs to %1.</source>
         <translation>不一致：该账户属于 %1。</translation>
+    </message>
+    <message>
+        <source>e.g. 120.00</source>
+        <translation>例如 120.00</translation>
+    </message>
+    <message>
+        <source>optional; compared with the holder</source>
+        <translation>可选；将与户名核对</translation>
+    </message>
+    <message>
+        <source>No accounts yet. Open or import some in Money.</source>
+        <translation>还没有账户。请在“资金”中开立或导入。</translation>
+    </message>
+    <message>
+        <source>To pay, press Ctrl+Enter or click the button. Enter does not pay.</source>
+        <translation>按 Ctrl+Enter 或点击按钮即可支付。单按 Enter 不会支付。</translation>
     </message>
 </context>
 <context>
@@ -13848,17 +15038,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 was paid.</source>
         <translation>%1 已支付。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::PeriodField</name>
-    <message>
-        <source>First day</source>
-        <translation>起始日</translation>
-    </message>
-    <message>
-        <source>Last day</source>
-        <translation>截止日</translation>
     </message>
 </context>
 <context>
@@ -13978,10 +15157,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>保存</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>About Indoubt</source>
         <translation>关于 Indoubt</translation>
     </message>
@@ -13992,255 +15167,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>It is free software under the GNU General Public License, version 3 or later, and comes with no warranty. It uses Qt %1.</source>
         <translation>本程序是自由软件，依据 GNU 通用公共许可证第 3 版或更高版本发布，不提供任何担保。使用 Qt %1。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::PreviewedDialog</name>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>预览</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::ReconcileDialog</name>
-    <message>
-        <source>Reconcile a statement</source>
-        <translation>核对对账单</translation>
-    </message>
-    <message>
-        <source>Statement</source>
-        <translation>对账单</translation>
-    </message>
-    <message>
-        <source>Account</source>
-        <translation>账户</translation>
-    </message>
-    <message>
-        <source>Number at the bank</source>
-        <translation>银行方账号</translation>
-    </message>
-    <message>
-        <source>only if the statement uses another number</source>
-        <translation>仅在对账单使用其他账号时填写</translation>
-    </message>
-    <message>
-        <source>difference</source>
-        <translation>差异类型</translation>
-    </message>
-    <message>
-        <source>day</source>
-        <translation>日期</translation>
-    </message>
-    <message>
-        <source>entry</source>
-        <translation>条目</translation>
-    </message>
-    <message>
-        <source>in the statement</source>
-        <translation>对账单金额</translation>
-    </message>
-    <message>
-        <source>in the ledger</source>
-        <translation>账本金额</translation>
-    </message>
-    <message>
-        <source>Differences</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>a camt.053 file</source>
-        <translation>camt.053 文件</translation>
-    </message>
-    <message>
-        <source>Reading the statement...</source>
-        <translation>正在读取对账单...</translation>
-    </message>
-    <message>
-        <source>The statement has %1 accounts. Enter the one to reconcile.</source>
-        <translation>对账单包含 %1 个账户。请输入要核对的账户。</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>对比</translation>
-    </message>
-    <message>
-        <source>Enter the file of the statement.</source>
-        <translation>请输入对账单文件。</translation>
-    </message>
-    <message>
-        <source>Recording the result...</source>
-        <translation>正在记录结果...</translation>
-    </message>
-    <message>
-        <source>Comparing the statement with the ledger...</source>
-        <translation>正在比对对账单与账本...</translation>
-    </message>
-    <message>
-        <source>probable match</source>
-        <translation>可能匹配</translation>
-    </message>
-    <message>
-        <source>%1 of %2 entries match. Closing balance: %3 in the statement, %4 in the ledger.</source>
-        <translation>%2 个条目中有 %1 个匹配。期末余额：对账单为 %3，账本为 %4。</translation>
-    </message>
-    <message>
-        <source>Entries that are not booked yet: %1.</source>
-        <translation>尚未入账的条目：%1。</translation>
-    </message>
-    <message>
-        <source>The account mirrors that of the statement, so the signs are reversed.</source>
-        <translation>此账户是对账单账户的镜像，因此正负号相反。</translation>
-    </message>
-    <message>
-        <source>Differences: %1 new, %2 closed, %3 open.</source>
-        <translation>差异：新增 %1，关闭 %2，未处理 %3。</translation>
-    </message>
-    <message>
-        <source>Differences: %1. Nothing is recorded yet.</source>
-        <translation>差异：%1。尚未记录。</translation>
-    </message>
-    <message>
-        <source>A statement may be missing after %1.</source>
-        <translation>%1 之后可能缺少对账单。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Show the differences on the Desk</source>
-        <translation>在处置台查看差异</translation>
-    </message>
-    <message>
-        <source>Record the result</source>
-        <translation>记录结果</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::RecoveryDialog</name>
-    <message>
-        <source>Review the recovery</source>
-        <translation>复核恢复情况</translation>
-    </message>
-    <message>
-        <source>item</source>
-        <translation>事项</translation>
-    </message>
-    <message>
-        <source>what waits</source>
-        <translation>等待的内容</translation>
-    </message>
-    <message>
-        <source>payments</source>
-        <translation>支付笔数</translation>
-    </message>
-    <message>
-        <source>total</source>
-        <translation>合计</translation>
-    </message>
-    <message>
-        <source>due</source>
-        <translation>到期日</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>What is unproved</source>
-        <translation>未经证实的事项</translation>
-    </message>
-    <message>
-        <source>Scheduled payments that wait</source>
-        <translation>等待中的预约支付</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Reading the open items...</source>
-        <translation>正在读取待复核事项...</translation>
-    </message>
-    <message>
-        <source>Nothing waits for a review.</source>
-        <translation>没有等待复核的事项。</translation>
-    </message>
-    <message>
-        <source>Evidence: %1.</source>
-        <translation>依据：%1。</translation>
-    </message>
-    <message>
-        <source>Before you accept it: %1.</source>
-        <translation>接受之前：%1。</translation>
-    </message>
-    <message>
-        <source>Accept the selected item</source>
-        <translation>接受所选事项</translation>
-    </message>
-    <message>
-        <source>Accepting the item...</source>
-        <translation>正在接受该事项...</translation>
-    </message>
-    <message>
-        <source>account</source>
-        <translation>账户</translation>
-    </message>
-    <message>
-        <source>Postings of the correction</source>
-        <translation>更正的分录</translation>
-    </message>
-    <message>
-        <source>How the banks settle the payment</source>
-        <translation>各银行如何结算这笔支付</translation>
-    </message>
-    <message>
-        <source>Choose how the banks settle the payment</source>
-        <translation>请选择各银行如何结算这笔支付</translation>
-    </message>
-    <message>
-        <source>The banks settle it as paid</source>
-        <translation>各银行按已支付结算</translation>
-    </message>
-    <message>
-        <source>The banks settle it as unpaid</source>
-        <translation>各银行按未支付结算</translation>
-    </message>
-    <message>
-        <source>Book the correction</source>
-        <translation>记入更正</translation>
-    </message>
-    <message>
-        <source>Choose paid or unpaid</source>
-        <translation>请选择已支付或未支付</translation>
-    </message>
-    <message>
-        <source>What depends on one of these items waits until you accept it.</source>
-        <translation>依赖这些事项的操作将等待，直到您接受该事项。</translation>
-    </message>
-    <message>
-        <source>correction</source>
-        <translation>更正</translation>
-    </message>
-    <message>
-        <source>The correction is booked.</source>
-        <translation>更正已入账。</translation>
     </message>
 </context>
 <context>
@@ -14309,149 +15235,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>事故报告</translation>
     </message>
     <message>
-        <source>Shift report</source>
-        <translation>班次报告</translation>
-    </message>
-    <message>
-        <source>payments, incidents and operator actions</source>
-        <translation>支付、事故和操作记录</translation>
-    </message>
-    <message>
-        <source>select one to open its report</source>
-        <translation>选择一项以打开其报告</translation>
-    </message>
-    <message>
-        <source>Past incidents</source>
-        <translation>历史事故</translation>
-    </message>
-    <message>
         <source>for the current incident, or the last one</source>
         <translation>针对当前事故或最近一次事故</translation>
     </message>
-</context>
-<context>
-    <name>indoubt::console::shell::ReportWindow</name>
     <message>
         <source>Report</source>
         <translation>报告</translation>
     </message>
     <message>
-        <source>From</source>
-        <comment>a time</comment>
-        <translation>自</translation>
-    </message>
-    <message>
-        <source>Save as PDF</source>
-        <translation>存为 PDF</translation>
-    </message>
-    <message>
-        <source>Save as HTML</source>
-        <translation>存为 HTML</translation>
-    </message>
-    <message>
-        <source>Print</source>
-        <translation>打印</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
-    </message>
-    <message>
-        <source>report</source>
-        <translation>报告</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>已保存 %1</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>保存报告</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>to</source>
-        <comment>a time</comment>
-        <translation>至</translation>
-    </message>
-    <message>
-        <source>You can also drag the range on the time bar.</source>
-        <translation>也可在时间条上拖动调整范围。</translation>
-    </message>
-    <message>
-        <source>Past incidents</source>
-        <translation>历史事故</translation>
-    </message>
-    <message>
-        <source>Preparing the report...</source>
-        <translation>正在生成报告……</translation>
-    </message>
-    <message>
-        <source>PDF document</source>
-        <translation>PDF 文档</translation>
-    </message>
-    <message>
-        <source>HTML page</source>
-        <translation>HTML 网页</translation>
-    </message>
-    <message>
-        <source>Copy as text</source>
-        <translation>复制为文本</translation>
-    </message>
-    <message>
-        <source>Report copied to the clipboard.</source>
-        <translation>报告已复制到剪贴板。</translation>
-    </message>
-    <message>
-        <source>ongoing</source>
-        <translation>持续中</translation>
-    </message>
-    <message>
-        <source>%1 to %2: %3</source>
-        <translation>%1 至 %2：%3</translation>
-    </message>
-    <message>
-        <source>Cannot load past incidents</source>
-        <translation>无法加载历史事故</translation>
-    </message>
-    <message>
-        <source>Select one to open its report</source>
-        <translation>选择一项以打开其报告</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a valid time. Examples: 09:15, 18 Dec 09:15.</source>
-        <translation>“%1”不是有效的时间。示例：09:15、18 Dec 09:15。</translation>
-    </message>
-    <message>
-        <source>The start must be before the end.</source>
-        <translation>开始时间必须早于结束时间。</translation>
-    </message>
-    <message>
-        <source>Reading the cluster&apos;s logs...</source>
-        <translation>正在读取集群日志……</translation>
-    </message>
-    <message>
-        <source>The report was cancelled.</source>
-        <translation>已取消生成报告。</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>Cannot create the report. %1</source>
-        <translation>无法生成报告。%1</translation>
-    </message>
-    <message>
-        <source>No past incidents</source>
-        <translation>没有历史事故</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1 至 %2</translation>
     </message>
 </context>
 <context>
@@ -14548,10 +15341,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>生成的流量将停止，已注入的故障将被移除，其他客户端将断开连接。预约支付要等到切换回来后才会执行。</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
         <source>Restart</source>
         <translation>重启</translation>
     </message>
@@ -14566,6 +15355,117 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 payments stay stuck until you switch back.</source>
         <translation>在切换回来之前，%1 笔支付将继续滞留。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::SettingsPage</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Move to the background</source>
+        <translation>转到后台</translation>
+    </message>
+    <message>
+        <source>Stop the cluster...</source>
+        <translation>停止集群...</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Start the cluster when I log in</source>
+        <translation>登录时启动集群</translation>
+    </message>
+    <message>
+        <source>Sharing</source>
+        <translation>共享</translation>
+    </message>
+    <message>
+        <source>Invite a colleague...</source>
+        <translation>邀请同事...</translation>
+    </message>
+    <message>
+        <source>An invitation needs a shared cluster</source>
+        <translation>邀请需要先共享集群</translation>
+    </message>
+    <message>
+        <source>Stop sharing</source>
+        <translation>停止共享</translation>
+    </message>
+    <message>
+        <source>Share over TLS</source>
+        <translation>通过 TLS 共享</translation>
+    </message>
+    <message>
+        <source>Share over TLS...</source>
+        <translation>通过 TLS 共享…</translation>
+    </message>
+    <message>
+        <source>Only the cluster owner can start or stop sharing.</source>
+        <translation>只有集群所有者可以开启或停止共享。</translation>
+    </message>
+    <message>
+        <source>Payment types</source>
+        <translation>支付类型</translation>
+    </message>
+    <message>
+        <source>Load payment types...</source>
+        <translation>加载支付类型…</translation>
+    </message>
+    <message>
+        <source>type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>legs</source>
+        <translation>分录</translation>
+    </message>
+    <message>
+        <source>runs in this window</source>
+        <translation>在此窗口中运行</translation>
+    </message>
+    <message>
+        <source>runs in the background</source>
+        <translation>在后台运行</translation>
+    </message>
+    <message>
+        <source>The gateways already use TLS. Give each user cluster.json, ca.pem and a token.</source>
+        <translation>网关已使用 TLS。请为每位用户提供 cluster.json、ca.pem 和令牌。</translation>
+    </message>
+    <message>
+        <source>Colleagues cannot connect: %1.</source>
+        <translation>同事无法连接：%1。</translation>
+    </message>
+    <message>
+        <source>Sharing is on. Users can connect to %1 over TLS.</source>
+        <translation>共享已开启。用户可以通过 TLS 连接到 %1。</translation>
+    </message>
+    <message>
+        <source>Sharing is off. Turn it on to invite colleagues on other machines.</source>
+        <translation>共享已关闭。开启后即可邀请其他机器上的同事。</translation>
+    </message>
+    <message>
+        <source>Stop sharing...</source>
+        <translation>停止共享…</translation>
+    </message>
+    <message>
+        <source>loaded</source>
+        <translation>已加载</translation>
+    </message>
+    <message>
+        <source>built in</source>
+        <translation>内置</translation>
     </message>
 </context>
 <context>
@@ -14713,45 +15613,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Ask the cluster owner for a new invitation or token. If you are the owner, specify the current token file with --token-file.</source>
         <translation>请向集群所有者索取新的邀请或令牌。如果你是所有者，请用 --token-file 指定当前的令牌文件。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::StatementDialog</name>
-    <message>
-        <source>Export a statement</source>
-        <translation>导出对账单</translation>
-    </message>
-    <message>
-        <source>Account</source>
-        <translation>账户</translation>
-    </message>
-    <message>
-        <source>Save as...</source>
-        <translation>另存为...</translation>
-    </message>
-    <message>
-        <source>Enter an account.</source>
-        <translation>请输入账户。</translation>
-    </message>
-    <message>
-        <source>Reading the postings...</source>
-        <translation>正在读取入账记录...</translation>
-    </message>
-    <message>
-        <source>Saved %1. Entries: %2. Opening balance: %3. Closing balance: %4.</source>
-        <translation>已保存 %1。条目：%2。期初余额：%3。期末余额：%4。</translation>
-    </message>
-    <message>
-        <source>The day has not ended, so the statement is provisional.</source>
-        <translation>当天尚未结束，因此对账单是临时的。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Period</source>
-        <translation>期间</translation>
     </message>
 </context>
 <context>
@@ -14924,10 +15785,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>在实验室中单步学习提交协议</translation>
     </message>
     <message>
-        <source>Point at a term, such as &quot;commit&quot;, to see what it means.</source>
-        <translation>将指针停在“提交”等术语上，即可查看其含义。</translation>
-    </message>
-    <message>
         <source>Operators: monitor live traffic</source>
         <translation>操作员：监控实时流量</translation>
     </message>
@@ -14940,16 +15797,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>培训师：打开课程</translation>
     </message>
     <message>
-        <source>Create your own cluster</source>
-        <translation>创建自己的集群</translation>
-    </message>
-    <message>
         <source>Your banks, accounts and colleagues</source>
         <translation>你的银行、账户和同事</translation>
     </message>
     <message>
         <source>Watch payments and inject a fault</source>
         <translation>观察支付并注入故障</translation>
+    </message>
+    <message>
+        <source>Point at a term, such as PREPARE, to see what it means.</source>
+        <translation>将指针移到术语（如 PREPARE）上可查看其含义。</translation>
+    </message>
+    <message>
+        <source>Create your own cluster...</source>
+        <translation>创建自己的集群…</translation>
+    </message>
+    <message>
+        <source>After the tour, Watch has these under Next steps.</source>
+        <translation>导览结束后，可在监控的“后续步骤”中找到这些选项。</translation>
     </message>
 </context>
 <context>
@@ -15037,6 +15902,133 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::SubscriptionDialog</name>
+    <message>
+        <source>Add a subscription</source>
+        <translation>添加订阅</translation>
+    </message>
+    <message>
+        <source>Move the position</source>
+        <translation>移动位置</translation>
+    </message>
+    <message>
+        <source>Pause publishing</source>
+        <translation>暂停发布</translation>
+    </message>
+    <message>
+        <source>Resume publishing</source>
+        <translation>恢复发布</translation>
+    </message>
+    <message>
+        <source>Set the webhook</source>
+        <translation>设置 Webhook</translation>
+    </message>
+    <message>
+        <source>Remove the subscription</source>
+        <translation>移除订阅</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Event types</source>
+        <translation>事件类型</translation>
+    </message>
+    <message>
+        <source>optional, e.g. payment.committed</source>
+        <translation>可选，例如 payment.committed</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Include names and full account numbers</source>
+        <translation>包含姓名和完整账号</translation>
+    </message>
+    <message>
+        <source>Partitions</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Keep a payment and its follow-ups in one partition</source>
+        <translation>将一笔支付及其后续支付放在同一分区</translation>
+    </message>
+    <message>
+        <source>Subscription</source>
+        <translation>订阅</translation>
+    </message>
+    <message>
+        <source>An earlier position publishes events again, and a later one skips events.</source>
+        <translation>向前移动会再次发布事件，向后移动会跳过事件。</translation>
+    </message>
+    <message>
+        <source>Its position is lost, and its publisher stops.</source>
+        <translation>其位置将丢失，发布程序会停止。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>at a time</source>
+        <translation>指定时间</translation>
+    </message>
+    <message>
+        <source>at the first event</source>
+        <translation>第一个事件</translation>
+    </message>
+    <message>
+        <source>after the newest event</source>
+        <translation>最新事件之后</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>The cluster posts each event to a URL</source>
+        <translation>由集群将每个事件发送到一个 URL</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>接收地址</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <translation>签名密钥</translation>
+    </message>
+    <message>
+        <source>Copy this new secret to the receiver, or paste the receiver&apos;s secret here. It cannot be shown again.</source>
+        <translation>请将这个新密钥复制到接收方，或在此粘贴接收方的密钥。密钥之后不会再显示。</translation>
+    </message>
+    <message>
+        <source>Enter the URL of the webhook.</source>
+        <translation>请输入 Webhook 的 URL。</translation>
+    </message>
+    <message>
+        <source>Enter a date and time in the past, such as 2026-11-20 09:15.</source>
+        <translation>请输入过去的日期和时间，如 2026-11-20 09:15。</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::TakenOver</name>
     <message>
         <source>%1 took over %2 from you, without a note.</source>
@@ -15098,188 +16090,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1: down from %2 to %3</source>
         <translation>%1：%2 至 %3 不可用</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::TradesDialog</name>
-    <message>
-        <source>Import trades</source>
-        <translation>导入证券交易</translation>
-    </message>
-    <message>
-        <source>Settle a trade</source>
-        <translation>交收证券交易</translation>
-    </message>
-    <message>
-        <source>CSV file</source>
-        <translation>CSV 文件</translation>
-    </message>
-    <message>
-        <source>trade</source>
-        <translation>交易</translation>
-    </message>
-    <message>
-        <source>date</source>
-        <translation>日期</translation>
-    </message>
-    <message>
-        <source>buyer → seller</source>
-        <translation>买方 → 卖方</translation>
-    </message>
-    <message>
-        <source>quantity</source>
-        <translation>数量</translation>
-    </message>
-    <message>
-        <source>amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Trade ID</source>
-        <translation>交易编号</translation>
-    </message>
-    <message>
-        <source>the same ID never settles twice</source>
-        <translation>同一编号不会重复交收</translation>
-    </message>
-    <message>
-        <source>ISIN or code</source>
-        <translation>ISIN 或代码</translation>
-    </message>
-    <message>
-        <source>Quantity</source>
-        <translation>数量</translation>
-    </message>
-    <message>
-        <source>Price</source>
-        <translation>价格</translation>
-    </message>
-    <message>
-        <source>of one unit</source>
-        <translation>每单位</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>instead of the price</source>
-        <translation>用于代替价格</translation>
-    </message>
-    <message>
-        <source>Buyer&apos;s cash</source>
-        <translation>买方资金账户</translation>
-    </message>
-    <message>
-        <source>Buyer&apos;s securities</source>
-        <translation>买方证券账户</translation>
-    </message>
-    <message>
-        <source>Seller&apos;s cash</source>
-        <translation>卖方资金账户</translation>
-    </message>
-    <message>
-        <source>Seller&apos;s securities</source>
-        <translation>卖方证券账户</translation>
-    </message>
-    <message>
-        <source>Settlement date</source>
-        <translation>交收日</translation>
-    </message>
-    <message>
-        <source>today, or YYYY-MM-DD</source>
-        <translation>默认今天，或 YYYY-MM-DD</translation>
-    </message>
-    <message>
-        <source>Choose a file.</source>
-        <translation>请选择文件。</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>正在检查...</translation>
-    </message>
-    <message>
-        <source>Settle the trade</source>
-        <translation>交收这笔交易</translation>
-    </message>
-    <message>
-        <source>Settle %1 trades</source>
-        <translation>交收 %1 笔交易</translation>
-    </message>
-    <message>
-        <source>Settling...</source>
-        <translation>正在结算…</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>and %1 more</source>
-        <translation>另有 %1 个</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::TrialBalanceDialog</name>
-    <message>
-        <source>Trial balance</source>
-        <translation>试算平衡表</translation>
-    </message>
-    <message>
-        <source>At the end of</source>
-        <translation>截至日终</translation>
-    </message>
-    <message>
-        <source>bank</source>
-        <translation>银行</translation>
-    </message>
-    <message>
-        <source>account</source>
-        <translation>账户</translation>
-    </message>
-    <message>
-        <source>holder</source>
-        <translation>户名</translation>
-    </message>
-    <message>
-        <source>debit balance</source>
-        <translation>借方余额</translation>
-    </message>
-    <message>
-        <source>credit balance</source>
-        <translation>贷方余额</translation>
-    </message>
-    <message>
-        <source>Save as CSV...</source>
-        <translation>保存为 CSV...</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>查看</translation>
-    </message>
-    <message>
-        <source>Reading the postings...</source>
-        <translation>正在读取入账记录...</translation>
-    </message>
-    <message>
-        <source>Opening balances</source>
-        <translation>开户余额</translation>
-    </message>
-    <message>
-        <source>Total</source>
-        <translation>合计</translation>
-    </message>
-    <message>
-        <source>Saved %1.</source>
-        <translation>已保存 %1。</translation>
     </message>
 </context>
 <context>
@@ -15389,10 +16199,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>令牌</translation>
     </message>
     <message>
-        <source>An invitation needs a shared cluster. Its owner can share it in Cluster settings</source>
-        <translation>邀请需要先共享集群。所有者可在“集群设置”中共享</translation>
-    </message>
-    <message>
         <source>New file</source>
         <translation>新文件</translation>
     </message>
@@ -15403,6 +16209,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The invitation is in %2. Give it only to %1.</source>
         <translation>邀请已保存到 %2。请只交给 %1。</translation>
+    </message>
+    <message>
+        <source>An invitation needs a shared cluster. Its owner can share it in Admin, Settings</source>
+        <translation>邀请需要先共享集群。集群所有者可以在“管理”的“设置”中共享</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -15432,35 +16246,19 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>切换到其他用户…</translation>
     </message>
     <message>
-        <source>not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>Users and permissions</source>
-        <translation>用户与权限</translation>
-    </message>
-    <message>
-        <source>and the threshold for four-eyes approval</source>
-        <translation>以及双人审批阈值</translation>
-    </message>
-    <message>
         <source>Switch user</source>
         <translation>切换用户</translation>
     </message>
     <message>
-        <source>Name under which your actions in this sandbox are logged:</source>
-        <translation>您在此沙箱中的操作将记录在此用户名下：</translation>
+        <source>Name under which your actions in this sandbox are logged</source>
+        <translation>用户名（您在此沙箱中的操作将记录在其名下）</translation>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::UsersDialog</name>
+    <name>indoubt::console::shell::UsersPage</name>
     <message>
         <source>act</source>
         <translation>操作</translation>
-    </message>
-    <message>
-        <source>approve</source>
-        <translation>批准</translation>
     </message>
     <message>
         <source>resolve</source>
@@ -15475,6 +16273,14 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>账户</translation>
     </message>
     <message>
+        <source>publish</source>
+        <translation>发布</translation>
+    </message>
+    <message>
+        <source>approve</source>
+        <translation>审批</translation>
+    </message>
+    <message>
         <source>administer</source>
         <translation>管理</translation>
     </message>
@@ -15483,76 +16289,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>查看</translation>
     </message>
     <message>
-        <source>Users and permissions</source>
-        <translation>用户与权限</translation>
-    </message>
-    <message>
-        <source>user</source>
+        <source>Users</source>
         <translation>用户</translation>
-    </message>
-    <message>
-        <source>permissions</source>
-        <translation>权限</translation>
-    </message>
-    <message>
-        <source>Users and their permissions</source>
-        <translation>用户及其权限</translation>
-    </message>
-    <message>
-        <source>Approval above</source>
-        <translation>审批阈值</translation>
-    </message>
-    <message>
-        <source>empty: no approval required</source>
-        <translation>留空则无需审批</translation>
-    </message>
-    <message>
-        <source>Set threshold</source>
-        <translation>设置阈值</translation>
-    </message>
-    <message>
-        <source>cluster owner</source>
-        <translation>集群所有者</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>Four-eyes approval is off: any user with the resolve or act permission can force an outcome of any amount.</source>
-        <translation>未启用双人审批：拥有处置或操作权限的用户可对任意金额强制结果。</translation>
-    </message>
-    <message>
-        <source>Forced outcomes above %1 require four-eyes approval. Other currencies require none.</source>
-        <translation>金额超过 %1 的强制结果需要双人审批，其他币种无需审批。</translation>
-    </message>
-    <message>
-        <source>This is the current setting.</source>
-        <translation>与当前设置相同。</translation>
-    </message>
-    <message>
-        <source>Saving...</source>
-        <translation>正在保存……</translation>
-    </message>
-    <message>
-        <source>Forced outcomes in %1 no longer require approval.</source>
-        <translation>%1 币种的强制结果不再需要审批。</translation>
-    </message>
-    <message>
-        <source>Forced outcomes above %1 now require approval.</source>
-        <translation>金额超过 %1 的强制结果现在需要审批。</translation>
-    </message>
-    <message>
-        <source>Currency</source>
-        <translation>货币</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
     </message>
     <message>
         <source>Add a user...</source>
@@ -15571,59 +16309,68 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>移除用户...</translation>
     </message>
     <message>
+        <source>Users and their permissions</source>
+        <translation>用户及其权限</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Four-eyes approval</source>
+        <translation>双人审批</translation>
+    </message>
+    <message>
+        <source>Set threshold...</source>
+        <translation>设置阈值…</translation>
+    </message>
+    <message>
         <source>Select a user first</source>
         <translation>请先选择用户</translation>
     </message>
     <message>
-        <source>publish</source>
-        <translation>发布</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::VerifyDialog</name>
-    <message>
-        <source>Verify the logs</source>
-        <translation>校验日志</translation>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
-        <source>This reads every record, compares the nodes&apos; logs and checks the totals. It changes nothing.</source>
-        <translation>此操作读取每条记录，比对各节点的日志并检查总额，不作任何更改。</translation>
+        <source>has access</source>
+        <translation>可访问</translation>
     </message>
     <message>
-        <source>Verifying the logs...</source>
-        <translation>正在校验日志...</translation>
+        <source>invitation expired</source>
+        <translation>邀请已过期</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>关闭</translation>
+        <source>invited</source>
+        <translation>已邀请</translation>
     </message>
     <message>
-        <source>All logs are intact: %1 records.</source>
-        <translation>所有日志完好：共 %1 条记录。</translation>
+        <source>expires %1</source>
+        <translation>%1 过期</translation>
     </message>
     <message>
-        <source>The logs are damaged:</source>
-        <translation>日志已损坏：</translation>
+        <source>cluster owner</source>
+        <translation>集群所有者</translation>
     </message>
     <message>
-        <source>A loss of records was accepted at %1.</source>
-        <translation>%1 曾接受记录丢失。</translation>
+        <source>all</source>
+        <translation>全部</translation>
     </message>
     <message>
-        <source>For all problems, run indoubtctl log verify.</source>
-        <translation>要查看全部问题，请运行 indoubtctl log verify。</translation>
+        <source>Four-eyes approval is off: any user with the resolve or act permission can force an outcome of any amount.</source>
+        <translation>未启用双人审批：拥有处置或操作权限的用户可对任意金额强制结果。</translation>
     </message>
     <message>
-        <source>The built-in ledger is NOT balanced in %1.</source>
-        <translation>内置账本的 %1 借贷不平衡。</translation>
-    </message>
-    <message>
-        <source>The total in %1 cannot be checked, because records were lost.</source>
-        <translation>有记录丢失，因此无法检查 %1 的总额。</translation>
-    </message>
-    <message>
-        <source>The built-in ledger is balanced in %1.</source>
-        <translation>内置账本的 %1 借贷平衡。</translation>
+        <source>Forced outcomes above %1 require four-eyes approval. Other currencies require none.</source>
+        <translation>金额超过 %1 的强制结果需要双人审批，其他币种无需审批。</translation>
     </message>
 </context>
 <context>
@@ -15635,26 +16382,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Open %1</source>
         <translation>打开%1</translation>
-    </message>
-    <message>
-        <source>New payment</source>
-        <translation>新建支付</translation>
-    </message>
-    <message>
-        <source>Import a payment file</source>
-        <translation>导入支付文件</translation>
-    </message>
-    <message>
-        <source>pain.001, CSV or Excel, with a preview</source>
-        <translation>pain.001、CSV 或 Excel，执行前可预览</translation>
-    </message>
-    <message>
-        <source>no file is open</source>
-        <translation>没有打开的文件</translation>
-    </message>
-    <message>
-        <source>Pause or resume the view</source>
-        <translation>暂停或恢复视图</translation>
     </message>
     <message>
         <source>the cluster keeps running</source>
@@ -15685,16 +16412,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已是最新事件</translation>
     </message>
     <message>
-        <source>Open this view in a separate window</source>
-        <translation>在独立窗口中打开此视图</translation>
-    </message>
-    <message>
         <source>Keyboard shortcuts</source>
         <translation>键盘快捷键</translation>
-    </message>
-    <message>
-        <source>Start the tour</source>
-        <translation>开始导览</translation>
     </message>
     <message>
         <source>available only in the sandbox</source>
@@ -15725,10 +16444,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>重置缩放</translation>
     </message>
     <message>
-        <source>Toggle full screen</source>
-        <translation>切换全屏</translation>
-    </message>
-    <message>
         <source>Language: system</source>
         <translation>语言：跟随系统</translation>
     </message>
@@ -15757,16 +16472,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 的工单文本已复制到剪贴板。</translation>
     </message>
     <message>
-        <source>Show the open payment file</source>
-        <translation>显示已打开的支付文件</translation>
-    </message>
-    <message>
         <source>Back to live</source>
         <translation>回到实时</translation>
-    </message>
-    <message>
-        <source>Go to a time</source>
-        <translation>跳转到时间点</translation>
     </message>
     <message>
         <source>Replay this payment slowly</source>
@@ -15789,40 +16496,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>语言</translation>
     </message>
     <message>
-        <source>Inspect your databases</source>
-        <translation>检查您的数据库</translation>
-    </message>
-    <message>
         <source>stuck transactions in PostgreSQL, MySQL and MariaDB, in a separate window</source>
         <translation>在单独的窗口中查看 PostgreSQL、MySQL 和 MariaDB 中滞留的事务</translation>
-    </message>
-    <message>
-        <source>Open a file...</source>
-        <translation>打开文件...</translation>
-    </message>
-    <message>
-        <source>Lessons in a separate window</source>
-        <translation>在单独窗口中打开课程</translation>
-    </message>
-    <message>
-        <source>Find a payment or run a command</source>
-        <translation>查找支付或执行命令</translation>
-    </message>
-    <message>
-        <source>Filter this view</source>
-        <translation>筛选当前视图</translation>
-    </message>
-    <message>
-        <source>Export a statement...</source>
-        <translation>导出对账单...</translation>
-    </message>
-    <message>
-        <source>Reconcile a statement...</source>
-        <translation>核对对账单...</translation>
-    </message>
-    <message>
-        <source>Loans and their schedules</source>
-        <translation>贷款及还款计划</translation>
     </message>
     <message>
         <source>Preferences...</source>
@@ -15837,10 +16512,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>关于 Indoubt</translation>
     </message>
     <message>
-        <source>Export payments</source>
-        <translation>导出支付</translation>
-    </message>
-    <message>
         <source>the list that is shown, as CSV</source>
         <translation>将当前显示的列表导出为 CSV</translation>
     </message>
@@ -15853,28 +16524,64 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>此集群没有导览所需的演示账户</translation>
     </message>
     <message>
-        <source>Trial balance</source>
-        <translation>试算平衡表</translation>
+        <source>New payment...</source>
+        <translation>新建支付...</translation>
     </message>
     <message>
-        <source>Export the journal...</source>
-        <translation>导出日记账...</translation>
+        <source>Import file...</source>
+        <translation>导入文件…</translation>
     </message>
     <message>
-        <source>Instruments</source>
-        <translation>证券品种</translation>
+        <source>a payment file: pain.001, CSV or Excel</source>
+        <translation>支付文件：pain.001、CSV 或 Excel</translation>
     </message>
     <message>
-        <source>Settle a trade...</source>
-        <translation>交收证券交易…</translation>
+        <source>Export payments...</source>
+        <translation>导出支付…</translation>
     </message>
     <message>
-        <source>Import trades...</source>
-        <translation>导入证券交易…</translation>
+        <source>Pause or resume</source>
+        <translation>暂停或继续</translation>
     </message>
     <message>
-        <source>Run variation margin...</source>
-        <translation>结算变动保证金…</translation>
+        <source>Go to time...</source>
+        <translation>转到时间…</translation>
+    </message>
+    <message>
+        <source>Separate window</source>
+        <translation>独立窗口</translation>
+    </message>
+    <message>
+        <source>for the current view</source>
+        <translation>用于当前视图</translation>
+    </message>
+    <message>
+        <source>Inspect databases</source>
+        <translation>检查数据库</translation>
+    </message>
+    <message>
+        <source>Tour</source>
+        <translation>导览</translation>
+    </message>
+    <message>
+        <source>Full screen</source>
+        <translation>全屏</translation>
+    </message>
+    <message>
+        <source>Open file...</source>
+        <translation>打开文件…</translation>
+    </message>
+    <message>
+        <source>Lessons window</source>
+        <translation>课程窗口</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>筛选</translation>
     </message>
 </context>
 <context>
@@ -15927,10 +16634,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Save as a scenario…</source>
         <translation>保存为场景…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
     </message>
     <message>
         <source>Export the lesson as HTML</source>
@@ -16057,12 +16760,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>解答</translation>
     </message>
     <message>
-        <source>Your moves are not saved. Close the lesson and discard them?</source>
-        <translation>你的操作尚未保存。关闭这节课并放弃这些操作？</translation>
-    </message>
-    <message>
         <source>Discard the moves</source>
         <translation>放弃操作</translation>
+    </message>
+    <message>
+        <source>Export as HTML…</source>
+        <translation>导出为 HTML…</translation>
+    </message>
+    <message>
+        <source>Close the lesson?</source>
+        <translation>关闭这节课？</translation>
+    </message>
+    <message>
+        <source>Your moves are not saved.</source>
+        <translation>你的操作尚未保存。</translation>
     </message>
 </context>
 <context>
@@ -16130,8 +16841,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>断开</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Each side needs at least one node.</source>
+        <translation>每一侧至少需要一个节点。</translation>
     </message>
 </context>
 <context>
@@ -16291,10 +17002,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Amount</source>
         <translation>金额</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>Reason code</source>
@@ -16478,10 +17185,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>时间线</translation>
     </message>
     <message>
-        <source>Export the timeline</source>
-        <translation>导出时间线</translation>
-    </message>
-    <message>
         <source>Pin this payment</source>
         <translation>固定此支付</translation>
     </message>
@@ -16580,6 +17283,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No payment selected</source>
         <translation>未选择支付</translation>
+    </message>
+    <message>
+        <source>Export the timeline...</source>
+        <translation>导出时间线…</translation>
     </message>
 </context>
 <context>
@@ -16768,6 +17475,34 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Zoom out</source>
         <translation>缩小界面</translation>
     </message>
+    <message>
+        <source>vote is late</source>
+        <translation>投票延迟</translation>
+    </message>
+    <message>
+        <source>vote awaited</source>
+        <translation>等待投票</translation>
+    </message>
+    <message>
+        <source>vote unknown</source>
+        <translation>投票未知</translation>
+    </message>
+    <message>
+        <source>no vote needed</source>
+        <translation>无需投票</translation>
+    </message>
+    <message>
+        <source>voted %1</source>
+        <translation>已投 %1</translation>
+    </message>
+    <message>
+        <source>No decision is known.</source>
+        <translation>尚无已知的决定。</translation>
+    </message>
+    <message>
+        <source>The decision is %1.</source>
+        <translation>决定是 %1。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::Acknowledgements</name>
@@ -16789,58 +17524,97 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::watch::AlertsPage</name>
+    <name>indoubt::console::watch::AlertDialogs</name>
     <message>
-        <source>Alerts</source>
-        <translation>告警</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Reason (for the audit log)</source>
+        <translation>理由（记入审计日志）</translation>
+    </message>
+    <message>
+        <source>Acknowledge &quot;%1&quot;</source>
+        <translation>确认“%1”</translation>
+    </message>
+    <message>
+        <source>Every console and the audit log will show that you are handling this alert.</source>
+        <translation>其他操作员将看到你正在处理此告警，此操作会记入审计日志。</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>确认</translation>
+    </message>
+    <message>
+        <source>Add silence</source>
+        <translation>添加静默</translation>
+    </message>
+    <message>
+        <source>The alert stays visible, but sends no notifications until the silence ends.</source>
+        <translation>告警仍会显示，但在静默结束前不发送通知。</translation>
     </message>
     <message>
         <source>Alert</source>
         <translation>告警</translation>
     </message>
     <message>
-        <source>Severity</source>
-        <translation>级别</translation>
+        <source>Duration</source>
+        <translation>持续时间</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <translation>原因</translation>
+        <source>No alert is selected</source>
+        <translation>未选择告警</translation>
     </message>
     <message>
-        <source>Acknowledged by</source>
-        <translation>确认人</translation>
+        <source>End the silence of &quot;%1&quot;</source>
+        <translation>结束“%1”的静默</translation>
     </message>
     <message>
-        <source>Silenced until</source>
-        <translation>静默至</translation>
+        <source>If the alert is still firing, a notification will be sent.</source>
+        <translation>如果告警仍在触发，将发送通知。</translation>
     </message>
+    <message>
+        <source>End silence</source>
+        <translation>结束静默</translation>
+    </message>
+    <message>
+        <source>No more alerts will fire for this condition: %1.</source>
+        <translation>以下条件将不再触发告警：%1。</translation>
+    </message>
+    <message>
+        <source>The firing alert will be resolved. No more alerts will fire for this condition: %1.</source>
+        <translation>正在触发的告警将标记为已恢复。以下条件将不再触发告警：%1。</translation>
+    </message>
+    <message>
+        <source>Remove the rule &quot;%1&quot;</source>
+        <translation>移除规则“%1”</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>A built-in alert fires when this share of a minute&apos;s requests fails, if there were at least %1. It is only a warning if a lack of funds causes it.</source>
+        <translation>一分钟内至少有 %1 个请求且失败比例达到此阈值时，触发内置告警。若由余额不足引起，则仅为警告。</translation>
+    </message>
+    <message>
+        <source>Change the threshold for failed requests</source>
+        <translation>修改请求失败率的阈值</translation>
+    </message>
+    <message>
+        <source>Change the threshold</source>
+        <translation>修改阈值</translation>
+    </message>
+    <message>
+        <source>Threshold in percent</source>
+        <translation>阈值（百分比）</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::AlertsPage</name>
     <message>
         <source>Silences</source>
         <translation>静默</translation>
-    </message>
-    <message>
-        <source>Added by</source>
-        <translation>添加人</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Built-in rules</source>
-        <translation>内置规则</translation>
-    </message>
-    <message>
-        <source>Rule</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Condition</source>
-        <translation>条件</translation>
-    </message>
-    <message>
-        <source>Notify by</source>
-        <translation>通知渠道</translation>
     </message>
     <message>
         <source>Acknowledge...</source>
@@ -16863,10 +17637,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>current state</source>
-        <translation>当前状态</translation>
-    </message>
-    <message>
         <source>No alert is selected</source>
         <translation>未选择告警</translation>
     </message>
@@ -16875,52 +17645,44 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未选择静默</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Saved the rule &quot;%1&quot;: %2.</source>
+        <translation>已保存规则“%1”：%2。</translation>
     </message>
     <message>
-        <source>Acknowledge &quot;%1&quot;</source>
-        <translation>确认“%1”</translation>
+        <source>Firing alerts</source>
+        <translation>触发中的告警</translation>
     </message>
     <message>
-        <source>Every console and the audit log will show that you are handling this alert.</source>
-        <translation>其他操作员将看到你正在处理此告警，此操作会记入审计日志。</translation>
+        <source>alert</source>
+        <translation>告警</translation>
     </message>
     <message>
-        <source>Acknowledge</source>
-        <translation>确认</translation>
+        <source>severity</source>
+        <translation>级别</translation>
     </message>
     <message>
-        <source>Reason (for the audit log)</source>
-        <translation>理由（记入审计日志）</translation>
+        <source>acknowledged by</source>
+        <translation>确认人</translation>
     </message>
     <message>
-        <source>Add silence</source>
-        <translation>添加静默</translation>
+        <source>silenced until</source>
+        <translation>静默至</translation>
     </message>
     <message>
-        <source>The alert stays visible, but sends no notifications until the silence ends.</source>
-        <translation>告警仍会显示，但在静默结束前不发送通知。</translation>
+        <source>name</source>
+        <translation>名称</translation>
     </message>
     <message>
-        <source>All alerts</source>
-        <translation>所有告警</translation>
+        <source>added by</source>
+        <translation>添加人</translation>
     </message>
     <message>
-        <source>Duration</source>
-        <translation>持续时间</translation>
+        <source>reason</source>
+        <translation>理由</translation>
     </message>
     <message>
-        <source>End the silence of &quot;%1&quot;</source>
-        <translation>结束“%1”的静默</translation>
-    </message>
-    <message>
-        <source>If the alert is still firing, a notification will be sent.</source>
-        <translation>如果告警仍在触发，将发送通知。</translation>
-    </message>
-    <message>
-        <source>End silence</source>
-        <translation>结束静默</translation>
+        <source>none; a silence pauses an alert&apos;s notifications</source>
+        <translation>无；静默可暂停某个告警的通知</translation>
     </message>
 </context>
 <context>
@@ -17062,10 +17824,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::watch::CausesPane</name>
     <message>
-        <source>Open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
         <source>overdue</source>
         <translation>已逾期</translation>
     </message>
@@ -17114,10 +17872,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>打开最近一次事故</translation>
     </message>
     <message>
-        <source>stuck in all</source>
-        <translation>滞留总数</translation>
-    </message>
-    <message>
         <source>A payment is stuck if it is blocked, or has been open for more than 2 seconds.</source>
         <translation>支付被阻塞或超过 2 秒仍未完成，即为滞留。</translation>
     </message>
@@ -17150,129 +17904,9 @@ All views will show that point in time. The history starts at %1.</source>
         <comment>a number of requests and why they failed</comment>
         <translation>最近一分钟：%1 %2</translation>
     </message>
-</context>
-<context>
-    <name>indoubt::console::watch::ChannelsPane</name>
     <message>
-        <source>Notification channels</source>
-        <translation>通知渠道</translation>
-    </message>
-    <message>
-        <source>selected per rule</source>
-        <translation>按规则选用</translation>
-    </message>
-    <message>
-        <source>Notifications are disabled: this cluster was restored from a backup, and the original may still be running.</source>
-        <translation>通知已停用：此集群从备份恢复，原集群可能仍在运行。</translation>
-    </message>
-    <message>
-        <source>Enable notifications</source>
-        <translation>启用通知</translation>
-    </message>
-    <message>
-        <source>always, in every console</source>
-        <translation>始终在所有控制台中显示</translation>
-    </message>
-    <message>
-        <source>on the cluster&apos;s host</source>
-        <translation>在集群所在主机上显示</translation>
-    </message>
-    <message>
-        <source>Mail recipients</source>
-        <translation>邮件收件人</translation>
-    </message>
-    <message>
-        <source>Webhook URL</source>
-        <translation>Webhook URL</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
-        <source>Save: %1</source>
-        <translation>保存：%1</translation>
-    </message>
-    <message>
-        <source>Send test</source>
-        <translation>发送测试</translation>
-    </message>
-    <message>
-        <source>Send test: %1</source>
-        <translation>发送测试：%1</translation>
-    </message>
-    <message>
-        <source>Notification failed. %1</source>
-        <translation>通知发送失败。%1</translation>
-    </message>
-    <message>
-        <source>No unsaved changes</source>
-        <translation>没有未保存的更改</translation>
-    </message>
-    <message>
-        <source>Sending</source>
-        <translation>正在发送</translation>
-    </message>
-    <message>
-        <source>Save the changes first</source>
-        <translation>请先保存更改</translation>
-    </message>
-    <message>
-        <source>SMTP server</source>
-        <translation>SMTP 服务器</translation>
-    </message>
-    <message>
-        <source>Sender address</source>
-        <translation>发件人地址</translation>
-    </message>
-    <message>
-        <source>Payload format</source>
-        <translation>请求格式</translation>
-    </message>
-    <message>
-        <source>Enter smtp[s]://[USER:PASSWORD@]HOST[:PORT], or leave this empty to use sendmail.</source>
-        <translation>请输入 smtp[s]://[用户:密码@]主机[:端口]，留空则使用 sendmail。</translation>
-    </message>
-    <message>
-        <source>No address is configured</source>
-        <translation>未配置地址</translation>
-    </message>
-    <message>
-        <source>Enable notifications first</source>
-        <translation>请先启用通知</translation>
-    </message>
-    <message>
-        <source>save notification channels</source>
-        <translation>保存通知渠道</translation>
-    </message>
-    <message>
-        <source>Saved. This channel sends no notifications.</source>
-        <translation>已保存。此渠道不发送通知。</translation>
-    </message>
-    <message>
-        <source>Saved. Send a test to check delivery.</source>
-        <translation>已保存。可发送测试以确认能否送达。</translation>
-    </message>
-    <message>
-        <source>enable notifications</source>
-        <translation>启用通知</translation>
-    </message>
-    <message>
-        <source>Sending...</source>
-        <translation>正在发送…</translation>
-    </message>
-    <message>
-        <source>send a test notification</source>
-        <translation>发送测试通知</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>when a test was sent, and what came of it</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1: delivery failed. %2</source>
-        <translation>%1：发送失败。%2</translation>
+        <source>stuck</source>
+        <translation>滞留</translation>
     </message>
 </context>
 <context>
@@ -17476,26 +18110,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>刷新</translation>
     </message>
     <message>
-        <source>Save as PDF</source>
-        <translation>存为 PDF</translation>
-    </message>
-    <message>
-        <source>PDF document</source>
-        <translation>PDF 文档</translation>
-    </message>
-    <message>
-        <source>Save as HTML</source>
-        <translation>存为 HTML</translation>
-    </message>
-    <message>
-        <source>HTML page</source>
-        <translation>HTML 网页</translation>
-    </message>
-    <message>
-        <source>Save as CSV</source>
-        <translation>存为 CSV</translation>
-    </message>
-    <message>
         <source>CSV file</source>
         <translation>CSV 文件</translation>
     </message>
@@ -17514,10 +18128,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Amount in %1</source>
         <translation>金额（%1）</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>保存报告</translation>
     </message>
     <message>
         <source>Daily report %1</source>
@@ -17565,6 +18175,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Each currency has its own scale.</source>
+        <translation>每种货币使用各自的刻度。</translation>
     </message>
 </context>
 <context>
@@ -17785,10 +18399,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 笔被拒绝</translation>
     </message>
     <message>
-        <source>%1 and more</source>
-        <translation>%1 及更多</translation>
-    </message>
-    <message>
         <source>%1 failed</source>
         <comment>payments</comment>
         <translation>%1 笔失败</translation>
@@ -17857,10 +18467,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>金额</translation>
     </message>
     <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
         <source>The incidents cannot be read.</source>
         <translation>无法读取事故。</translation>
     </message>
@@ -17926,12 +18532,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>失败</translation>
     </message>
     <message>
-        <source>paid in the time shown</source>
-        <translation>笔在所示时间内已支付</translation>
-    </message>
-    <message>
         <source>the first that waited or failed</source>
         <translation>最先等待或失败的支付</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>incident began</source>
+        <translation>事故开始</translation>
+    </message>
+    <message>
+        <source>incident ended</source>
+        <translation>事故结束</translation>
+    </message>
+    <message>
+        <source>paid/s on average, %1 in total</source>
+        <translation>笔/秒（平均已支付），共 %1 笔</translation>
     </message>
 </context>
 <context>
@@ -18310,6 +18928,200 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Open the payment</source>
         <translation>打开支付</translation>
     </message>
+    <message>
+        <source>Pin</source>
+        <translation>固定</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::ProblemBanner</name>
+    <message>
+        <source>Now: %1</source>
+        <translation>现在：%1</translation>
+    </message>
+    <message>
+        <source>Every forced outcome agrees with its decision. The cases only need to be closed.</source>
+        <translation>每个强制结果都与其决定一致，只需结案即可。</translation>
+    </message>
+    <message>
+        <source>1 payment waiting</source>
+        <translation>1 笔支付等待中</translation>
+    </message>
+    <message>
+        <source>%1 payments waiting</source>
+        <translation>%1 笔支付等待中</translation>
+    </message>
+    <message>
+        <source>1 payment</source>
+        <translation>1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments</source>
+        <translation>%1 笔支付</translation>
+    </message>
+    <message>
+        <source>New payments are rejected.</source>
+        <translation>新支付被拒绝。</translation>
+    </message>
+    <message>
+        <source>Reason: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>1 other cause</source>
+        <translation>1 个原因</translation>
+    </message>
+    <message>
+        <source>%1 other causes</source>
+        <translation>%1 个原因</translation>
+    </message>
+    <message>
+        <source>1 alert</source>
+        <translation>1 条告警</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 条告警</translation>
+    </message>
+    <message>
+        <source>Also: %1.</source>
+        <translation>另有：%1。</translation>
+    </message>
+    <message>
+        <source>As of %1: %2</source>
+        <translation>截至 %1：%2</translation>
+    </message>
+    <message>
+        <source>No alerts.</source>
+        <translation>没有告警。</translation>
+    </message>
+    <message>
+        <source>No new alerts. 1 acknowledged alert is still active.</source>
+        <translation>没有新告警。1 条已确认的告警尚未恢复。</translation>
+    </message>
+    <message>
+        <source>No new alerts. %1 acknowledged alerts are still active.</source>
+        <translation>没有新告警。%1 条已确认的告警尚未恢复。</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1.</source>
+        <translation>确认人：%1。</translation>
+    </message>
+    <message>
+        <source>At %1: %2.</source>
+        <translation>%1 时：%2。</translation>
+    </message>
+    <message>
+        <source>At %1: %2, and %3 more.</source>
+        <translation>%1 时：%2，另有 %3 项。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::ReportToolbar</name>
+    <message>
+        <source>PDF document</source>
+        <translation>PDF 文档</translation>
+    </message>
+    <message>
+        <source>HTML page</source>
+        <translation>HTML 网页</translation>
+    </message>
+    <message>
+        <source>Save...</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>保存报告</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::ReportView</name>
+    <message>
+        <source>From</source>
+        <comment>a time</comment>
+        <translation>自</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <comment>a time</comment>
+        <translation>转入账户</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>The report was cancelled.</source>
+        <translation>已取消生成报告。</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Copy as text</source>
+        <translation>复制为文本</translation>
+    </message>
+    <message>
+        <source>Report copied to the clipboard.</source>
+        <translation>报告已复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Print...</source>
+        <translation>打印…</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>You can also drag the range on the time bar.</source>
+        <translation>也可在时间条上拖动调整范围。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid time. Examples: 09:15, 2027-01-04 09:15.</source>
+        <translation>“%1”不是有效的时间。示例：09:15、2027-01-04 09:15。</translation>
+    </message>
+    <message>
+        <source>The start must be before the end.</source>
+        <translation>开始时间必须早于结束时间。</translation>
+    </message>
+    <message>
+        <source>Preparing the report...</source>
+        <translation>正在生成报告……</translation>
+    </message>
+    <message>
+        <source>report</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>Cannot create the report. %1</source>
+        <translation>无法生成报告。%1</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::ReportsPage</name>
+    <message>
+        <source>Day</source>
+        <translation>日报</translation>
+    </message>
+    <message>
+        <source>Shift</source>
+        <translation>班次</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>Last 8 hours</source>
+        <translation>最近 8 小时</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::RuleEditor</name>
@@ -18469,18 +19281,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>停止</translation>
     </message>
     <message>
-        <source>Would have fired</source>
-        <translation>触发时间</translation>
-    </message>
-    <message>
-        <source>Duration</source>
-        <translation>持续时间</translation>
-    </message>
-    <message>
-        <source>Worst value</source>
-        <translation>最差值</translation>
-    </message>
-    <message>
         <source>Times when the alert would have fired</source>
         <translation>告警本应触发的时间</translation>
     </message>
@@ -18528,24 +19328,60 @@ All views will show that point in time. The history starts at %1.</source>
         <source>still firing</source>
         <translation>仍在触发</translation>
     </message>
+    <message>
+        <source>would have fired</source>
+        <translation>触发时间</translation>
+    </message>
+    <message>
+        <source>duration</source>
+        <translation>耗时</translation>
+    </message>
+    <message>
+        <source>worst value</source>
+        <translation>最差值</translation>
+    </message>
 </context>
 <context>
-    <name>indoubt::console::watch::RulesPage</name>
-    <message>
-        <source>Severity</source>
-        <translation>级别</translation>
-    </message>
-    <message>
-        <source>No alert rules of your own.</source>
-        <translation>没有自定义告警规则。</translation>
-    </message>
-    <message>
-        <source>Saved the rule &quot;%1&quot;: %2.</source>
-        <translation>已保存规则“%1”：%2。</translation>
-    </message>
+    <name>indoubt::console::watch::RulesPane</name>
     <message>
         <source>Rules</source>
         <translation>规则</translation>
+    </message>
+    <message>
+        <source>rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>severity</source>
+        <translation>级别</translation>
+    </message>
+    <message>
+        <source>condition</source>
+        <translation>条件</translation>
+    </message>
+    <message>
+        <source>firing</source>
+        <translation>触发状态</translation>
+    </message>
+    <message>
+        <source>current value</source>
+        <translation>当前值</translation>
+    </message>
+    <message>
+        <source>payments</source>
+        <translation>笔数</translation>
+    </message>
+    <message>
+        <source>notify by</source>
+        <translation>通知渠道</translation>
+    </message>
+    <message>
+        <source>Notification channels</source>
+        <translation>通知渠道</translation>
+    </message>
+    <message>
+        <source>Failed-request threshold...</source>
+        <translation>失败请求阈值…</translation>
     </message>
     <message>
         <source>Remove...</source>
@@ -18560,24 +19396,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>新建规则</translation>
     </message>
     <message>
-        <source>Rule</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Firing</source>
-        <translation>触发状态</translation>
-    </message>
-    <message>
-        <source>Current value</source>
-        <translation>当前值</translation>
-    </message>
-    <message>
-        <source>Condition</source>
-        <translation>条件</translation>
-    </message>
-    <message>
-        <source>Notify by</source>
-        <translation>通知渠道</translation>
+        <source>Suggested rules:</source>
+        <translation>推荐规则：</translation>
     </message>
     <message>
         <source>no</source>
@@ -18585,72 +19405,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未触发</translation>
     </message>
     <message>
-        <source>last known state; cannot refresh</source>
-        <translation>最后已知状态，无法刷新</translation>
-    </message>
-    <message>
-        <source>current state</source>
-        <translation>当前状态</translation>
-    </message>
-    <message>
-        <source>1 firing</source>
-        <translation>1 条触发中</translation>
-    </message>
-    <message>
-        <source>%1 firing</source>
-        <translation>%1 条触发中</translation>
-    </message>
-    <message>
-        <source>Stuck payments are always shown on Watch. Add a rule to alert on abort rate, latency, payment age, amount or count.</source>
-        <translation>滞留支付始终显示在监控视图中。添加规则后，可按中止率、延迟、支付时长、金额或笔数告警。</translation>
-    </message>
-    <message>
-        <source>Loading...</source>
-        <translation>正在加载…</translation>
-    </message>
-    <message>
-        <source>Cannot load the rules.</source>
-        <translation>无法加载规则。</translation>
-    </message>
-    <message>
-        <source>No rule is selected</source>
-        <translation>未选择规则</translation>
-    </message>
-    <message>
-        <source>No more alerts will fire for this condition: %1.</source>
-        <translation>以下条件将不再触发告警：%1。</translation>
-    </message>
-    <message>
-        <source>The firing alert will be resolved. No more alerts will fire for this condition: %1.</source>
-        <translation>正在触发的告警将标记为已恢复。以下条件将不再触发告警：%1。</translation>
-    </message>
-    <message>
-        <source>Reason (for the audit log)</source>
-        <translation>理由（记入审计日志）</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>remove an alert rule</source>
-        <translation>移除告警规则</translation>
-    </message>
-    <message>
-        <source>Cannot remove the rule. %1</source>
-        <translation>无法移除规则。%1</translation>
-    </message>
-    <message>
-        <source>Removed the rule &quot;%1&quot;.</source>
-        <translation>已移除规则“%1”。</translation>
-    </message>
-    <message>
-        <source>Payments</source>
-        <translation>支付</translation>
-    </message>
-    <message>
         <source>since %1</source>
         <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>built-in</source>
+        <translation>内置</translation>
+    </message>
+    <message>
+        <source>built-in, after %1</source>
+        <translation>内置，持续 %1 后</translation>
     </message>
     <message>
         <source>all</source>
@@ -18658,264 +19422,36 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>全部</translation>
     </message>
     <message>
-        <source>Remove the rule &quot;%1&quot;</source>
-        <translation>移除规则“%1”</translation>
+        <source>out of date</source>
+        <translation>已过时</translation>
     </message>
     <message>
-        <source>Remove</source>
-        <translation>移除</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::watch::SubscriptionDialog</name>
-    <message>
-        <source>Add a subscription</source>
-        <translation>添加订阅</translation>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
     </message>
     <message>
-        <source>Move the position</source>
-        <translation>移动位置</translation>
-    </message>
-    <message>
-        <source>Pause publishing</source>
-        <translation>暂停发布</translation>
-    </message>
-    <message>
-        <source>Resume publishing</source>
-        <translation>恢复发布</translation>
-    </message>
-    <message>
-        <source>Remove the subscription</source>
-        <translation>移除订阅</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Event types</source>
-        <translation>事件类型</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>数据</translation>
-    </message>
-    <message>
-        <source>Include names and full account numbers</source>
-        <translation>包含姓名和完整账号</translation>
-    </message>
-    <message>
-        <source>Subscription</source>
-        <translation>订阅</translation>
-    </message>
-    <message>
-        <source>An earlier position publishes events again, and a later one skips events.</source>
-        <translation>向前移动会再次发布事件，向后移动会跳过事件。</translation>
-    </message>
-    <message>
-        <source>Its position is lost, and its publisher stops.</source>
-        <translation>其位置将丢失，发布程序会停止。</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>optional</source>
-        <translation>可选</translation>
-    </message>
-    <message>
-        <source>Position</source>
-        <translation>位置</translation>
-    </message>
-    <message>
-        <source>at a time</source>
-        <translation>指定时间</translation>
-    </message>
-    <message>
-        <source>at the first event</source>
-        <translation>第一个事件</translation>
-    </message>
-    <message>
-        <source>after the newest event</source>
-        <translation>最新事件之后</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Enter a date and time in the past, such as 2026-11-20 09:15.</source>
-        <translation>请输入过去的日期和时间，如 2026-11-20 09:15。</translation>
-    </message>
-    <message>
-        <source>Saving...</source>
-        <translation>正在保存……</translation>
-    </message>
-    <message>
-        <source>optional, e.g. payment.committed, payment.aborted</source>
-        <translation>可选，例如 payment.committed, payment.aborted</translation>
-    </message>
-    <message>
-        <source>Partitions</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Keep a payment and its follow-ups in one partition</source>
-        <translation>将一笔支付及其后续支付放在同一分区</translation>
-    </message>
-    <message>
-        <source>Set the webhook</source>
-        <translation>设置 Webhook</translation>
-    </message>
-    <message>
-        <source>Webhook</source>
-        <translation>Webhook</translation>
-    </message>
-    <message>
-        <source>The cluster posts each event to a URL</source>
-        <translation>由集群将每个事件发送到一个 URL</translation>
-    </message>
-    <message>
-        <source>URL</source>
-        <translation>接收地址</translation>
-    </message>
-    <message>
-        <source>Signing secret</source>
-        <translation>签名密钥</translation>
-    </message>
-    <message>
-        <source>Copy this new secret to the receiver, or paste the receiver&apos;s secret here. It cannot be shown again.</source>
-        <translation>请将这个新密钥复制到接收方，或在此粘贴接收方的密钥。密钥之后不会再显示。</translation>
-    </message>
-    <message>
-        <source>Enter the URL of the webhook.</source>
-        <translation>请输入 Webhook 的 URL。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::watch::SubscriptionsPage</name>
-    <message>
-        <source>Subscriptions</source>
-        <translation>订阅</translation>
-    </message>
-    <message>
-        <source>Subscription</source>
-        <translation>订阅</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Lag</source>
-        <translation>延迟</translation>
-    </message>
-    <message>
-        <source>Records behind</source>
-        <translation>积压记录数</translation>
-    </message>
-    <message>
-        <source>Event types</source>
-        <translation>事件类型</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>数据</translation>
-    </message>
-    <message>
-        <source>Last error</source>
-        <translation>最近错误</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>current state</source>
-        <translation>当前状态</translation>
-    </message>
-    <message>
-        <source>No subscriptions.</source>
-        <translation>没有订阅。</translation>
-    </message>
-    <message>
-        <source>last known state; cannot refresh</source>
-        <translation>最后已知状态，无法刷新</translation>
-    </message>
-    <message>
-        <source>Cannot list the subscriptions.</source>
-        <translation>无法列出订阅。</translation>
-    </message>
-    <message>
-        <source>Select a subscription first</source>
-        <translation>请先选择订阅</translation>
-    </message>
-    <message>
-        <source>Webhook</source>
-        <translation>Webhook</translation>
-    </message>
-    <message>
-        <source>A subscription sends the events to a webhook, or through %1 to a broker.</source>
-        <translation>订阅将事件发送到 Webhook，或通过 %1 发送到消息代理。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::watch::SuggestedRules</name>
-    <message>
-        <source>Suggested rules:</source>
-        <translation>推荐规则：</translation>
-    </message>
-    <message>
-        <source>Open this rule and test it on the last seven days</source>
-        <translation>打开此规则，并用过去七天的数据回测</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::watch::ThresholdRow</name>
-    <message>
-        <source>Change the threshold...</source>
-        <translation>修改阈值...</translation>
+        <source>Cannot load the rules.</source>
+        <translation>无法加载规则。</translation>
     </message>
     <message>
         <source>A built-in alert fires when %1 % of the requests of a minute fail.</source>
         <translation>一分钟内失败的请求达到 %1 % 时，触发内置告警。</translation>
     </message>
     <message>
+        <source>No rule is selected</source>
+        <translation>未选择规则</translation>
+    </message>
+    <message>
+        <source>A built-in rule cannot be changed, but it can be silenced</source>
+        <translation>内置规则不能修改，但可以静默</translation>
+    </message>
+    <message>
+        <source>Open this rule and test it on the last seven days</source>
+        <translation>打开此规则，并用过去七天的数据回测</translation>
+    </message>
+    <message>
         <source>The threshold for failed requests is unknown.</source>
         <translation>请求失败率的阈值未知。</translation>
-    </message>
-    <message>
-        <source>Change the threshold for failed requests</source>
-        <translation>修改请求失败率的阈值</translation>
-    </message>
-    <message>
-        <source>The alert needs at least %1 requests in a minute. It is only a warning if a lack of funds causes it.</source>
-        <translation>一分钟内至少有 %1 个请求才会触发该告警。若由余额不足引起，则告警级别较低。</translation>
-    </message>
-    <message>
-        <source>Threshold in percent</source>
-        <translation>阈值（百分比）</translation>
-    </message>
-    <message>
-        <source>Reason (for the audit log)</source>
-        <translation>理由（记入审计日志）</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Change the threshold</source>
-        <translation>修改阈值</translation>
-    </message>
-    <message>
-        <source>change an alert threshold</source>
-        <translation>修改告警阈值</translation>
-    </message>
-    <message>
-        <source>Cannot change the threshold. %1</source>
-        <translation>无法修改阈值。%1</translation>
     </message>
 </context>
 <context>
@@ -18925,112 +19461,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>告警与静默</translation>
     </message>
     <message>
-        <source>Acknowledged by %1.</source>
-        <translation>确认人：%1。</translation>
-    </message>
-    <message>
-        <source>Subscriptions</source>
-        <translation>订阅</translation>
-    </message>
-    <message>
-        <source>Subscriptions and their lag</source>
-        <translation>订阅及其延迟</translation>
-    </message>
-    <message>
-        <source>Watch page</source>
-        <translation>监控页面</translation>
-    </message>
-    <message>
-        <source>Alert rules and notification channels</source>
-        <translation>告警规则与通知渠道</translation>
-    </message>
-    <message>
         <source>New alert rule</source>
         <translation>新建告警规则</translation>
-    </message>
-    <message>
-        <source>1 payment</source>
-        <translation>1 笔支付</translation>
-    </message>
-    <message>
-        <source>%1 payments</source>
-        <translation>%1 笔支付</translation>
-    </message>
-    <message>
-        <source>New payments are rejected.</source>
-        <translation>新支付被拒绝。</translation>
-    </message>
-    <message>
-        <source>1 alert</source>
-        <translation>1 条告警</translation>
-    </message>
-    <message>
-        <source>%1 alerts</source>
-        <translation>%1 条告警</translation>
-    </message>
-    <message>
-        <source>No alerts.</source>
-        <translation>没有告警。</translation>
-    </message>
-    <message>
-        <source>No new alerts. 1 acknowledged alert is still active.</source>
-        <translation>没有新告警。1 条已确认的告警尚未恢复。</translation>
-    </message>
-    <message>
-        <source>No new alerts. %1 acknowledged alerts are still active.</source>
-        <translation>没有新告警。%1 条已确认的告警尚未恢复。</translation>
-    </message>
-    <message>
-        <source>As of %1: %2</source>
-        <translation>截至 %1：%2</translation>
-    </message>
-    <message>
-        <source>Now: %1</source>
-        <translation>现在：%1</translation>
-    </message>
-    <message>
-        <source>Also: %1.</source>
-        <translation>另有：%1。</translation>
     </message>
     <message>
         <source>Watch</source>
         <translation>监控</translation>
     </message>
     <message>
-        <source>At %1: %2.</source>
-        <translation>%1 时：%2。</translation>
-    </message>
-    <message>
-        <source>At %1: %2, and %3 more.</source>
-        <translation>%1 时：%2，另有 %3 项。</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Watch, Rules</source>
-        <translation>监控，规则</translation>
-    </message>
-    <message>
-        <source>1 other cause</source>
-        <translation>1 个原因</translation>
-    </message>
-    <message>
-        <source>%1 other causes</source>
-        <translation>%1 个原因</translation>
-    </message>
-    <message>
-        <source>Day</source>
-        <translation>日报</translation>
-    </message>
-    <message>
         <source>Daily report</source>
         <translation>日报</translation>
-    </message>
-    <message>
-        <source>Watch, Day</source>
-        <translation>监控，日报</translation>
     </message>
     <message>
         <source>Alerts</source>
@@ -19039,30 +19479,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Incidents</source>
         <translation>事故</translation>
-    </message>
-    <message>
-        <source>Incidents and their impact</source>
-        <translation>事故及其影响</translation>
-    </message>
-    <message>
-        <source>Reason: %1.</source>
-        <translation>原因：%1。</translation>
-    </message>
-    <message>
-        <source>Every forced outcome agrees with its decision. The cases only need to be closed.</source>
-        <translation>每个强制结果都与其决定一致，只需结案即可。</translation>
-    </message>
-    <message>
-        <source>Space in the list of payments</source>
-        <translation>在支付列表中按空格键</translation>
-    </message>
-    <message>
-        <source>1 payment waiting</source>
-        <translation>1 笔支付等待中</translation>
-    </message>
-    <message>
-        <source>%1 payments waiting</source>
-        <translation>%1 笔支付等待中</translation>
     </message>
     <message>
         <source>Overview</source>
@@ -19091,6 +19507,26 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Inject fault...</source>
         <translation>注入故障...</translation>
+    </message>
+    <message>
+        <source>Cluster overview</source>
+        <translation>集群概览</translation>
+    </message>
+    <message>
+        <source>Reports</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>Alert rules</source>
+        <translation>告警规则</translation>
+    </message>
+    <message>
+        <source>Past incidents</source>
+        <translation>历史事故</translation>
+    </message>
+    <message>
+        <source>Shift report</source>
+        <translation>班次报告</translation>
     </message>
 </context>
 <context>
@@ -19233,6 +19669,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>To continue, type %1 in &quot;%2&quot;.</source>
         <translation>请在“%2”中输入 %1 以继续。</translation>
     </message>
+    <message>
+        <source>type %1</source>
+        <translation>请输入 %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::widgets::EnvironmentBand</name>
@@ -19288,12 +19732,24 @@ All views will show that point in time. The history starts at %1.</source>
         <source>User: %1</source>
         <translation>用户：%1</translation>
     </message>
+    <message>
+        <source>You are working as %1. Your actions are recorded under this name.</source>
+        <translation>您当前的身份是 %1。您的操作将记录在此名下。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::widgets::ExportDialog</name>
     <message>
-        <source>%1 already exists. Replace it?</source>
-        <translation>%1 已存在，是否替换？</translation>
+        <source>Replace the file?</source>
+        <translation>是否替换文件？</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <translation>%1 已存在。</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
     </message>
 </context>
 <context>
@@ -19521,10 +19977,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Practise on two private servers</source>
         <translation>用两台临时服务器练习</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>Attach</source>
@@ -19798,6 +20250,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Reading the directory...</source>
         <translation>正在读取目录…</translation>
     </message>
+    <message>
+        <source>e.g. 14:05 or 2027-01-04 14:05</source>
+        <translation>例如 14:05 或 2027-01-04 14:05</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::xa::Monitor</name>
@@ -19876,18 +20332,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 的密码</translation>
     </message>
     <message>
-        <source>Enter the password for %1.
-It is kept in memory only.</source>
-        <translation>请输入 %1 的密码。
-密码仅保存在内存中。</translation>
-    </message>
-    <message>
         <source>Connect</source>
         <translation>连接</translation>
     </message>
     <message>
         <source>Not now</source>
         <translation>暂不</translation>
+    </message>
+    <message>
+        <source>Enter the password for %1. It is kept in memory only.</source>
+        <translation>请输入 %1 的密码。密码仅保存在内存中。</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
     </message>
 </context>
 <context>

@@ -56,6 +56,18 @@
         <translation>结果未知</translation>
     </message>
     <message>
+        <source>open the review</source>
+        <translation>打开复核窗口</translation>
+    </message>
+    <message>
+        <source>open the positions</source>
+        <translation>打开头寸页面</translation>
+    </message>
+    <message>
+        <source>test the channel in Admin &gt; Integrations</source>
+        <translation>在“管理 &gt; 集成”中测试该通知渠道</translation>
+    </message>
+    <message>
         <source>already paid</source>
         <translation>此前已支付</translation>
     </message>
@@ -132,6 +144,10 @@
         <translation>%1，%2</translation>
     </message>
     <message>
+        <source>cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
         <source>As of %1.</source>
         <translation>截至 %1。</translation>
     </message>
@@ -156,8 +172,8 @@
         <translation>中断与延迟</translation>
     </message>
     <message>
-        <source>cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
+        <source>the user was saved, but not the token: %1; create a new token</source>
+        <translation>用户已保存，但令牌未保存：%1；请创建新令牌</translation>
     </message>
     <message>
         <source>no token is known for %1; check the address, or enter a token or its file</source>
@@ -210,10 +226,6 @@
     <message>
         <source>the fee account must have the same currency</source>
         <translation>手续费账户的币种必须相同</translation>
-    </message>
-    <message>
-        <source>the user was saved, but not the token: %1; create a new token</source>
-        <translation>用户已保存，但令牌未保存：%1；请创建新令牌</translation>
     </message>
     <message>
         <source>indoubtd is not installed, or is still being built</source>
@@ -2080,6 +2092,14 @@
         <translation>无法统计已结束的支付</translation>
     </message>
     <message>
+        <source>"%1" is not a percentage from 0 to 100 with at most four decimals, such as 4.25</source>
+        <translation>“%1”不是 0 到 100 之间、最多四位小数的百分比（例如 4.25）</translation>
+    </message>
+    <message>
+        <source>specify today or a later date as YYYY-MM-DD, such as %1</source>
+        <translation>请按 YYYY-MM-DD 格式指定今天或之后的日期，例如 %1</translation>
+    </message>
+    <message>
         <source>the state of the loan is unknown: %1</source>
         <translation>贷款状态未知：%1</translation>
     </message>
@@ -2110,6 +2130,22 @@
     <message>
         <source>planned</source>
         <translation>待还</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>annual rate</source>
+        <translation>年利率</translation>
+    </message>
+    <message>
+        <source>payout date</source>
+        <translation>放款日期</translation>
     </message>
     <message>
         <source>day: "%1" is not today, yesterday or a date such as 2026-11-20</source>
@@ -3012,10 +3048,6 @@
         <translation>没有失败的尝试。</translation>
     </message>
     <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
-    </message>
-    <message>
         <source>Stuck now</source>
         <translation>当前滞留</translation>
     </message>
@@ -3360,6 +3392,10 @@
         <translation>结束时</translation>
     </message>
     <message>
+        <source>Cause: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
         <source>Causes</source>
         <translation>故障原因</translation>
     </message>
@@ -3694,6 +3730,18 @@
     <message>
         <source>The node events for this time range could not be read.</source>
         <translation>无法读取此时间范围内的节点事件。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>1 payment was rejected: %1</source>
+        <translation>1 笔支付被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>%1 payments were rejected: %2</source>
+        <translation>%1 笔支付被拒绝：%2</translation>
     </message>
     <message>
         <source>cluster</source>
@@ -7126,14 +7174,6 @@
     <message>
         <source>sync of %1 records</source>
         <translation>%1 条记录落盘</translation>
-    </message>
-    <message>
-        <source>1 payment was rejected: %1</source>
-        <translation>1 笔支付被拒绝：%1</translation>
-    </message>
-    <message>
-        <source>%1 payments were rejected: %2</source>
-        <translation>%1 笔支付被拒绝：%2</translation>
     </message>
     <message>
         <source>gap of 1 event</source>
