@@ -27,6 +27,7 @@ const QList<TextRule>& text_rules() {
          "TextLabel::setMarkup"},
         {"app/",
          {widgets + "typed_text.cpp", widgets + "paper.h", widgets + "paper.cpp", widgets + "sheets.h", widgets + "sheets.cpp",
+          "app/console/ui/theme/theme.cpp",                                                       // It only sets their palette.
           "app/console/shell/help/manual_window.h", "app/console/shell/help/manual_window.cpp"},  // It shows only the built-in manual.
          "toHtmlEscaped|[sS]etHtml|insertHtml|appendHtml|QText(Browser|Edit|Document)\\b|QStaticText",
          "widgets::Markup"},

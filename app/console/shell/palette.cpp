@@ -46,7 +46,7 @@ widgets::PaletteItem PaymentProvider::itemOf(const view::Transaction& t) const {
     // One reference may have been paid twice: when it began and the xid tell them apart.
     item.detail = QStringLiteral("%1  %2  %3  %4  %5")
                       .arg(t.payment ? feed::amountText(t.payment->amount.minor, t.payment->amount.currency) : QString(), feed::partiesText(t), feed::statusWord(t, m_context.feed->nowHlc()),
-                           t.begun_hlc ? feed::datedText(t.begun_hlc, m_context.feed->nowHlc(), m_context.session->zone()) : QString(), t.stored ? QString() : feed::qs(t.xid.short_text()));
+                           t.begun_hlc ? feed::datedText(t.begun_hlc, m_context.session->zone()) : QString(), t.stored ? QString() : feed::qs(t.xid.short_text()));
     if (t.payment && types::type_of(*t.payment) != types::transfer) item.detail.prepend(feed::localized(types::title(t.payment->type)) + QStringLiteral("  "));
     item.glyph = feed::statusGlyph(t, m_context.feed->nowHlc());
     return item;

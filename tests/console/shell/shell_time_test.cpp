@@ -124,11 +124,10 @@ class ShellTimeTest : public QObject {
         link.setRange(0);
         const QStringList spoilt = tests::spoiltTexts(bar);
         QVERIFY2(spoilt.isEmpty(), qPrintable(spoilt.join(u'\n')));
-        QStringList months;  // in "14 Nov", the digits are painted separately
-        static const QRegularExpression month(QStringLiteral("^ [A-Z][a-z]{2}$"));
-        for (const auto& text : tests::paintedTexts(bar))
-            if (month.match(text.text).hasMatch()) months << text.text.trimmed();
-        QCOMPARE(months, QStringList({QStringLiteral("Jan"), QStringLiteral("Dec"), QStringLiteral("Nov")}));  // newest first
+        QString painted;  // The digits are painted separately.
+        for (const auto& text : tests::paintedTexts(bar)) painted += text.text;
+        QVERIFY2(painted.contains(QRegularExpression(QStringLiteral(R"(-01-\d\d.*-12-\d\d.*-11-\d\d)"))),
+                 qPrintable(painted));  // newest first
         const std::int64_t first = s.log.front().hlc;
         for (std::uint64_t i = 1; i <= 8; ++i) {  // five days after each payment, with the next one five days away
             const double clicked = (static_cast<double>(i) - 0.5) / 9;

@@ -14,9 +14,11 @@
 #include <QTableView>
 #include <QTest>
 
+#include "console/support/contrast.h"
 #include "console/support/painted_text.h"
 #include "console/support/pictures.h"
 #include "ui/theme/style.h"
+#include "ui/theme/theme.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/dialog_frame.h"
 
@@ -62,8 +64,8 @@ bool isWhollyInView(const QWidget& widget) {
 
 QStringList conventionFaults(QWidget& window) {
     static const QRegularExpression capitalised(QStringLiteral("^[A-Z][a-z]"));
-    static const QRegularExpression otherDate(QStringLiteral(
-        R"(\b\d{1,2} (Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]* 20\d\d|\d+/\d+/(20)?\d\d\b|20\d\d年\d+月\d+日)"));
+    static const QRegularExpression otherDate(
+        QStringLiteral(R"(\b\d{1,2} (Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\b|\d+/\d+/(20)?\d\d\b|\d+月\d+日)"));
     QStringList faults;
     for (const auto* table : shownIn<QTableView>(window))
         for (int column = 0; table->horizontalHeader()->isVisible() && column < table->model()->columnCount(); ++column)
@@ -84,6 +86,7 @@ bool showsPages(const QTabBar& tabs) { return tabs.objectName() != QLatin1String
 
 QStringList pageFaults(QWidget& window) {
     QStringList faults = cutTexts(window) + spoiltTexts(window) + conventionFaults(window);
+    faults << faintTexts(window, console::theme::tokensOf(&window));
     for (auto* widget : shownIn<QWidget>(window))
         if (isControl(*widget) && !hasName(*widget)) faults << QStringLiteral("%1 has no accessible name").arg(described(*widget));
     for (const auto* button : shownIn<QPushButton>(window))

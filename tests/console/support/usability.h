@@ -12,8 +12,8 @@ namespace indoubt::tests {
 // False for the control that only looks like tabs, and sets the rate of traffic.
 bool showsPages(const QTabBar& tabs);
 
-// Clipped text, a primary button out of view, a control without an accessible name, a hidden tab, and headings, dates and empty states that
-// break the conventions.
+// Clipped or faint text, a primary button out of view, a control without an accessible name, a hidden tab, and headings, dates and empty
+// states that break the conventions.
 QStringList pageFaults(QWidget& window);
 
 // The same, and the rules of the dialog frame. To try Ctrl+Enter safely, it disconnects the dialog's action, so close the dialog

@@ -118,7 +118,7 @@ static bool saidByClock(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
 QString dueShort(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
     const QDateTime due = at(dueNs, zone);
     if (saidByClock(dueNs, nowNs, zone)) return due.toString(QStringLiteral("HH:mm"));
-    return QLocale::c().toString(due.date(), Wording::tr("d MMM", "a date as Qt writes it: 21 Nov"));
+    return due.date().toString(Qt::ISODate);
 }
 
 QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
@@ -128,7 +128,7 @@ QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
     const QString clock = due.toString(QStringLiteral("HH:mm"));
     if (dueNs - nowNs < 3600 * s_ns) return Wording::tr("%1, in %2 min").arg(clock).arg(std::max<std::int64_t>(1, (dueNs - nowNs) / (60 * s_ns)));
     if (saidByClock(dueNs, nowNs, zone)) return clock;
-    return QLocale::c().toString(due.date(), Wording::tr("d MMM", "a date as Qt writes it: 21 Nov"));
+    return due.date().toString(Qt::ISODate);
 }
 
 QString hourText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
@@ -137,14 +137,12 @@ QString hourText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
 
 QString momentText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision precision) {
     const QDateTime then = at(utcNs, zone);
-    return then.date() == at(nowNs, zone).date() ? clockText(then, precision) : datedText(utcNs, nowNs, zone, precision);
+    return then.date() == at(nowNs, zone).date() ? clockText(then, precision) : datedText(utcNs, zone, precision);
 }
 
-QString datedText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision precision) {
+QString datedText(std::int64_t utcNs, Zone zone, Precision precision) {
     const QDateTime then = at(utcNs, zone);
-    const bool this_year = then.date().year() == at(nowNs, zone).date().year();
-    const QString day = this_year ? Wording::tr("d MMM", "a date as Qt writes it: 21 Nov") : Wording::tr("d MMM yyyy", "a date as Qt writes it");
-    return QLocale::c().toString(then.date(), day) + QStringLiteral(", ") + clockText(then, precision);
+    return then.date().toString(Qt::ISODate) + u' ' + clockText(then, precision);
 }
 
 QString ageText(std::int64_t ns) { return localized(base::duration_text(ns), {{"%1 us", translatable("%1 µs")}}); }

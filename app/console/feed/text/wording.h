@@ -24,13 +24,13 @@ QString filterTerm(const char* field, std::string_view value);
 enum class Precision { Minutes, Seconds, Milliseconds };
 QString timeText(std::int64_t utcNs, Zone zone, Precision precision = Precision::Milliseconds);
 QString momentText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision precision = Precision::Seconds);  // with its day, if that is not today's
-QString datedText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision precision = Precision::Seconds);   // with its day in any case: "21 Nov, 12:04:31"
+QString datedText(std::int64_t utcNs, Zone zone, Precision precision = Precision::Seconds);   // with its day in any case: "2026-11-21 12:04:31"
 QString offsetText(std::int64_t utcNs, Zone zone);        // "+01:00"
 QString zoneText(std::int64_t utcNs, Zone zone);          // "+01:00 local", "+00:00 UTC"
 int offsetMinutes(std::int64_t utcNs, Zone zone);
 inline view::Zone clockOf(Zone zone) { return zone == Zone::Utc ? nullptr : view::local_zone; }  // for filters
-QString dueShort(std::int64_t dueNs, std::int64_t nowNs, Zone zone); // for a narrow column: "00:41" within half a day or today, else "21 Nov"
-QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone);  // "12:15, in 10 min", "16:00", "21 Nov", "past 12:15"
+QString dueShort(std::int64_t dueNs, std::int64_t nowNs, Zone zone); // for a narrow column: "00:41" within half a day or today, else "2026-11-21"
+QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone);  // "12:15, in 10 min", "16:00", "2026-11-21", "past 12:15"
 QString hourText(std::int64_t dueNs, std::int64_t nowNs, Zone zone); // the same with the hour of another day: what somebody was promised
 
 // A length of time: "3 ms", "5.8 ms", "41 s", "2 min 5 s", "1 h 12 min". Never negative.

@@ -394,7 +394,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case widgets::ToneRole: return int(column == Due && (t->to_tell() || (due && due - now < 3'600'000'000'000)) ? Tone::Reference : m_columns[column].tone);
         case widgets::StateRole: return column == State && !t->stored ? QVariant(int(feed::stateOf(*t, now))) : QVariant();
         case widgets::AmountRole: return column == OnHold && listedAmount(*t).minor != 0 && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(listedAmount(*t)) : QVariant();
-        case DateRole: return m_text.isEmpty() ? QString() : feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
+        case DateRole: return m_text.isEmpty() ? QString() : feed::datedText(t->begun_hlc, m_context.session->zone(), feed::Precision::Minutes);
         case AgeRole: return m_text.isEmpty() ? feed::ageText((now - t->begun_hlc) / 1'000'000'000 * 1'000'000'000) : QString();
         case GlyphRole: return int(feed::statusGlyph(*t, now));
         case PayerRole: return t->payment ? feed::withOtherAmounts(*t->payment, nameOf(t->payment->debtor)) : feed::partiesText(*t);

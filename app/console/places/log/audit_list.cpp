@@ -186,7 +186,7 @@ AuditColumns auditColumns() {
         return look.unmasked ? qs(order.account) : qs(events::mask_account(order.account));
     };
     return {{{"time", Audit::tr("time"), 146, left, Tone::Muted},
-             [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.now_ns, look.zone); }},
+             [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.zone); }},
             {{"person", Audit::tr("user"), 136, left, Tone::Text, false, true},
              [](const Order& order, const AuditLook&) { return feed::actorText(order.facts, order.actor); }},
             {{"action", Audit::tr("action"), 150, left, Tone::Text, false, true},
@@ -196,7 +196,7 @@ AuditColumns auditColumns() {
              [](const Order& order, const AuditLook& look) {
                  QString reason = feed::reasonText(order.facts, order.reason);
                  if (order.look_again_ns <= 0) return reason;
-                 const QString again = Audit::tr("reminder %1").arg(feed::datedText(order.look_again_ns, look.now_ns, look.zone));
+                 const QString again = Audit::tr("reminder %1").arg(feed::datedText(order.look_again_ns, look.zone));
                  return reason.isEmpty() ? again : Audit::tr("%1; %2").arg(reason, again);
              }},
             {{"ticket", Audit::tr("ticket"), 56, left, Tone::Text, false, true},

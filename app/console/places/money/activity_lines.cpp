@@ -73,7 +73,7 @@ Line activityLine(const advice::ActivityRow& row, const feed::Context& context) 
     // An external account has no postings here, so only the status says that it was booked.
     if (!row.balance_minor && !view::is_paid(view::status_of(*row.payment, now))) amount.tone = Tone::Muted;
     line.cells = {
-        {.text = feed::datedText(row.hlc, now, context.session->zone(), feed::Precision::Minutes), .tone = Tone::Muted, .number = row.hlc},
+        {.text = feed::datedText(row.hlc, context.session->zone(), feed::Precision::Minutes), .tone = Tone::Muted, .number = row.hlc},
         {row.payment ? feed::referenceText(*row.payment) : feed::qs(row.xid.short_text()), Tone::Reference},
         {.text = other.name.empty() && !other.account.empty() ? feed::accountText(other.account, *context.session) : feed::qs(other.name),
          .tail = activityRemark(row)},

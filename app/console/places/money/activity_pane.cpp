@@ -29,7 +29,7 @@ Line settingsChangeLine(const view::GivenOrder& change, const feed::Context& con
     line.key = QString::number(change.hlc) + u' ' + QString::number(change.lsn);
     QStringList words{feed::localized(change.action)};
     if (!change.reason.empty()) words << feed::localized(change.reason);
-    line.cells = {{.text = feed::datedText(change.hlc, context.feed->nowHlc(), context.session->zone(), feed::Precision::Minutes),
+    line.cells = {{.text = feed::datedText(change.hlc, context.session->zone(), feed::Precision::Minutes),
                    .tone = widgets::Tone::Muted,
                    .number = change.hlc},
                   {.text = feed::listed(words), .tone = widgets::Tone::Muted, .tail = feed::actorText({}, change.actor)},

@@ -132,7 +132,7 @@ void CommitmentsPane::showHolds() {
             {feed::qs(hold.payment->payment->creditor.name)},
             {!hold.reservation         ? tr("the payment is decided")
              : hold.expires_at_ns == 0 ? tr("captured or released")
-                                       : feed::datedText(hold.expires_at_ns, now, m_context.session->zone(), feed::Precision::Minutes)},
+                                       : feed::datedText(hold.expires_at_ns, m_context.session->zone(), feed::Precision::Minutes)},
             {feed::ageText(now - hold.payment->begun_hlc), widgets::Tone::Muted}};
     }
     const QString unknown = view::is_unreachable(view, m_account.node) ? tr("may be incomplete") : m_context.feed->notKnownThen();

@@ -125,7 +125,7 @@ void RuleTrial::show(const base::Result<client::RuleTrial>& answer) {
     if (!answer.ok()) return m_answer->setText(feed::errorText(answer.error()));
     const auto zone = m_context.session->zone();
     const std::int64_t now = m_context.feed->liveHlc();
-    const QString since = feed::datedText(answer->from_hlc, now, zone, feed::Precision::Minutes);
+    const QString since = feed::datedText(answer->from_hlc, zone, feed::Precision::Minutes);
     QString words = answer->count == 0   ? tr("Would not have fired since %1.").arg(since)
                     : answer->count == 1 ? tr("Would have fired once since %1.").arg(since)
                                          : tr("Would have fired %1 times since %2.").arg(feed::countText(answer->count), since);

@@ -24,8 +24,7 @@ backup::Progress progressOf(feed::Job& job) { return std::bind_front(&feed::Job:
 QString contentsText(const backup::Manifest& manifest, feed::Zone zone) {
     std::uint64_t records = 0;
     for (const backup::SavedLog& log : manifest.logs) records += log.last_lsn;
-    QString text = BackupDialog::tr("It has %1 records, as of %2.")
-                       .arg(feed::countText(records), feed::datedText(manifest.hlc, QDateTime::currentMSecsSinceEpoch() * 1'000'000, zone));
+    QString text = BackupDialog::tr("It has %1 records, as of %2.").arg(feed::countText(records), feed::datedText(manifest.hlc, zone));
     for (const base::NodeId node : manifest.damaged())
         text += u' ' + BackupDialog::tr("The log of %1 is incomplete, because it was damaged.").arg(feed::qs(node.name()));
     if (!manifest.journal_damage.empty()) text += u' ' + BackupDialog::tr("The journal of outages is missing, because it was damaged.");

@@ -302,7 +302,7 @@ void TimeBarLink::tick() {
     m_bar->setHead(std::clamp(static_cast<double>(now - m_from) / static_cast<double>(std::max<std::int64_t>(m_to - m_from, 1)), 0.0, 1.0));
     m_bar->setRemark(pastRemark());
     const QString time = feed::timeText(now, zone);  // beside its day there is no room for thousandths
-    m_bar->setTime(time.contains(u',') ? feed::timeText(now, zone, feed::Precision::Seconds) : time, feed::zoneText(now, zone));
+    m_bar->setTime(time.contains(u' ') ? feed::timeText(now, zone, feed::Precision::Seconds) : time, feed::zoneText(now, zone));
 }
 
 void TimeBarLink::scrub(double fraction) {

@@ -23,7 +23,7 @@ namespace grid = theme::grid;
 
 namespace {
 
-// A time ("past 12 Dec 2025, 17:11" is the longest), an age, one word, a usual reference. Names and sentences may be shortened.
+// A time ("past 2025-12-12 17:11" is the longest), an age, one word, a usual reference. Names and sentences may be shortened.
 bool readAtAGlance(const QString& text) {
     constexpr qsizetype longest = 23;
     const auto digit = [](QChar c) { return c.isDigit(); };

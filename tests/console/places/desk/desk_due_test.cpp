@@ -43,10 +43,10 @@ class DeskDueTest : public QObject {
         const auto due = [&](std::int64_t hours) { return feed::dueShort(night + hours * hour, night, feed::Zone::Utc); };
         QCOMPARE(due(1), QStringLiteral("00:30"));
         QCOMPARE(due(-2), QStringLiteral("21:30"));
-        QCOMPARE(due(24 * 11), QStringLiteral("28 Dec"));
+        QCOMPARE(due(24 * 11), QStringLiteral("2026-12-28"));
         QCOMPARE(feed::dueText(night + 2 * hour, night, feed::Zone::Utc), QStringLiteral("01:30"));
         QCOMPARE(feed::dueText(night + hour / 120, night, feed::Zone::Utc), QStringLiteral("23:30, in 1 min"));
-        QCOMPARE(feed::hourText(night + 24 * 5 * hour, night, feed::Zone::Utc), QStringLiteral("22 Dec, 23:30"));
+        QCOMPARE(feed::hourText(night + 24 * 5 * hour, night, feed::Zone::Utc), QStringLiteral("2026-12-22 23:30"));
     }
 
     // "Call her back once it is settled": the Desk still says so when the time has come.

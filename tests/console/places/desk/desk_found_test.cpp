@@ -176,8 +176,7 @@ class DeskFoundTest : public QObject {
         pane.setFilter(QStringLiteral("ref:NEW-777"));
         QTRY_COMPARE(pane.model()->rowCount(), 1);
         const auto payment = m_parts->feed.view().find(m_script.xid(777));
-        const QString date = console::feed::datedText(payment->begun_hlc, m_parts->feed.nowHlc(), m_parts->session.zone(),
-                                                      console::feed::Precision::Minutes);
+        const QString date = console::feed::datedText(payment->begun_hlc, m_parts->session.zone(), console::feed::Precision::Minutes);
         const QModelIndex row = pane.model()->index(0, QueueModel::OnHold);
         QCOMPARE(row.data(QueueModel::DateRole).toString(), date);
         QCOMPARE(row.data().toString(), QStringLiteral("17.77 EUR"));

@@ -111,7 +111,7 @@ class PaymentPageTest : public QObject {
         m_console->shoot("payment-page-closed");
     }
 
-    void a_screen_reader_is_told_the_payment_the_votes_and_the_decision() {
+    void a_screen_reader_gets_the_payment_the_votes_and_the_decision() {
         m_console->context().navigator->openPayment("desk", stuck(tests::story_payment("INV-2042")));
         QTRY_VERIFY(m_console->find<QWidget>("timelineCanvas"));
         const QAccessibleInterface* timeline = QAccessible::queryAccessibleInterface(m_console->find<QWidget>("timelineCanvas"));

@@ -79,7 +79,7 @@ class WatchHistoryTest : public QObject {
         publish();
         QTRY_COMPARE_WITH_TIMEOUT(reference(0), QStringLiteral("LATER"), 30'000);
         const QString due = m_model->index(0, PaymentsModel::Due).data().toString();
-        QVERIFY2(due.endsWith(QStringLiteral(" Jan")), qPrintable(due));
+        QVERIFY2(due.contains(QStringLiteral("2100-01-1")), qPrintable(due));
     }
 
     void new_payments_enter_at_the_top_and_the_list_does_not_grow_without_bound() {

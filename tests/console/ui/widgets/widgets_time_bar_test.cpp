@@ -54,7 +54,7 @@ class WidgetsTimeBarTest : public QObject {
                     else
                         bar.setPast(QStringLiteral("12:05:15"));
                     bar.setPaused(state == std::string("past"));
-                    const QString day = english ? QStringLiteral("18 Dec, 12:05:15") : QStringLiteral("12月18日, 12:05:15");
+                    const QString day = QStringLiteral("2026-12-18 12:05:15");
                     bar.setTime(state == std::string("past") ? day : QStringLiteral("12:05:15.004"), QStringLiteral("+01:00 local"));
                     for (const QString& one : overlaps(bar) + tests::spoiltTexts(bar))
                         wrong << QStringLiteral("%1 px, %2, %3: %4")
