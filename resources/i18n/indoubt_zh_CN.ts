@@ -2937,16 +2937,6 @@
 <context>
     <name>Wording</name>
     <message>
-        <source>d MMM</source>
-        <comment>a date as Qt writes it: 21 Nov</comment>
-        <translation>M月d日</translation>
-    </message>
-    <message>
-        <source>d MMM yyyy</source>
-        <comment>a date as Qt writes it</comment>
-        <translation>yyyy年M月d日</translation>
-    </message>
-    <message>
         <source>%1 local</source>
         <translation>%1 本地</translation>
     </message>
@@ -16577,7 +16567,7 @@
     </message>
     <message>
         <source>Find</source>
-        <translation type="unfinished"></translation>
+        <translation>查找</translation>
     </message>
     <message>
         <source>Filter</source>
