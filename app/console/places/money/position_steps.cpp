@@ -93,7 +93,8 @@ void PositionSteps::build(const theme::Tokens& tokens) {
     const QMargins margins(theme::grid::pad, line + 10, theme::grid::pad + names, 2 * line + 8);
     if (m_steps.banks.empty()) {
         setAxes(margins, {}, {});
-        return addText({theme::grid::pad, line}, Qt::AlignLeft, tr("No interbank payments yet."), tokens.muted, theme::TextRole::Body);
+        addText({theme::grid::pad, line}, Qt::AlignLeft, tr("No interbank payments yet."), tokens.muted, theme::TextRole::Body);
+        return;
     }
     std::int64_t reach = 1;
     for (const auto& [bank, steps] : m_steps.banks)

@@ -33,7 +33,7 @@ void Chart::rebuild() {
     m_plot->setViewport(rect());
     m_plot->setBackground(QBrush(tokens.surface));
     build(tokens);
-    if (isVisible()) m_plot->replot(QCustomPlot::rpQueuedReplot);
+    if (isVisible()) m_plot->replot(QCustomPlot::rpQueuedRefresh);
 }
 
 void Chart::setAxes(const QMargins& margins, const Axis& x, const Axis& y) {
@@ -107,16 +107,17 @@ void Chart::addBox(const QRectF& box, const QColor& colour) {
     item->setBrush(colour);
 }
 
-void Chart::addText(QPointF anchor, Qt::Alignment alignment, const QString& text, const QColor& colour, theme::TextRole role) {
+QCPItemText* Chart::addText(QPointF anchor, Qt::Alignment alignment, const QString& text, const QColor& colour, theme::TextRole role) {
     auto* item = new QCPItemText(m_plot);
     item->position->setType(QCPItemPosition::ptAbsolute);
     item->position->setCoords(anchor);
     item->setLayer(QStringLiteral("items"));
     item->setClipToAxisRect(false);
-    item->setPositionAlignment(alignment | Qt::AlignVCenter);
+    item->setPositionAlignment(alignment.testAnyFlags(Qt::AlignVertical_Mask) ? alignment : alignment | Qt::AlignVCenter);
     item->setText(text);
     item->setFont(theme::font(role));
     item->setColor(colour);
+    return item;
 }
 
 }  // namespace indoubt::console::plots

@@ -8,6 +8,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
+class QCPItemText;
 class QCustomPlot;
 
 namespace indoubt::console::plots {
@@ -31,6 +32,7 @@ class Chart : public QWidget {
 
     void setAxes(const QMargins& margins, const Axis& x, const Axis& y);
     QRectF area() const;  // inside the margins
+    QCustomPlot* plot() const { return m_plot; }
 
     // These take values of the axes.
     void addBars(const QVector<double>& x, const QVector<double>& heights, double width, const QColor& colour);
@@ -40,8 +42,9 @@ class Chart : public QWidget {
 
     // These take pixels, and may lie in the margins.
     void addBox(const QRectF& box, const QColor& colour);
-    void addText(QPointF anchor, Qt::Alignment alignment, const QString& text, const QColor& colour,
-                 theme::TextRole role = theme::TextRole::Axis);
+    // It is centred vertically, unless `alignment` says otherwise.
+    QCPItemText* addText(QPointF anchor, Qt::Alignment alignment, const QString& text, const QColor& colour,
+                         theme::TextRole role = theme::TextRole::Axis);
 
     void resizeEvent(QResizeEvent*) override { rebuild(); }
     void showEvent(QShowEvent*) override { rebuild(); }

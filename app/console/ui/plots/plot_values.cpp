@@ -24,13 +24,6 @@ Line lineOf(const QVector<double>& timesMs, const QVector<double>& values) {
     return line;
 }
 
-double mostOf(const QVector<double>& values) {
-    double most = 0;
-    for (const double value : values)
-        if (std::isfinite(value)) most = std::max(most, value);
-    return most;
-}
-
 double usualMost(QVector<double> values) {
     constexpr double flat = 4;  // the others would have less than a quarter of the height
     constexpr qsizetype few = 5;

@@ -12,7 +12,6 @@ struct Line {
 // visible.
 Line lineOf(const QVector<double>& timesMs, const QVector<double>& values);
 
-double mostOf(const QVector<double>& values);  // 0: there is none
 // The top of the scale, ignoring outliers: one value in ten may lie above it if including it would flatten the others.
 double usualMost(QVector<double> values);
 

@@ -13,6 +13,7 @@
 #include <map>
 #include <utility>
 
+#include "ui/plots/chart.h"
 #include "ui/plots/plot_ticks.h"
 #include "ui/plots/plot_values.h"
 #include "ui/theme/fonts.h"
@@ -62,35 +63,25 @@ void openTable(QWidget* parent, const QString& title, const QStringList& heads, 
 struct Series {
     SeriesStyle style;
     QVector<double> times, values;
-    QCPGraph* graph = nullptr;
 };
 
 }  // namespace
 
-struct TimeSeriesPlot::Impl {
-    explicit Impl(TimeSeriesPlot* owner, const QString& name) : self(owner), title(name), plot(new QCustomPlot(owner)) {
-        plot->setAttribute(Qt::WA_TransparentForMouseEvents);
-        plot->setFocusPolicy(Qt::NoFocus);
-        plot->setPlottingHint(QCP::phFastPolylines, false);
-        plot->axisRect()->setAutoMargins(QCP::msNone);
-        for (QCPAxis* axis : {plot->xAxis, plot->yAxis}) {
-            axis->setTickLength(0);
-            axis->setTickPen(QPen(Qt::NoPen));
-            axis->setSubTicks(false);
-            axis->setTickLabelPadding(axis == plot->xAxis ? 5 : 7);
-        }
-        valueTicker = QSharedPointer<QCPAxisTickerText>(new QCPAxisTickerText);
-        clockTicker = QSharedPointer<QCPAxisTickerText>(new QCPAxisTickerText);
-        plot->yAxis->setTicker(valueTicker);
-        plot->xAxis->setTicker(clockTicker);
-        plot->xAxis->grid()->setVisible(false);
-        QObject::connect(plot, &QCustomPlot::afterReplot, owner, [this] { ++replots; });
+// The chart below the title and the big number.
+struct TimeSeriesPlot::Impl : Chart {
+    Impl(TimeSeriesPlot* owner, const QString& name) : Chart(owner), title(name) {
+        widgets::describe(this, QAccessible::Client);  // The owner describes the chart.
+        plot()->setNotAntialiasedElements(QCP::aeNone);
+        plot()->setPlottingHint(QCP::phFastPolylines, false);
+        plot()->xAxis->setTickLabelPadding(5);
+        plot()->yAxis->setTickLabelPadding(7);
+        connect(plot(), &QCustomPlot::afterReplot, this, [this] { ++replots; });
     }
 
-    void restyle();
-    void layout();
-    void placeItems();
-    void placeLabels();
+    void build(const theme::Tokens& t) override;
+    void placeAxes();
+    void placeItems(const theme::Tokens& t);
+    void placeLabels(const theme::Tokens& t);
     void fitValues();
     bool hasValues() const {
         return std::any_of(series.begin(), series.end(), [](const Series& s) { return std::any_of(s.values.begin(), s.values.end(), [](double v) { return std::isfinite(v); }); });
@@ -106,104 +97,62 @@ struct TimeSeriesPlot::Impl {
     // Once for all that is set within one turn of the event loop: each of a dozen setters would lay out everything.
     void later() {
         if (std::exchange(waits, true)) return;
-        QMetaObject::invokeMethod(self, [this] { now(); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, [this] {
+            waits = false;
+            rebuild();
+        }, Qt::QueuedConnection);
     }
-    void now() {
-        if (!std::exchange(waits, false)) return;
-        layout();
-        placeItems();
-        placeLabels();
-        plot->replot(QCustomPlot::rpQueuedRefresh);
-    }
-    QRectF axisBox() const {
-        const QMargins m = plot->axisRect()->margins();
-        return QRectF(m.left(), m.top(), std::max(1, plot->width() - m.left() - m.right()),
-                      std::max(1, plot->height() - m.top() - m.bottom()));
-    }
-    double pixelOf(double value) const {
-        const QRectF box = axisBox();
-        double part = 0;
-        if (scale == Scale::Logarithmic)
-            part = (std::log10(std::max(value, low)) - std::log10(low)) / (std::log10(high) - std::log10(low));
-        else
-            part = (value - low) / (high - low);
-        return box.bottom() - std::clamp(part, 0.0, 1.0) * box.height();
-    }
-    static void place(QCPItemPosition* position, QPointF pixel) {
-        position->setType(QCPItemPosition::ptAbsolute);
-        position->setCoords(pixel);
-    }
-    QCPItemLine* line(QPointF start, QPointF end, const QColor& colour, Qt::PenStyle style, double width) {
-        auto* made = new QCPItemLine(plot);
-        place(made->start, start);
-        place(made->end, end);
-        QPen pen(colour, width, style, Qt::FlatCap);
+    double yOf(double value) const { return std::clamp(pixelOf(0, std::max(value, low)).y() + 1, area().top(), area().bottom()); }
+    QCPItemLine* line(QPointF start, QPointF end, const QColor& colour, Qt::PenStyle style, double thickness) {
+        auto* made = new QCPItemLine(plot());
+        for (const auto& [position, pixel] : {std::pair(made->start, start), std::pair(made->end, end)}) {
+            position->setType(QCPItemPosition::ptAbsolute);
+            position->setCoords(pixel);
+        }
+        QPen pen(colour, thickness, style, Qt::FlatCap);
         if (style == Qt::DotLine) pen.setDashPattern({1.4, 1.4});
         made->setPen(pen);
         made->setAntialiased(false);
         made->setClipToAxisRect(false);
-        items << made;
-        return made;
-    }
-    QCPItemText* words(const QString& text, const QFont& font, const QColor& colour, Qt::Alignment where) {
-        auto* made = new QCPItemText(plot);
-        made->setText(text);
-        made->setFont(font);
-        made->setColor(colour);
-        made->setPositionAlignment(where);
-        made->setClipToAxisRect(false);
-        made->position->setType(QCPItemPosition::ptAbsolute);
-        items << made;
         return made;
     }
 
-    TimeSeriesPlot* self;
     QString title, number, unit;
-    QCustomPlot* plot;
-    QSharedPointer<QCPAxisTickerText> valueTicker, clockTicker;
     std::vector<Series> series;
     QList<Marker> markers;
-    QList<QCPAbstractItem*> items;  // rebuilt with every change of markers, threshold or size
     Scale scale = Scale::Linear;
-    bool durations = false, fixedRange = false, waits = false;
+    bool durations = false, waits = false;
     bool placed = false;  // before the first window no time is known, and nothing can be missing
     double low = 0, high = 4, from = 0, to = 1;
     int offsetMinutes = 0, replots = 0;
     double threshold = std::numeric_limits<double>::quiet_NaN();
     QString thresholdName, gapText, unknownText, endLabel;
     double gapFrom = 0, unknownTo = 0;
-    int right = 47;
 };
 
-void TimeSeriesPlot::Impl::restyle() {
-    const theme::Tokens& t = theme::tokensOf(self);
-    plot->setBackground(QBrush(t.surface));
-    const QFont axis = theme::font(TextRole::Axis);
-    for (QCPAxis* a : {plot->xAxis, plot->yAxis}) {
-        a->setTickLabelFont(axis);
-        a->setTickLabelColor(t.muted);
-        a->setBasePen(a == plot->xAxis ? QPen(t.border, 1) : QPen(Qt::NoPen));
-    }
-    plot->yAxis->grid()->setPen(QPen(t.divider, 1));
-    plot->yAxis->grid()->setZeroLinePen(QPen(t.border, 1));
-    for (Series& s : series) {
+void TimeSeriesPlot::Impl::build(const theme::Tokens& t) {
+    placeAxes();
+    plot()->xAxis->setBasePen(QPen(t.border, 1));  // also before it has ticks
+    for (const Series& s : series) {
         const QColor ink = inkOf(s.style.ink, t);
         // A thick antialiased line costs ten times a thin one; that is noticed only with many points.
         QPen pen(ink, s.times.size() > 5000 ? 1.0 : 1.4);
         if (s.style.dashed) pen.setDashPattern({3, 2});
-        s.graph->setPen(pen);
-        s.graph->setBrush(s.style.filled ? QBrush(t.chartFill(ink)) : QBrush(Qt::NoBrush));
-        s.graph->setAntialiased(true);
-        s.graph->setAntialiasedFill(false);
+        const Line points = lineOf(s.times, s.values);
+        QCPGraph* graph = plot()->addGraph();
+        graph->setData(points.seconds, points.values, true);
+        graph->setPen(pen);
+        if (s.style.filled) graph->setBrush(t.chartFill(ink));
+        graph->setAntialiasedFill(false);
     }
-    later();
+    placeItems(t);
+    placeLabels(t);
 }
 
 void TimeSeriesPlot::Impl::fitValues() {
-    if (fixedRange) return;
     QVector<double> all;
     for (const Series& s : series) all << s.values;
-    const double most = durations && scale == Scale::Linear ? usualMost(all) : mostOf(all);  // one slow payment would press all others flat
+    const double most = durations && scale == Scale::Linear ? usualMost(all) : highest().second;  // one slow payment would press all others flat
     if (scale == Scale::Logarithmic) {
         low = 1;
         high = 100'000;
@@ -217,64 +166,50 @@ void TimeSeriesPlot::Impl::fitValues() {
     low = 0;
 }
 
-void TimeSeriesPlot::Impl::layout() {
-    plot->setGeometry(0, headHigh, self->width(), std::max(40, self->height() - headHigh));
+void TimeSeriesPlot::Impl::placeAxes() {
     const QFontMetricsF metrics(theme::font(TextRole::Axis));
     const QList<Tick> values = scale == Scale::Logarithmic ? decadeTicks(low, high, durations) : linearTicks(low, high, durations);
     double widest = 16;
-    valueTicker->clear();
-    const bool measured = hasValues() || fixedRange || std::isfinite(threshold);  // else the axis counts nothing yet
+    Axis x{from / 1000, to / 1000}, y{low, high, {}, scale == Scale::Logarithmic};
+    const bool measured = hasValues() || std::isfinite(threshold);  // else the axis counts nothing yet
     for (const Tick& tick : values) {
-        valueTicker->addTick(tick.at, measured ? tick.label : QString());
+        y.ticks.insert(tick.at, measured ? tick.label : QString());
         widest = std::max(widest, metrics.horizontalAdvance(tick.label));
     }
     double names = 0;
     for (const Series& s : series) names = std::max(names, metrics.horizontalAdvance(s.style.name));
     if (!thresholdName.isEmpty())
         names = std::max(names, QFontMetricsF(theme::font(TextRole::AxisStrong)).horizontalAdvance(thresholdName));
-    right = static_cast<int>(std::ceil(names)) + 11;
-    plot->axisRect()->setMargins(QMargins(static_cast<int>(std::ceil(widest)) + 8 + 4, topRoom, std::max(right, 16), footHigh));
-    plot->yAxis->setScaleType(scale == Scale::Logarithmic ? QCPAxis::stLogarithmic : QCPAxis::stLinear);
-    plot->yAxis->setRange(low, high);
-    plot->xAxis->setRange(from / 1000, to / 1000);
-    clockTicker->clear();
-    if (!placed) return;
-    const QList<Tick> clock = timeTicks(from, to, offsetMinutes, axisBox().width(), 42, endLabel.isEmpty() ? TimeSeriesPlot::tr("now", "where the time axis ends") : endLabel);
+    const QMargins margins(qCeil(widest) + 8 + 4, topRoom, std::max(qCeil(names) + 11, 16), footHigh);
+    if (!placed) return setAxes(margins, x, y);
+    const double room = std::max(1, width() - margins.left() - margins.right());
+    const QList<Tick> clock = timeTicks(from, to, offsetMinutes, room, 42, endLabel.isEmpty() ? TimeSeriesPlot::tr("now", "where the time axis ends") : endLabel);
     constexpr double apart = 6;
     for (const Tick& tick : clock) {
         const double needed = (metrics.horizontalAdvance(tick.label) + metrics.horizontalAdvance(clock.last().label)) / 2 + apart;
-        if (tick.at == to || (to - tick.at) / (to - from) * axisBox().width() >= needed) clockTicker->addTick(tick.at / 1000, tick.label);
+        if (tick.at == to || (to - tick.at) / (to - from) * room >= needed) x.ticks.insert(tick.at / 1000, tick.label);
     }
+    setAxes(margins, x, y);
 }
 
-void TimeSeriesPlot::Impl::placeItems() {
-    for (QCPAbstractItem* item : items) plot->removeItem(item);
-    items.clear();
-    const theme::Tokens& t = theme::tokensOf(self);
-    const QRectF box = axisBox();
+void TimeSeriesPlot::Impl::placeItems(const theme::Tokens& t) {
+    const QRectF box = area();
     const auto xOf = [&](double ms) { return std::round(box.left() + std::clamp((ms - from) / (to - from), 0.0, 1.0) * box.width()); };
     if (std::isfinite(threshold)) {
-        QCPItemLine* limit = line({box.left(), pixelOf(threshold)}, {box.right(), pixelOf(threshold)}, t.text, Qt::DashLine, 1);
+        QCPItemLine* limit = line({box.left(), yOf(threshold)}, {box.right(), yOf(threshold)}, t.text, Qt::DashLine, 1);
         QPen pen = limit->pen();
         pen.setDashPattern({4, 3});
         limit->setPen(pen);
     }
     const auto gap = [&](double begin, double end, const QString& text) {
         if (text.isEmpty() || end <= begin) return;
-        auto* shade = new QCPItemRect(plot);
-        shade->setPen(QPen(Qt::NoPen));
-        shade->setBrush(QBrush(t.panel));
-        shade->setClipToAxisRect(false);
-        place(shade->topLeft, {begin, box.top()});
-        place(shade->bottomRight, {end, box.bottom()});
-        shade->setLayer(QStringLiteral("background"));
-        items << shade;
+        addBox({QPointF(begin, box.top()), QPointF(end, box.bottom())}, t.panel);
+        plot()->item()->setLayer(QStringLiteral("background"));
         const auto crosses = [&](const Marker& marker) { return std::abs(xOf(marker.atMs) - (begin + end) / 2) < 8; };
         if (end - begin <= 16 || std::ranges::any_of(markers, crosses)) return;
-        QCPItemText* said = words(text, theme::font(TextRole::Axis), t.muted, Qt::AlignCenter);
+        QCPItemText* said = addText({(begin + end) / 2, box.center().y()}, Qt::AlignCenter, text, t.muted);
         said->setRotation(-90);
         said->setBrush(QBrush(t.panel));  // the threshold's line goes on behind it
-        said->position->setCoords((begin + end) / 2, box.center().y());
     };
     gap(xOf(gapFrom), box.right(), gapText);
     gap(box.left(), xOf(unknownTo), unknownText);
@@ -293,7 +228,7 @@ void TimeSeriesPlot::Impl::placeItems() {
         while (std::ranges::any_of(labels, [&](const QRectF& other) { return other.intersects(label); })) label.translate(0, labelGap);
         if (!name.isEmpty() && label.bottom() <= box.top() + 3 * labelGap) {
             labels << label;
-            words(name, theme::font(TextRole::Axis), t.muted, Qt::AlignTop | Qt::AlignLeft)->position->setCoords(label.topLeft());
+            addText(label.topLeft(), Qt::AlignTop | Qt::AlignLeft, name, t.muted);
         }
         if (!crash) continue;
         for (const double rise : {-4.0, 4.0})
@@ -301,15 +236,14 @@ void TimeSeriesPlot::Impl::placeItems() {
     }
     if (const auto [at, value] = highest(); value > high) {
         const bool left = xOf(at) < box.center().x();
-        QCPItemText* above = words(aboveText(value), theme::font(TextRole::Axis), t.text, Qt::AlignTop | (left ? Qt::AlignLeft : Qt::AlignRight));
-        above->setBrush(QBrush(t.surface));
-        above->position->setCoords(xOf(at) + (left ? 4 : -4), box.top());
+        const QPointF anchor(xOf(at) + (left ? 4 : -4), box.top());
+        addText(anchor, Qt::AlignTop | (left ? Qt::AlignLeft : Qt::AlignRight), aboveText(value), t.text)->setBrush(t.surface);
     }
     if (placed && !hasValues() && !std::isfinite(threshold) && gapText.isEmpty() && (unknownText.isEmpty() || unknownTo <= from))
-        words(TimeSeriesPlot::tr("no data"), theme::font(TextRole::Axis), t.muted, Qt::AlignCenter)->position->setCoords(box.center());
+        addText(box.center(), Qt::AlignCenter, TimeSeriesPlot::tr("no data"), t.muted);
 }
 
-void TimeSeriesPlot::Impl::placeLabels() {
+void TimeSeriesPlot::Impl::placeLabels(const theme::Tokens& t) {
     // Names at the right end, each beside its line, pushed apart where lines meet.
     struct Label {
         QString text;
@@ -321,18 +255,16 @@ void TimeSeriesPlot::Impl::placeLabels() {
     for (const Series& s : series) {
         double last = std::numeric_limits<double>::quiet_NaN();
         for (qsizetype i = s.values.size() - 1; i >= 0 && !std::isfinite(last); --i) last = s.values[i];
-        if (!s.style.name.isEmpty() && std::isfinite(last)) labels.push_back({s.style.name, pixelOf(last), false, s.style.ink});
+        if (!s.style.name.isEmpty() && std::isfinite(last)) labels.push_back({s.style.name, yOf(last), false, s.style.ink});
     }
-    if (std::isfinite(threshold) && !thresholdName.isEmpty()) labels.push_back({thresholdName, pixelOf(threshold), true});
+    if (std::isfinite(threshold) && !thresholdName.isEmpty()) labels.push_back({thresholdName, yOf(threshold), true});
     std::stable_sort(labels.begin(), labels.end(), [](const Label& a, const Label& b) { return a.y < b.y; });
-    const QRectF box = axisBox();
+    const QRectF box = area();
     for (size_t i = 1; i < labels.size(); ++i) labels[i].y = std::max(labels[i].y, labels[i - 1].y + labelGap);
     double limit = box.bottom() - 6;  // clear of the clock below
     for (size_t i = labels.size(); i-- > 0; limit = labels[i].y - labelGap) labels[i].y = std::min(labels[i].y, limit);
-    const theme::Tokens& t = theme::tokensOf(self);
     for (const Label& label : labels)
-        words(label.text, theme::font(label.strong ? TextRole::AxisStrong : TextRole::Axis), inkOf(label.ink, t), Qt::AlignLeft | Qt::AlignVCenter)
-            ->position->setCoords(box.right() + 5, label.y);
+        addText({box.right() + 5, label.y}, Qt::AlignLeft, label.text, inkOf(label.ink, t), label.strong ? TextRole::AxisStrong : TextRole::Axis);
 }
 
 TimeSeriesPlot::TimeSeriesPlot(const QString& title, QWidget* parent) : QWidget(parent), m_impl(std::make_unique<Impl>(this, title)) {
@@ -340,9 +272,6 @@ TimeSeriesPlot::TimeSeriesPlot(const QString& title, QWidget* parent) : QWidget(
     widgets::describe(this, QAccessible::Chart, [this] { return asText(); });
     setFocusPolicy(Qt::TabFocus);
     setProperty("indoubtRing", true);
-    m_impl->restyle();
-    // Where its own palette stays as it is, the new theme sends no event.
-    if (const auto* theme = theme::Theme::installed()) connect(theme, &theme::Theme::changed, this, &TimeSeriesPlot::takeTheme);
 }
 
 TimeSeriesPlot::~TimeSeriesPlot() = default;
@@ -365,20 +294,9 @@ void TimeSeriesPlot::setDurations(bool durations) {
     m_impl->later();
 }
 
-void TimeSeriesPlot::setValueRange(double low, double high) {
-    m_impl->low = low;
-    m_impl->high = high;
-    m_impl->fixedRange = true;
-    m_impl->later();
-}
-
 int TimeSeriesPlot::addSeries(const SeriesStyle& style) {
-    Series s;
-    s.style = style;
-    s.graph = m_impl->plot->addGraph();
-    s.graph->setAdaptiveSampling(true);
-    m_impl->series.push_back(s);
-    m_impl->restyle();
+    m_impl->series.push_back({style, {}, {}});
+    m_impl->later();
     return static_cast<int>(m_impl->series.size()) - 1;
 }
 
@@ -387,8 +305,6 @@ void TimeSeriesPlot::setData(int series, const QVector<double>& timesMs, const Q
     Series& s = m_impl->series[static_cast<size_t>(series)];
     s.times = timesMs;
     s.values = values;
-    const Line line = lineOf(timesMs, values);
-    s.graph->setData(line.seconds, line.values, true);
     m_impl->fitValues();
     m_impl->later();
 }
@@ -473,9 +389,7 @@ void TimeSeriesPlot::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const theme::Tokens& t = theme::tokensOf(this);
     p.fillRect(rect(), t.surface);
-    p.setFont(theme::font(TextRole::Small));
-    p.setPen(t.muted);
-    p.drawText(QRect(sideRoom, 9, width() - 2 * sideRoom, 18), Qt::AlignVCenter | Qt::AlignLeft, m_impl->title);
+    theme::drawText(p, QRect(sideRoom, 9, width() - 2 * sideRoom, 18), Qt::AlignVCenter | Qt::AlignLeft, m_impl->title, TextRole::Small, t.muted);
     p.setFont(theme::font(TextRole::Counter));
     p.setPen(t.text);
     const double x = sideRoom + theme::drawTabularAt(p, QPointF(sideRoom, 46), m_impl->number) + 6;
@@ -485,20 +399,7 @@ void TimeSeriesPlot::paintEvent(QPaintEvent*) {
     theme::drawTabularAt(p, QPointF(x, 46), unit);
 }
 
-void TimeSeriesPlot::resizeEvent(QResizeEvent*) {
-    m_impl->plot->setGeometry(0, headHigh, width(), std::max(40, height() - headHigh));
-    m_impl->later();
-}
-
-void TimeSeriesPlot::changeEvent(QEvent* event) {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange && m_impl != nullptr) takeTheme();
-}
-
-void TimeSeriesPlot::takeTheme() {
-    m_impl->restyle();
-    m_impl->now();  // the ground is of the new theme at once, and so must be what stands on it
-}
+void TimeSeriesPlot::resizeEvent(QResizeEvent*) { m_impl->setGeometry(0, headHigh, width(), std::max(40, height() - headHigh)); }
 
 void TimeSeriesPlot::contextMenuEvent(QContextMenuEvent* event) {
     QStringList heads{tr("time")};

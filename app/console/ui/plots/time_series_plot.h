@@ -43,7 +43,6 @@ class TimeSeriesPlot : public QWidget {
     void setScale(Scale scale);
     // Formats the value axis and the table: 1000 -> "1k". Default: plain with k/M. `durations` shows ms/s ("10 ms", "1 s").
     void setDurations(bool durations);
-    void setValueRange(double low, double high);                        // fixed; without it the range follows the data upwards in steps
     int addSeries(const SeriesStyle& style);                            // index
     void setData(int series, const QVector<double>& timesMs, const QVector<double>& values);  // NaN breaks the line
     void setWindow(double fromMs, double toMs);                         // right end is "now"
@@ -62,11 +61,9 @@ class TimeSeriesPlot : public QWidget {
   protected:
     void paintEvent(QPaintEvent*) override;
     void resizeEvent(QResizeEvent*) override;
-    void changeEvent(QEvent*) override;
     void contextMenuEvent(QContextMenuEvent*) override;
 
   private:
-    void takeTheme();
     struct Impl;
     std::unique_ptr<Impl> m_impl;
 };

@@ -149,7 +149,6 @@ void PlotsTimeSeriesTest::before_it_has_a_window_it_names_no_time() {
 void PlotsTimeSeriesTest::line_has_its_colour_and_the_gap_has_none() {
     TimeSeriesPlot plot("Throughput");
     const int commit = plot.addSeries({"commit", SeriesInk::Committed, true, false});
-    plot.setValueRange(0, 80);
     plot.setWindow(0, 100'000);
     plot.setData(commit, {0, 50'000, 50'001, 100'000}, {40, 40, std::nan(""), std::nan("")});
     plot.resize(300, 268);
@@ -173,7 +172,6 @@ void PlotsTimeSeriesTest::a_value_that_stands_alone_is_drawn() {
     const auto inked = [](const QVector<double>& values) {
         TimeSeriesPlot plot("Latency");
         const int p50 = plot.addSeries({"", SeriesInk::Text, false, false});
-        plot.setValueRange(0, 80);
         plot.setWindow(0, 100'000);
         plot.setData(p50, {40'000, 50'000, 60'000}, values);
         plot.resize(300, 268);
@@ -194,7 +192,6 @@ void PlotsTimeSeriesTest::a_value_that_stands_alone_is_drawn() {
 void PlotsTimeSeriesTest::no_colour_of_the_other_theme_is_left() {
     TimeSeriesPlot plot("Oldest in doubt");
     const int oldest = plot.addSeries({"oldest", SeriesInk::InDoubt, true, false});
-    plot.setValueRange(0, 80);
     plot.setWindow(0, 100'000);
     plot.setData(oldest, {0, 100'000}, {60, 60});
     plot.resize(300, 268);
