@@ -5,10 +5,6 @@ namespace indoubt::console::feed {
 
 void Selection::selectPayment(const base::Xid& xid) {
     if (xid == m_xid && m_event.empty()) return;
-    show(xid);
-}
-
-void Selection::show(const base::Xid& xid) {
     const bool payment = xid != m_xid, event = !m_event.empty();
     m_xid = xid;
     m_event = {};
@@ -42,11 +38,6 @@ void Selection::selectEvent(const events::EventRef& event, const base::Xid& xid)
     if (payment) emit paymentChanged();
     emit eventChanged();
     emit changed();
-}
-
-void Selection::clear() {
-    if (m_xid.empty() && m_event.empty()) return;
-    show({});
 }
 
 void Selection::setStory(std::shared_ptr<const view::PaymentStory> story, bool unknown) {

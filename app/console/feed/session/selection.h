@@ -23,7 +23,7 @@ class Selection : public QObject {
     void selectNode(base::NodeId node);
     void selectAccount(base::NodeId node, const QString& account);
     void selectEvent(const events::EventRef& event, const base::Xid& xid);  // an event of no payment keeps the payment
-    void clear();
+    void clear() { selectPayment({}); }
 
     // Of the selected payment; a StoryReader sets it. Without one, `unknown` says that a cluster has it, but has not told it yet.
     const std::shared_ptr<const view::PaymentStory>& story() const { return m_story; }
@@ -39,7 +39,6 @@ class Selection : public QObject {
     void storyChanged();
 
   private:
-    void show(const base::Xid& xid);
     base::Xid m_xid;
     base::NodeId m_node;
     events::EventRef m_event;

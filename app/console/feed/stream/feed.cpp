@@ -99,14 +99,14 @@ void Feed::show(Publication p) {
         m_watermark = {};
         m_inside->newStream = true;
         askClock();
-        m_mode = TimeMode::Live;
+        m_paused = false;
         m_far = m_loading = false;
         m_stretch = {};
         m_inside->past.forget();
     }
     const quint64 before = p.folded ? 0 : m_total;
     std::optional<events::EventRef> aim;  // what a paused view stands behind, before the places change
-    if (p.folded && !m_far && m_mode == TimeMode::Paused && m_target > 0 && m_target <= m_rows.size()) {
+    if (p.folded && !m_far && isPast() && m_target > 0 && m_target <= m_rows.size()) {
         const auto& row = m_rows.row(m_rows.at(static_cast<std::size_t>(m_target - 1)));
         aim = events::EventRef{m_rows.node(row), row.incarnation, row.seq};
     }
@@ -119,11 +119,7 @@ void Feed::show(Publication p) {
     m_firstHlc = p.firstHlc;
     const bool other = std::exchange(m_reading, p.reading) != p.reading;
     m_marks.insert(m_marks.end(), p.marks.begin(), p.marks.end());
-    for (const auto& second : p.activity) {
-        const auto it = std::lower_bound(m_activity.begin(), m_activity.end(), second.second, [](const ActivitySecond& a, std::int64_t s) { return a.second < s; });
-        if (it != m_activity.end() && it->second == second.second) it->events += second.events;
-        else m_activity.insert(it, second);
-    }
+    for (const auto& second : p.activity) addActivity(m_activity, second.second, second.events);
     // The bar begins where time travel does.
     const std::int64_t oldest = std::max(p.firstHlc, m_activity.empty() ? 0 : (m_activity.back().second - activity_seconds_max) * second_ns);
     std::erase_if(m_activity, [&](const ActivitySecond& second) { return second.second < oldest / second_ns; });
@@ -132,7 +128,7 @@ void Feed::show(Publication p) {
     if (p.arrivedAtNs) heard(p, p.reading || other);
     if (p.connection) contact(m_stream = localized(*p.connection));
     emit arrived();
-    if (m_mode == TimeMode::Live) {
+    if (isLive()) {
         const bool moved = p.any && (m_total != before || p.restarted || p.folded || !p.changed.empty());
         m_view = m_newest;
         m_shown = m_total;
@@ -184,7 +180,7 @@ std::int64_t Feed::liveHlc() const {
     }
     return m_turnHlc;
 }
-std::int64_t Feed::nowHlc() const { return m_mode == TimeMode::Live ? liveHlc() : m_cutHlc; }
+std::int64_t Feed::nowHlc() const { return isLive() ? liveHlc() : m_cutHlc; }
 
 events::Position Feed::lastPosition() const {
     const view::EventRows& all = rows();
@@ -207,7 +203,7 @@ std::vector<events::Event> Feed::eventsOf(const base::Xid& xid) const {
     std::vector<events::Event> events;
     const view::EventRows& all = rows();
     for (const view::RowId id : all.rows_of(xid))
-        if (m_mode == TimeMode::Live || all.position_of(id) < m_shown) events.push_back(all.event(id));
+        if (isLive() || all.position_of(id) < m_shown) events.push_back(all.event(id));
     return events;
 }
 

@@ -56,11 +56,6 @@ struct ActivitySecond {
     quint32 events = 0;
 };
 
-enum class TimeMode {
-    Live,    // the shown position is the newest
-    Paused,  // stands still where it was when paused, or where it was scrubbed to: PAST, read only
-};
-
 class Feed : public QObject {
     Q_OBJECT
   public:
@@ -90,9 +85,8 @@ class Feed : public QObject {
     std::vector<view::Cause> causes() const { return m_causes.of(m_view, m_shown, nowHlc()); }
     std::vector<view::Cause> newestCauses() const;  // with the problems of hosts that no log may have
 
-    TimeMode mode() const { return m_mode; }
-    bool isLive() const { return m_mode == TimeMode::Live; }
-    bool isPast() const { return m_mode == TimeMode::Paused; }  // actions are off
+    bool isLive() const { return !m_paused; }
+    bool isPast() const { return m_paused; }  // it stands where it was paused or scrubbed to; actions are off
     quint64 shownEvents() const { return m_shown; }             // events folded into view()
     quint64 totalEvents() const { return rows().size(); }       // events in the window that is shown
     quint64 newEvents() const { return totalEvents() - m_shown; }  // "+1,204 events"
@@ -130,7 +124,7 @@ class Feed : public QObject {
     bool plays() const;
     base::Xid held() const;                                     // whose replay stands still; empty: none
     // Somebody goes from event to event, or has them played: what is looked at is the newest one shown.
-    bool steps() const { return m_steps && m_mode == TimeMode::Paused && m_shown == m_target; }
+    bool steps() const { return m_steps && isPast() && m_shown == m_target; }
     events::EventRef lastShown() const;                         // seq 0: none
     events::Position lastPosition() const;
 
@@ -229,7 +223,7 @@ class Feed : public QObject {
     view::EventRows m_rows;
     std::vector<TimeBarMark> m_marks, m_oldMarks;
     std::vector<ActivitySecond> m_activity;
-    TimeMode m_mode = TimeMode::Live;
+    bool m_paused = false;
     mutable LastCauses m_causes, m_newestCauses;
     mutable std::int64_t m_turnHlc = 0;                         // 0: nobody has asked in this turn
     bool m_standsInTurn = true;

@@ -29,6 +29,13 @@ constexpr std::size_t window_events_min = 65536;    // where accounts alone fill
 constexpr auto retire_time = std::chrono::seconds(5);  // where nobody takes what is shown
 constexpr std::size_t inbox_events_max = 8192;      // 900 bytes each: then whoever tells them waits, and the cluster leaves out what a slow viewer has no time for
 
+// A reader that was away too long, or too slow, has missed events, and is told the state anew.
+bool tellsAnew(const events::Event& event) {
+    return event.kind == events::EventKind::gap && event.topic() == events::NoteTopic::state_resent;
+}
+
+}  // namespace
+
 void addActivity(std::vector<ActivitySecond>& activity, std::int64_t second, quint32 events) {
     if (activity.empty() || activity.back().second < second) {
         activity.push_back({second, events});
@@ -39,13 +46,6 @@ void addActivity(std::vector<ActivitySecond>& activity, std::int64_t second, qui
     else activity.insert(it, {second, events});
 }
 
-// A reader that was away too long, or too slow, has missed events, and is told the state anew.
-bool tellsAnew(const events::Event& event) {
-    return event.kind == events::EventKind::gap && event.topic() == events::NoteTopic::state_resent;
-}
-
-}  // namespace
-
 FeedEngine::FeedEngine(std::function<void()> wake, std::size_t eventsMax, std::function<base::MemoryUse()> memory)
     : m_wake(std::move(wake)), m_eventsMax(eventsMax == 0 ? std::size_t{1} << 31 : std::max<std::size_t>(eventsMax, 16)), m_memory(std::move(memory)), m_history(keyframe_events) {
     setMemory(console_bytes);
@@ -55,12 +55,17 @@ FeedEngine::FeedEngine(std::function<void()> wake, std::size_t eventsMax, std::f
     });
 }
 
-FeedEngine::~FeedEngine() {
+template <class Change>
+void FeedEngine::hand(Change change) {
     {
         const std::lock_guard lock(m_mutex);
-        m_stop = true;
+        change();
     }
     m_something.notify_one();
+}
+
+FeedEngine::~FeedEngine() {
+    hand([&] { m_stop = true; });
     m_room.notify_all();
     m_thread.join();
 }
@@ -76,27 +81,15 @@ void FeedEngine::events(std::vector<events::Event>&& batch) {
 }
 
 void FeedEngine::connection(const Text& text) {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_connection = text;
-    }
-    m_something.notify_one();
+    hand([&] { m_connection = text; });
 }
 
 void FeedEngine::whole(bool all) {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_whole = all;
-    }
-    m_something.notify_one();
+    hand([&] { m_whole = all; });
 }
 
 void FeedEngine::told(const base::Xid& xid, std::vector<events::Event>&& events) {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_toldInbox.emplace_back(xid, std::move(events));
-    }
-    m_something.notify_one();
+    hand([&] { m_toldInbox.emplace_back(xid, std::move(events)); });
 }
 
 bool FeedEngine::start_over() {
@@ -105,23 +98,17 @@ bool FeedEngine::start_over() {
 }
 
 void FeedEngine::restart(std::optional<quint64> source) {
-    {
-        const std::lock_guard lock(m_mutex);
+    hand([&] {
         m_nextSource = source.value_or(m_nextSource);
         m_inbox.clear();
         m_toldInbox.clear();
         m_whole.reset();
         m_restartOrder = true;
-    }
-    m_something.notify_one();
+    });
 }
 
 void FeedEngine::seek(quint64 number, quint64 events, quint64 generation) {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_seekOrder = Seek{number, events, generation};
-    }
-    m_something.notify_one();
+    hand([&] { m_seekOrder = Seek{number, events, generation}; });
 }
 
 bool FeedEngine::take(Publication& publication) {
@@ -244,7 +231,6 @@ void FeedEngine::absorb(std::vector<events::Event>& batch, std::size_t from, std
         if (const auto mark = markOf(event, m_seenDown)) m_draft.marks.push_back(*mark);
     }
     m_draft.any = m_draft.any || m_history.size() != before;
-    m_draft.endRow = m_history.size();
     m_dirty = m_dirty || m_draft.any;
 }
 
@@ -260,7 +246,6 @@ void FeedEngine::tell(const base::Xid& xid, std::vector<events::Event> events) {
         m_draft.reordered = true;
         m_draft.firstRow = std::min<quint64>(m_draft.firstRow, m_history.events().lower_bound(events::position(events.front())));
     }
-    m_draft.endRow = m_history.size();
     m_draft.any = m_draft.fetched = m_dirty = true;
 }
 
@@ -325,7 +310,6 @@ void FeedEngine::replaceBy(view::History&& history) {
     m_draft.past.reset();
     m_draft.any = m_draft.folded = m_draft.reordered = m_dirty = true;
     m_draft.firstRow = 0;
-    m_draft.endRow = m_history.size();
 }
 
 // The state names what is open now. What was open here and has ended meanwhile nobody will ever mention again: it would wait for ever.
@@ -343,7 +327,6 @@ void FeedEngine::goOn() {
     m_history.append(*std::exchange(m_missed, std::nullopt));
     m_reading = false;
     m_draft.any = m_dirty = true;
-    m_draft.endRow = m_history.size();
 }
 
 void FeedEngine::answerSeek() {
@@ -402,7 +385,6 @@ void FeedEngine::publish() {
             p.rows = std::move(m_draft.rows);
             p.changed.insert(p.changed.end(), m_draft.changed.begin(), m_draft.changed.end());
             p.firstRow = std::min(p.firstRow, m_draft.firstRow);
-            p.endRow = m_draft.endRow;
             p.reordered = p.reordered || m_draft.reordered;
             p.fetched = p.fetched || m_draft.fetched;
             p.marks.insert(p.marks.end(), m_draft.marks.begin(), m_draft.marks.end());
@@ -426,7 +408,7 @@ void FeedEngine::publish() {
         if (!m_onItsWay) wake = m_onItsWay = true;
     }
     m_draft = {};
-    m_draft.firstRow = m_draft.endRow = m_history.size();
+    m_draft.firstRow = m_history.size();
     if (wake) m_wake();
 }
 

@@ -23,11 +23,13 @@ namespace indoubt::console::feed {
 // drawn, the lists, a stretch of the past, what is on its way here, and a tenth that the allocator has between what is used.
 inline constexpr std::size_t console_bytes = 600'000'000, other_bytes = 240'000'000, window_bytes_min = 20'000'000;
 
+void addActivity(std::vector<ActivitySecond>& activity, std::int64_t second, quint32 events);
+
 struct Publication {
     view::View newest;
     view::EventRows rows;
     std::vector<base::Xid> changed;
-    quint64 firstRow = 0, endRow = 0;
+    quint64 firstRow = 0;
     bool any = false, reordered = false, restarted = false;   // restarted: the history began anew
     bool fetched = false;                                      // a payment was read on request: views of the past may know it now
     bool folded = false;                                       // old events went away: every place and row id is another one now
@@ -70,6 +72,8 @@ class FeedEngine : public client::EventSink {
     void letGo(Publication&& before);                           // GUI thread: what it showed until now is freed over here
 
   private:
+    template <class Change>
+    void hand(Change change);                                   // changes the inbox or the orders, and wakes the feed thread
     void run();
     void absorb(std::vector<events::Event>& batch, std::size_t from, std::size_t to);
     void tell(const base::Xid& xid, std::vector<events::Event> events);

@@ -43,8 +43,8 @@ void Feed::setLive() {
     m_inside->endReplay();
     m_steps = m_loading = false;
     m_backTo.reset();
-    if (m_mode == TimeMode::Live) return;
-    m_mode = TimeMode::Live;
+    if (isLive()) return;
+    m_paused = false;
     ++m_seekNumber;
     const bool far = std::exchange(m_far, false);
     if (far) m_inside->past.forget();
@@ -61,8 +61,8 @@ void Feed::pause() {
         m_inside->held = true;
         emit timeChanged();
     }
-    if (m_mode == TimeMode::Paused) return;
-    m_mode = TimeMode::Paused;
+    if (isPast()) return;
+    m_paused = true;
     m_target = m_shown;
     m_cut = lastPosition();
     m_cutHlc = liveHlc();
@@ -88,8 +88,8 @@ void Feed::seek(quint64 events) {
 }
 
 void Feed::seekLive(quint64 events) {
-    const bool was = m_mode == TimeMode::Live;
-    m_mode = TimeMode::Paused;
+    const bool was = isLive();
+    m_paused = true;
     m_loading = m_far;
     m_backTo.reset();
     m_target = std::clamp(events, m_firstCut, std::max(m_firstCut, m_total));
@@ -101,8 +101,8 @@ void Feed::seekLive(quint64 events) {
 }
 
 void Feed::travel(const PastAim& aim) {
-    if (m_mode == TimeMode::Live) {
-        m_mode = TimeMode::Paused;
+    if (isLive()) {
+        m_paused = true;
         m_target = m_shown;
         m_cut = lastPosition();
         m_cutHlc = liveHlc();
@@ -114,7 +114,7 @@ void Feed::travel(const PastAim& aim) {
 }
 
 void Feed::arrive(PastShown&& past) {
-    if (past.number != m_seekNumber || m_mode == TimeMode::Live) return;
+    if (past.number != m_seekNumber || isLive()) return;
     m_loading = false;
     if (past.error) {
         m_inside->endReplay();
@@ -125,7 +125,7 @@ void Feed::arrive(PastShown&& past) {
     }
     const bool renumbered = past.anew || !m_far;
     m_far = true;
-    m_stretch = {std::move(past.rows), past.firstCut, past.fromHlc, past.untilHlc, past.first, past.missing};
+    m_stretch = std::move(past.stretch);
     m_view = std::move(past.view);
     stand(past.events, renumbered);
 }

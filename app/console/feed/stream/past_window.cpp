@@ -55,18 +55,13 @@ void PastWindow::seek(quint64 number, quint64 events) {
 void PastWindow::show(quint64 number, std::size_t cut, bool anew) {
     PastShown shown;
     shown.number = number;
-    shown.firstCut = m_history->first_cut();
-    shown.events = std::clamp<quint64>(cut, shown.firstCut, m_history->size());
+    shown.stretch = {m_history->events(), m_history->first_cut(), m_about.from_hlc,
+                     m_about.until_hlc,   m_about.first,          localized(m_about.missing)};
+    shown.events = std::clamp<quint64>(cut, shown.stretch.firstCut, m_history->size());
     shown.view = m_history->at(static_cast<std::size_t>(shown.events));
-    shown.rows = m_history->events();
-    m_behind = shown.events > 0 ? shown.rows.at(static_cast<std::size_t>(shown.events) - 1) : view::no_row;
+    m_behind = shown.events > 0 ? shown.stretch.rows.at(static_cast<std::size_t>(shown.events) - 1) : view::no_row;
     m_shown = number;
     shown.anew = anew;
-    shown.first = m_about.first;
-    shown.last = m_about.last;
-    shown.fromHlc = m_about.from_hlc;
-    shown.untilHlc = m_about.until_hlc;
-    shown.missing = localized(m_about.missing);
     m_show(std::move(shown));
 }
 

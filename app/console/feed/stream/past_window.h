@@ -2,7 +2,6 @@
 // A past time range loaded from the cluster, as a second window beside the live one. Only one is loaded at a time, and moving past its end
 // loads the next. Slow work runs on a dedicated thread, and the latest request wins.
 #pragma once
-#include <QString>
 #include <atomic>
 #include <functional>
 #include <memory>
@@ -10,6 +9,7 @@
 
 #include "client/api/replies.h"
 #include "feed/session/serial_queue.h"
+#include "feed/stream/feed.h"
 #include "view/store/history.h"
 
 namespace indoubt::console::feed {
@@ -27,12 +27,9 @@ struct PastShown {
     quint64 number = 0;                // of the request
     std::optional<base::Error> error;  // the time range could not be loaded
     view::View view;
-    view::EventRows rows;
-    quint64 events = 0, firstCut = 0;  // the cut, and the earliest one here
-    bool anew = false;                 // a different time range, so earlier positions are invalid
-    bool first = false, last = false;  // nothing older, nothing newer is on disk
-    std::int64_t fromHlc = 0, untilHlc = 0;
-    QString missing;  // describes what could not be read
+    Feed::Stretch stretch;
+    quint64 events = 0;  // the cut
+    bool anew = false;   // a different time range, so earlier positions are invalid
 };
 
 class PastWindow {

@@ -11,7 +11,6 @@
 
 #include "events/display_text.h"
 #include "feed/text/fault_words.h"
-#include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {

@@ -5,6 +5,7 @@
 #include <QString>
 #include <QStringList>
 #include <initializer_list>
+#include <memory>
 #include <string_view>
 
 #include "base/text.h"
@@ -25,5 +26,8 @@ struct Translation {
 };
 // Reads a file of resources/i18n, such as "messages_zh_CN". The list is empty if there is no such file.
 QList<Translation> readTranslations(const QString& name);
+
+// The catalog that localized() uses, for backend code that renders its own texts.
+std::unique_ptr<base::Catalog> messageCatalog();  // in the current language of the console
 
 }  // namespace indoubt::console::feed

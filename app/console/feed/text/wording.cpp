@@ -15,7 +15,6 @@
 #include "engine/commit/machine.h"
 #include "events/references.h"
 #include "feed/text/localized.h"
-#include "feed/text/shown_reference.h"
 #include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 

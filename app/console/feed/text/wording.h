@@ -69,4 +69,9 @@ QString otherProtocol(const view::View& view);                                  
 QString errorText(const base::Error& error);                                      // "Not possible: ..." as a sentence
 QString ended(const QString& sentence);                                           // with a full stop, unless it has one
 
+bool isGeneratedKey(std::string_view key);  // by indoubtctl or by the console
+
+// What identifies a payment on screen: its best reference, or its short XID if it has only a generated idempotency key.
+QString shownReference(const events::Payment& payment, const base::Xid& xid);
+
 }  // namespace indoubt::console::feed

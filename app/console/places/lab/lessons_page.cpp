@@ -10,7 +10,6 @@
 
 #include "base/output_file.h"
 #include "feed/text/localized.h"
-#include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
 #include "lessons/course/topics.h"
 #include "lessons/figure/html_export.h"

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "feed/text/message_catalog.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/lessons/projector.h"
 #include "ui/theme/theme.h"

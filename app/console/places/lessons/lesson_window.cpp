@@ -15,7 +15,6 @@
 #include "base/output_file.h"
 #include "engine/commit/machine.h"
 #include "feed/text/localized.h"
-#include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
 #include "lessons/course/challenge.h"
 #include "lessons/course/playback.h"

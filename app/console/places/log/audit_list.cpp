@@ -12,7 +12,6 @@
 #include "events/event.h"
 #include "feed/text/localized.h"
 #include "feed/text/reasons.h"
-#include "feed/text/shown_reference.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
 #include "view/audit/bulk_actions.h"

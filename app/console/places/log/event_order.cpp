@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <numeric>
 
-#include "feed/text/shown_reference.h"
 #include "feed/text/wording.h"
 #include "places/log/facts.h"
 #include "places/log/fields.h"

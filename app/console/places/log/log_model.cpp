@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "feed/stream/feed.h"
-#include "feed/text/shown_reference.h"
 #include "feed/text/wording.h"
 #include "places/log/event_order.h"
 #include "places/log/facts.h"
