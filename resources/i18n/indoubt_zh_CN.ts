@@ -19782,13 +19782,6 @@
     </message>
 </context>
 <context>
-    <name>indoubt::console::widgets::Plate</name>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::widgets::Rail</name>
     <message>
         <source>Views</source>

@@ -8,6 +8,7 @@
 #include "feed/text/wording.h"
 #include "places/lessons/projector.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 
 namespace indoubt::console::teaching {
@@ -40,9 +41,7 @@ class AnswerButton : public QPushButton {
         QPushButton::paintEvent(event);
         if (!m_correct) return;
         QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(theme::tokensOf(this).committed, 3));
-        painter.drawRoundedRect(QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5), theme::grid::radius, theme::grid::radius);
+        theme::paint::box(painter, rect(), {}, theme::tokensOf(this).committed, theme::grid::radius + 1.5, 3);
     }
 
   private:

@@ -132,7 +132,7 @@ void FactView::drawRow(QPainter* painter, const QStyleOptionViewItem& option, co
     // Room for the wider digits of tabular figures.
     const QFontMetricsF metrics(painter->font());
     QString text = fact->value;
-    if (theme::tabularWidth(metrics, text) > value.width()) text = metrics.elidedText(text, Qt::ElideRight, value.width() - 10);
+    if (theme::tabularWidth(painter->font(), text) > value.width()) text = metrics.elidedText(text, Qt::ElideRight, value.width() - 10);
     theme::drawTabular(*painter, value, Qt::AlignLeft | Qt::AlignVCenter, text);
     painter->restore();
 }

@@ -85,7 +85,7 @@ void paintUserMarks(QPainter& p, const DiagramFrame& f, const Tokens& t, const s
 
 void paintReadout(QPainter& p, const QRectF& within, QPointF at, const Readout& readout, const Tokens& t) {
     if (readout.strong.isEmpty() && readout.lines.isEmpty()) return;
-    const QFontMetricsF strong(theme::font(TextRole::SmallStrong)), small(theme::font(TextRole::Small));
+    const QFont strong = theme::font(TextRole::SmallStrong), small = theme::font(TextRole::Small);
     double width = theme::tabularWidth(strong, readout.strong);
     for (const QString& line : readout.lines) width = std::max(width, theme::tabularWidth(small, line));
     const QSizeF size(width + 16, 8 + 17 * (readout.lines.size() + (readout.strong.isEmpty() ? 0 : 1)));

@@ -376,9 +376,8 @@ void TimelineCanvas::paintEvent(QPaintEvent*) {
             // A tick's label it stands over goes as a whole: the half of it would read as another time.
             const Projection& pr = frame.projection;
             const double shift = pr.origin - pr.window.offset;
-            const QFontMetricsF metrics(theme::font(theme::TextRole::Axis));
             for (const Tick& tick : pr.axis->ticks(pr.window.scale, pr.visibleFrom - shift, pr.visibleTo - shift)) {
-                const double half = theme::tabularWidth(metrics, tick.text) / 2 + 2, x = std::round(shift + tick.x);
+                const double half = theme::tabularWidth(theme::font(theme::TextRole::Axis), tick.text) / 2 + 2, x = std::round(shift + tick.x);
                 if (x + half > box.left() && x - half < box.right()) painter.fillRect(QRectF(x - half, 3, 2 * half, frame.geometry.ruler - 4), tokens.surface);
             }
             box.moveLeft(std::clamp(box.left(), frame.geometry.head + 2, width() - w - 2));

@@ -2,10 +2,8 @@
 #include "shell/tour/first_run.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QSettings>
 #include <QVBoxLayout>
-#include <algorithm>
 
 #include "client/api/operator_client.h"
 #include "feed/actions/traffic.h"
@@ -60,10 +58,7 @@ void FirstRun::makeReminder(QWidget* parent) {
     auto* lines = theme::tight<QVBoxLayout>(m_reminder);
     auto* line = theme::padded<QHBoxLayout>(nullptr, {theme::grid::pad, 4, theme::grid::pad, 4}, theme::grid::pad);
     line->addWidget(new widgets::TextLabel(tr("The tour is paused."), theme::TextRole::Body, widgets::Ink::Text, m_reminder));
-    auto* back = widgets::linkButton(tr("Resume the tour"), m_reminder);
-    back->setObjectName(QStringLiteral("story.back"));
-    connect(back, &QPushButton::clicked, this, [this] { m_places->setCurrent(m_page->id()); });
-    line->addWidget(back);
+    line->addWidget(widgets::withAction(widgets::linkButton(tr("Resume the tour"), m_reminder), "story.back", this, [this] { m_places->setCurrent(m_page->id()); }));
     line->addStretch();
     lines->addLayout(line);
     lines->addWidget(new widgets::Rule(Qt::Horizontal, false, m_reminder));

@@ -19,8 +19,6 @@ FirstSteps::FirstSteps(const feed::Context& context, QWidget* parent)
       m_next(widgets::primaryButton(tr("Open accounts..."), this)),
       m_import(widgets::secondaryButton(tr("Import accounts..."), this)) {
     setObjectName(QStringLiteral("firstSteps"));
-    m_next->setObjectName(QStringLiteral("firstSteps.next"));
-    m_import->setObjectName(QStringLiteral("firstSteps.import"));
     auto* line = theme::padded<QHBoxLayout>(nullptr, {theme::grid::pad, 8, theme::grid::pad, 8}, 8);
     line->addWidget(m_words, 1);
     line->addWidget(m_next);
@@ -38,8 +36,8 @@ FirstSteps::FirstSteps(const feed::Context& context, QWidget* parent)
                                  theme::Glyph::None,
                                  importAccounts,
                                  [this] { return feed::whyNotNow(m_context, &view::Person::accounts); }});
-    connect(m_import, &QPushButton::clicked, this, importAccounts);
-    connect(m_next, &QPushButton::clicked, this, [this] {
+    widgets::withAction(m_import, "firstSteps.import", this, importAccounts);
+    widgets::withAction(m_next, "firstSteps.next", this, [this] {
         if (m_step == Step::Open) return (new money::FirstAccountsDialog(m_context, window()))->open();
         emit paymentWanted(m_step == Step::Fund);
     });

@@ -13,9 +13,8 @@
 #include "shell/tour/story.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/strokes.h"
-#include "ui/theme/style.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/cards.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 
@@ -41,6 +40,18 @@ class Progress : public QWidget {
 
   private:
     int m_step;
+};
+
+class AccentCard : public QWidget {
+  public:
+    using QWidget::QWidget;
+
+  protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        const auto& tokens = theme::tokensOf(this);
+        theme::paint::box(painter, rect(), tokens.surface, tokens.accent, theme::grid::cardRadius, 1.5);
+    }
 };
 
 // One line of the legend: how a mark of the diagram looks.
@@ -152,11 +163,8 @@ void StoryCard::rebuild() {
         outer->addWidget(hint);
     }
     outer->addStretch();
-    auto* foot = new QHBoxLayout;
-    foot->setContentsMargins(16, 4, 16, 4);
-    auto* skip = widgets::linkButton(tr("Skip the tour"), m_content);
-    skip->setObjectName(QStringLiteral("story.skip"));
-    connect(skip, &QPushButton::clicked, this, &StoryCard::skipped);
+    auto* foot = theme::padded<QHBoxLayout>(nullptr, {16, 4, 16, 4}, 8);
+    auto* skip = widgets::withAction(widgets::linkButton(tr("Skip the tour"), m_content), "story.skip", this, &StoryCard::skipped);
     foot->addWidget(skip);
     if (m_step > storySteps) skip->hide();
     foot->addStretch();
@@ -198,12 +206,9 @@ void StoryCard::focusDefault() {
 QWidget* StoryCard::currentStep() {
     const auto step = storyStep(m_step);
     auto* frame = new QWidget(m_content);
-    auto* around = new QVBoxLayout(frame);
-    around->setContentsMargins(10, 8, 10, 10);
-    auto* card = new widgets::Card(frame);
-    around->addWidget(card);
-    auto* texts = new QWidget(card);
-    auto* column = theme::tight<QVBoxLayout>(texts, 8);
+    auto* texts = new AccentCard(frame);
+    theme::padded<QVBoxLayout>(frame, {10, 8, 10, 10}, 0)->addWidget(texts);
+    auto* column = theme::padded<QVBoxLayout>(texts, {12, 12, 12, 12}, 8);
     auto* title = label(step.title, theme::TextRole::Name, Ink::Text, texts);
     title->setObjectName(QStringLiteral("story.title"));
     column->addWidget(title);
@@ -216,25 +221,16 @@ QWidget* StoryCard::currentStep() {
         status->setObjectName(QStringLiteral("story.words"));
         column->addWidget(status);
     }
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
+    auto* buttons = theme::tight<QHBoxLayout>(nullptr, 8);
     if (m_step != 4 || m_answer == storyRightAnswer) {
-        m_default = widgets::primaryButton(step.button, texts);
-        m_default->setObjectName(QStringLiteral("story.act"));
+        m_default = widgets::withAction(widgets::primaryButton(step.button, texts), "story.act", this, &StoryCard::acted);
         m_default->setEnabled(!m_busy);
-        connect(m_default, &QPushButton::clicked, this, &StoryCard::acted);
         buttons->addWidget(m_default);
     }
     buttons->addWidget(new widgets::KeyHint(tr("Enter"), texts), 0, Qt::AlignVCenter);
     buttons->addStretch();
-    if (m_step == 2) {
-        auto* again = widgets::secondaryButton(tr("Replay slowly"), texts);
-        again->setObjectName(QStringLiteral("story.again"));
-        connect(again, &QPushButton::clicked, this, &StoryCard::showAgain);
-        buttons->addWidget(again);
-    }
+    if (m_step == 2) buttons->addWidget(widgets::withAction(widgets::secondaryButton(tr("Replay slowly"), texts), "story.again", this, &StoryCard::showAgain));
     column->addLayout(buttons);
-    card->content()->addWidget(texts);
     return frame;
 }
 
@@ -257,8 +253,7 @@ QWidget* StoryCard::answers() {
     const auto texts = storyAnswers(m_customerWords);
     for (int i = 0; i < texts.size(); ++i) {
         // A sentence is read whole: it wraps inside its button.
-        auto* button = widgets::secondaryButton({}, box);
-        button->setObjectName(QStringLiteral("story.answer%1").arg(i));
+        auto* button = widgets::withAction(widgets::secondaryButton({}, box), QStringLiteral("story.answer%1").arg(i), this, [this, i] { emit answered(i); });
         button->setAccessibleName(texts[i]);
         auto* words = label(texts[i], theme::TextRole::Body, Ink::Text, button);
         words->setAttribute(Qt::WA_TransparentForMouseEvents);
@@ -269,7 +264,6 @@ QWidget* StoryCard::answers() {
         button->setFixedHeight(words->height() + 12);
         button->setMinimumWidth(words_width + 24);
         button->setEnabled(m_answer != storyRightAnswer || i == storyRightAnswer);  // the right one stays readable
-        connect(button, &QPushButton::clicked, this, [this, i] { emit answered(i); });
         if (i == m_answer + 1) m_default = button;  // after a wrong answer, Enter tries the next one
         column->addWidget(button);
         if (i != m_answer) continue;

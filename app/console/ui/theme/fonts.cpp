@@ -158,14 +158,14 @@ bool fromRightToLeft(QStringView text) {
 }
 
 // Splits into runs of cells (numbers) and other runs; the latter keep their shaping and kerning.
-template <typename Cell, typename Number, typename Other>
-void runs(QStringView text, Cell isCell, Number number, Other other) {
+template <typename Number, typename Other>
+void runs(const Cells& cells, QStringView text, Number number, Other other) {
     if (fromRightToLeft(text)) return other(text.toString());
     qsizetype from = 0;
     while (from < text.size()) {
-        const bool digits = isCell(text[from]);
+        const bool digits = cells.has(text[from]);
         qsizetype to = from + 1;
-        while (to < text.size() && isCell(text[to]) == digits) ++to;
+        while (to < text.size() && cells.has(text[to]) == digits) ++to;
         if (digits)
             number(text.mid(from, to - from));
         else
@@ -176,8 +176,7 @@ void runs(QStringView text, Cell isCell, Number number, Other other) {
 
 qreal widthOf(const Cells& c, const QString& text) {
     qreal width = 0;
-    runs(
-        text, [&](QChar one) { return c.has(one); },
+    runs(c, text,
         [&](QStringView digits) {
             for (const QChar d : digits) width += c.advance[d.unicode()];
         },
@@ -207,23 +206,11 @@ QFont font(TextRole role) {
 
 qreal tabularWidth(const QFont& font, const QString& text) { return widthOf(cellsOf(font), text); }
 
-qreal tabularWidth(const QFontMetricsF& metrics, const QString& text) {
-    const qreal cell = metrics.horizontalAdvance(QLatin1Char('0'));
-    qreal width = 0;
-    runs(
-        text, [](QChar one) { return one.isDigit(); },
-        [&](QStringView digits) {
-            for (const QChar d : digits) width += d.isDigit() ? cell : metrics.horizontalAdvance(d);
-        },
-        [&](const QString& run) { width += metrics.horizontalAdvance(run); });
-    return width;
-}
-
-QString elidedTabular(const QFont& font, const QString& text, qreal room) {
+QString elidedTabular(const QFont& font, const QString& text, qreal room, Qt::TextElideMode mode) {
     const qreal width = tabularWidth(font, text);
     if (width <= room + 0.5) return text;
     const QFontMetricsF metrics(font);  // it does not know that digits in columns are wider
-    return metrics.elidedText(text, Qt::ElideRight, room - std::max(0.0, width - metrics.horizontalAdvance(text)));
+    return metrics.elidedText(text, mode, room - std::max(0.0, width - metrics.horizontalAdvance(text)));
 }
 
 qreal drawTabularAt(QPainter& painter, QPointF baseline, const QString& text) {
@@ -235,8 +222,7 @@ qreal drawTabularAt(QPainter& painter, QPointF baseline, const QString& text) {
         return widthOf(c, text);
     }
     qreal x = baseline.x();
-    runs(
-        text, [&](QChar one) { return c.has(one); },
+    runs(c, text,
         [&](QStringView digits) {
             // One glyph run for a whole number: a list of amounts repaints within a frame.
             QVarLengthArray<quint32, 24> glyphs;
@@ -277,6 +263,18 @@ void drawTabular(QPainter& painter, const QRectF& box, int alignment, const QStr
         y = box.top() + (box.height() - metrics.height()) / 2 + metrics.ascent();
     // A baseline on a whole pixel keeps rows alike at every scale.
     drawTabularAt(painter, QPointF(x, std::round(y)), text);
+}
+
+void drawTabular(QPainter& painter, const QRectF& box, int alignment, const QString& text, TextRole role, const QColor& ink) {
+    painter.setFont(font(role));
+    painter.setPen(ink);
+    drawTabular(painter, box, alignment, text);
+}
+
+void drawText(QPainter& painter, const QRectF& box, int alignment, const QString& text, TextRole role, const QColor& ink) {
+    painter.setFont(font(role));
+    painter.setPen(ink);
+    painter.drawText(box, alignment, text);
 }
 
 QString groupedNumber(qint64 value) {

@@ -8,6 +8,7 @@
 #include <QRectF>
 #include <QString>
 
+class QColor;
 class QPainter;
 
 namespace indoubt::console::theme {
@@ -44,13 +45,15 @@ class CopyableText {
 };
 
 // Width of `text` when every digit takes a "0" cell.
-qreal tabularWidth(const QFontMetricsF& metrics, const QString& text);
-qreal tabularWidth(const QFont& font, const QString& text);  // the quick one: cells are kept per font
+qreal tabularWidth(const QFont& font, const QString& text);
 // Shortened with dots to the room that it has when it is painted by drawTabular.
-QString elidedTabular(const QFont& font, const QString& text, qreal room);
+QString elidedTabular(const QFont& font, const QString& text, qreal room, Qt::TextElideMode mode = Qt::ElideRight);
 // Paints with the painter's font and pen inside `box`, one line, aligned as asked (horizontal and vertical flags).
 void drawTabular(QPainter& painter, const QRectF& box, int alignment, const QString& text);
-// The same at a baseline; returns the advance.
+// These first give the painter the font of the role and the ink, which it keeps. drawText() has proportional digits.
+void drawTabular(QPainter& painter, const QRectF& box, int alignment, const QString& text, TextRole role, const QColor& ink);
+void drawText(QPainter& painter, const QRectF& box, int alignment, const QString& text, TextRole role, const QColor& ink);
+// Tabular text at a baseline; returns the advance.
 qreal drawTabularAt(QPainter& painter, QPointF baseline, const QString& text);
 
 // 2,371,246: thousands grouped, whatever the locale (numbers on screen, in logs and in tickets read alike).

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/glyphs.h"
 
-#include <QApplication>
-#include <QCoreApplication>
 #include <QIconEngine>
 #include <QPainter>
 #include <array>
@@ -11,6 +9,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/paths.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 
 namespace indoubt::console::theme {
@@ -25,13 +24,6 @@ QPainterPath circle(qreal r) {
     return path;
 }
 
-QPainterPath polygon(std::initializer_list<QPointF> points) {
-    QPainterPath path;
-    path.addPolygon(QPolygonF(QList<QPointF>(points)));
-    path.closeSubpath();
-    return path;
-}
-
 QPainterPath diamond(qreal inset) { return polygon({{8, inset}, {16 - inset, 8}, {8, 16 - inset}, {inset, 8}}); }
 
 QPainterPath regular(int corners, qreal r, qreal turn) {
@@ -40,10 +32,7 @@ QPainterPath regular(int corners, qreal r, qreal turn) {
         const qreal a = turn + 2 * M_PI * i / corners;
         points << QPointF(8 + r * std::cos(a), 8 + r * std::sin(a));
     }
-    QPainterPath path;
-    path.addPolygon(points);
-    path.closeSubpath();
-    return path;
+    return polygon(points);
 }
 
 // Solids with something left out are made once: subtracting paths is dear.
@@ -286,8 +275,7 @@ void paintGlyph(QPainter& painter, Glyph glyph, const QRectF& box, const Tokens&
     const QColor text = ink.isValid() ? ink : tokens.text;
     const QColor muted = ink.isValid() ? ink : tokens.muted;
     const qreal side = isRailIcon(glyph) ? grid::railIcon : grid::glyph;
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
+    const Saved saved(painter);
     painter.translate(box.topLeft());
     painter.scale(box.width() / side, box.height() / side);
     if (glyph <= Glyph::Damage) {
@@ -301,7 +289,6 @@ void paintGlyph(QPainter& painter, Glyph glyph, const QRectF& box, const Tokens&
         const qreal width = strong ? 2 : isRailIcon(glyph) || glyph == Glyph::Search ? 1.5 : 1.3;
         line(painter, linePath(glyph), quiet ? muted : text, width, Qt::FlatCap, strong ? Qt::MiterJoin : Qt::RoundJoin);
     }
-    painter.restore();
 }
 
 QIcon glyphIcon(Glyph glyph) { return QIcon(new GlyphEngine(glyph)); }
@@ -333,11 +320,8 @@ QString plateLetters(const QString& id) {
 
 void paintPlate(QPainter& painter, const QRectF& box, const QString& name, const Tokens& tokens, bool muted) {
     const QString id = plateLetters(name);
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(muted ? tokens.muted : tokens.text);
-    painter.drawRoundedRect(box, 3, 3);
+    const Saved saved(painter);
+    paint::box(painter, box, muted ? tokens.muted : tokens.text, {}, 3);
     QFont f = font(TextRole::AxisStrong);
     f.setPixelSize(std::max(6, static_cast<int>(std::lround(box.height() * (id.size() > 2 ? 8.0 : 11.0) / 16))));
     f.setWeight(QFont::Bold);
@@ -345,7 +329,6 @@ void paintPlate(QPainter& painter, const QRectF& box, const QString& name, const
     painter.setFont(f);
     painter.setPen(tokens.surface);
     drawTabular(painter, box, Qt::AlignCenter, id);
-    painter.restore();
 }
 
 }  // namespace indoubt::console::theme

@@ -7,22 +7,11 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
+#include "ui/theme/paths.h"
 #include "ui/theme/strokes.h"
 
 namespace indoubt::console::theme {
 namespace {
-
-struct Saved {
-    explicit Saved(QPainter& p, bool antialias = true) : painter(p) {
-        p.save();
-        p.setRenderHint(QPainter::Antialiasing, antialias);
-        p.setBrush(Qt::NoBrush);
-    }
-    ~Saved() { painter.restore(); }
-    Saved(const Saved&) = delete;
-    Saved& operator=(const Saved&) = delete;
-    QPainter& painter;
-};
 
 // Where drawing is worth while: a hatch over a band of a thousand screens must not cost a thousand screens.
 QRectF visiblePart(const QPainter& p, const QRectF& box) {
@@ -78,26 +67,8 @@ void lockHead(QPainter& p, const Tokens& t, qreal x, qreal y) {
 
 }  // namespace
 
-void drawCutOut(QPainter& painter, const Tokens& t, QPointF centre, const QString& text, const QFont& f, const QColor& ink) {
-    const Saved saved(painter);
-    const QFontMetricsF metrics(f);
-    const qreal w = tabularWidth(f, text) + 8;
-    const QRectF box(centre.x() - w / 2, centre.y() - metrics.height() / 2, w, metrics.height());
-    painter.fillRect(box, t.surface);
-    painter.setFont(f);
-    painter.setPen(ink);
-    drawTabular(painter, box, Qt::AlignCenter, text);
-}
-
-void drawLaneLine(QPainter& painter, const Tokens& t, qreal x0, qreal x1, qreal laneY, LaneLook look) {
+void drawLaneLine(QPainter& painter, const Tokens& t, qreal x0, qreal x1, qreal laneY) {
     const Saved saved(painter, false);
-    if (look == LaneLook::Suspended) {
-        QPen pen(t.muted, 2, Qt::SolidLine, Qt::FlatCap);
-        pen.setDashPattern({1, 1.5});
-        painter.setPen(pen);
-        painter.drawLine(QPointF(x0, laneY), QPointF(x1, laneY));
-        return;
-    }
     QColor colour = t.text;
     colour.setAlphaF(0.16f);
     painter.fillRect(QRectF(x0, laneY - 1, x1 - x0, 2), colour);
@@ -138,9 +109,7 @@ void drawDamageBar(QPainter& painter, const Tokens& t, qreal x0, qreal x1, qreal
         // Left half ends in points, right half takes them up again: torn, not cut.
         for (int i = 0; i <= 4; ++i) half << QPointF(near + side * (i % 2 == 1 ? jag : 0), top + step * i);
         half << QPointF(outer, top + 4 * step);
-        QPainterPath path;
-        path.addPolygon(half);
-        path.closeSubpath();
+        const QPainterPath path = polygon(half);
         painter.fillPath(path, t.heuristic);
         painter.setPen(QPen(t.blocked, 3, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
         painter.save();
@@ -197,15 +166,15 @@ void drawCrash(QPainter& painter, const Tokens& t, QPointF at) {
 
 void drawRestart(QPainter& painter, const Tokens& t, QPointF at) {
     const Saved saved(painter);
-    QPainterPath path;
-    path.addPolygon(QPolygonF({at + QPointF(-5, -6), at + QPointF(5, 0), at + QPointF(-5, 6)}));
-    path.closeSubpath();
-    painter.fillPath(path, t.active);
+    painter.fillPath(polygon({at + QPointF(-5, -6), at + QPointF(5, 0), at + QPointF(-5, 6)}), t.active);
 }
 
 void drawSuspended(QPainter& painter, const Tokens& t, qreal x0, qreal x1, qreal laneY) {
-    drawLaneLine(painter, t, x0, x1, laneY, LaneLook::Suspended);
     const Saved saved(painter, false);
+    QPen pen(t.muted, 2, Qt::SolidLine, Qt::FlatCap);
+    pen.setDashPattern({1, 1.5});
+    painter.setPen(pen);
+    painter.drawLine(QPointF(x0, laneY), QPointF(x1, laneY));
     const qreal mid = visiblePart(painter, QRectF(x0, laneY - 7, x1 - x0, 14)).center().x();
     for (const qreal side : {-4.0, 4.0})
         painter.fillRect(QRectF(std::round(mid + (side - 2)), laneY - 7, 4, 14), t.muted);
@@ -257,19 +226,15 @@ QRectF drawFaultTag(QPainter& painter, const Tokens& t, QPointF at, const QStrin
     pen.setDashPattern({3, 2});
     painter.setPen(pen);
     painter.drawRect(box.adjusted(0.5, 0.5, -0.5, -0.5));
-    painter.setPen(t.text);
-    painter.setFont(font(TextRole::Axis));
     drawTabular(painter, QRectF(tag.right() + 6, box.top(), box.right() - tag.right(), box.height()),
-                Qt::AlignLeft | Qt::AlignVCenter, text);
+                Qt::AlignLeft | Qt::AlignVCenter, text, TextRole::Axis, t.text);
     return box;
 }
 
 void drawPastStrip(QPainter& painter, const Tokens& t, const QRectF& box, const QString& text) {
     const Saved saved(painter);
     painter.fillRect(box, t.text);
-    painter.setFont(font(TextRole::AxisStrong));
-    painter.setPen(t.surface);
-    drawTabular(painter, box, Qt::AlignCenter, text);
+    drawTabular(painter, box, Qt::AlignCenter, text, TextRole::AxisStrong, t.surface);
 }
 
 }  // namespace indoubt::console::theme

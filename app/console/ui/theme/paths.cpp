@@ -117,6 +117,13 @@ QPainterPath pathFrom(const char* data) {
     }
 }
 
+QPainterPath polygon(const QList<QPointF>& corners) {
+    QPainterPath path;
+    path.addPolygon(corners);
+    path.closeSubpath();
+    return path;
+}
+
 QPainterPath strokeArea(const QPainterPath& line, qreal width) {
     QPainterPathStroker stroker;
     stroker.setWidth(width);

@@ -4,8 +4,9 @@
 
 #include <QLineF>
 #include <QPainter>
-#include <QPainterPath>
 #include <cmath>
+
+#include "ui/theme/paths.h"
 
 namespace indoubt::console::theme {
 namespace {
@@ -63,13 +64,7 @@ void drawHead(QPainter& p, const Stroke& s, QPointF tip, QPointF d) {
     const QPointF n(-d.y(), d.x());
     const qreal length = s.width > 2 ? 7 : 6, half = s.width > 2 ? 3.6 : 3;
     const QPointF back = tip - d * length;
-    if (s.head == Head::Filled) {
-        QPainterPath head;
-        head.addPolygon(QPolygonF({tip, back + n * half, back - n * half}));
-        head.closeSubpath();
-        p.fillPath(head, s.colour);
-        return;
-    }
+    if (s.head == Head::Filled) return p.fillPath(polygon({tip, back + n * half, back - n * half}), s.colour);
     p.setPen(QPen(s.colour, 1.5, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
     p.drawPolyline(QPolygonF({back + n * half * 1.15, tip - d, back - n * half * 1.15}));
     if (s.head == Head::Barred) p.drawLine(tip + n * 5, tip - n * 5);
@@ -80,9 +75,7 @@ void drawHead(QPainter& p, const Stroke& s, QPointF tip, QPointF d) {
 void drawMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF from, QPointF to, bool repeat) {
     const Stroke s = strokeOf(kind, repeat, t);
     const QPointF d = unit(from, to), n(-d.y(), d.x());
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setBrush(Qt::NoBrush);
+    const Saved saved(painter);
     const qreal back = s.head == Head::Filled ? 5 : 1.5;
     const QPointF end = QLineF(from, to).length() > back ? to - d * back : to;
     painter.setPen(QPen(t.surface, s.width + 3, Qt::SolidLine, Qt::FlatCap));
@@ -95,14 +88,12 @@ void drawMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF f
         painter.drawLine(from, end);
     }
     drawHead(painter, s, to, d);
-    painter.restore();
 }
 
 void drawInferredMessage(QPainter& painter, const Tokens& tokens, MessageKind kind, QPointF from, QPointF to) {
     const Stroke s = strokeOf(kind, false, tokens);
     const QPointF d = unit(from, to), n(-d.y(), d.x());
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
+    const Saved saved(painter);
     painter.setOpacity(0.65);
     // Qt fills wider lines on other threads and waits for them, which takes long on a busy machine.
     painter.setPen(penOf(s.colour, 1, s.dash));
@@ -114,7 +105,6 @@ void drawInferredMessage(QPainter& painter, const Tokens& tokens, MessageKind ki
     painter.setPen(QPen(tokens.muted, 1));
     painter.setBrush(tokens.surface);
     painter.drawEllipse(from, 2.5, 2.5);
-    painter.restore();
 }
 
 QPointF lostEnd(QPointF from, QPointF to, qreal firstGapEndY) {
@@ -129,16 +119,13 @@ void drawLostMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPoin
     s.colour = t.blocked;
     s.width = kind == MessageKind::Commit || kind == MessageKind::Abort ? 2.5 : 2;
     const QPointF end = lostEnd(from, to, firstGapEndY), d = unit(from, to), n(-d.y(), d.x());
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setBrush(Qt::NoBrush);
+    const Saved saved(painter);
     painter.setPen(QPen(t.surface, s.width + 3, Qt::SolidLine, Qt::FlatCap));
     painter.drawLine(from, end);
     painter.setPen(penOf(s.colour, s.width, s.dash));
     painter.drawLine(from, end);
     painter.setPen(QPen(s.colour, 2, Qt::SolidLine, Qt::FlatCap));
     painter.drawLine(end + n * 6.5, end - n * 6.5);
-    painter.restore();
 }
 
 }  // namespace indoubt::console::theme

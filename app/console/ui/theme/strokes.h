@@ -2,7 +2,6 @@
 // The space-time diagram's strokes: lines, heads, bands and marks as the visual language gives them. The timeline decides
 // where, these decide how. All positions in logical pixels; `laneY` is the y of the lane's line. No state is kept.
 #pragma once
-#include <QFont>
 #include <QPointF>
 #include <QRectF>
 #include <QString>
@@ -24,8 +23,7 @@ void drawLostMessage(QPainter& painter, const Tokens& tokens, MessageKind kind, 
 // Where a lost message's T-bar stands (for hit tests and tags).
 QPointF lostEnd(QPointF from, QPointF to, qreal firstGapEndY);
 
-enum class LaneLook { Up, Suspended };  // while a node is down no line is drawn at all
-void drawLaneLine(QPainter& painter, const Tokens& tokens, qreal x0, qreal x1, qreal laneY, LaneLook look = LaneLook::Up);
+void drawLaneLine(QPainter& painter, const Tokens& tokens, qreal x0, qreal x1, qreal laneY);  // not while the node is down
 
 // Bands on the lane, 16 high about laneY.
 void drawInDoubtBand(QPainter& painter, const Tokens& tokens, qreal x0, qreal x1, qreal laneY);
@@ -55,7 +53,5 @@ QRectF drawFaultTag(QPainter& painter, const Tokens& tokens, QPointF at, const Q
 QSizeF faultTagSize(const QString& text);
 // "PAST 12:04:31.221, read only", inverse.
 void drawPastStrip(QPainter& painter, const Tokens& tokens, const QRectF& box, const QString& text);
-// Cut-out text as used on bands and rails.
-void drawCutOut(QPainter& painter, const Tokens& tokens, QPointF centre, const QString& text, const QFont& font, const QColor& ink);
 
 }  // namespace indoubt::console::theme

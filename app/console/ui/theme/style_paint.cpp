@@ -3,12 +3,12 @@
 
 #include <QFontMetrics>
 #include <QIcon>
-#include <QPainterPath>
 #include <QStyle>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/paths.h"
 #include "ui/theme/style.h"
 
 namespace indoubt::console::theme::paint {
@@ -20,10 +20,10 @@ struct Look {
     QColor fill, edge, text;
 };
 
-Look lookOf(ButtonKind kind, QStyle::State state, const Tokens& t, bool flat) {
+Look lookOf(ButtonKind kind, QStyle::State state, const Tokens& t) {
     const bool down = has(state, QStyle::State_Sunken), hover = has(state, QStyle::State_MouseOver), on = has(state, QStyle::State_On);
     if (!has(state, QStyle::State_Enabled)) {
-        if (kind == ButtonKind::Link || kind == ButtonKind::Quiet || kind == ButtonKind::Icon || flat) return {{}, {}, t.onDisabled};
+        if (kind == ButtonKind::Link || kind == ButtonKind::Quiet || kind == ButtonKind::Icon) return {{}, {}, t.onDisabled};
         return {t.disabled, {}, t.onDisabled};
     }
     switch (kind) {
@@ -37,26 +37,22 @@ Look lookOf(ButtonKind kind, QStyle::State state, const Tokens& t, bool flat) {
         case ButtonKind::Secondary:
             break;
     }
-    if (flat) return {down ? t.buttonPressed : hover ? t.rowHover : QColor(), {}, t.text};
     return {down ? t.buttonPressed : on ? t.selection : hover ? t.rowHover : t.surface, t.buttonEdge, t.text};
 }
 
 }  // namespace
 
 void box(QPainter& p, const QRectF& rect, const QColor& fill, const QColor& edge, qreal radius, qreal edgeWidth) {
-    p.save();
-    p.setRenderHint(QPainter::Antialiasing);
+    const Saved saved(p);
     const qreal in = edge.isValid() ? edgeWidth / 2 : 0;
     p.setPen(edge.isValid() ? QPen(edge, edgeWidth) : QPen(Qt::NoPen));
     p.setBrush(fill.isValid() ? QBrush(fill) : QBrush(Qt::NoBrush));
     p.drawRoundedRect(rect.adjusted(in, in, -in, -in), radius - in, radius - in);
-    p.restore();
 }
 
 void buttonBevel(QPainter& p, const QStyleOptionButton& option, const Tokens& t, const QWidget* widget) {
     const ButtonKind kind = buttonKind(widget);
-    const bool flat = (option.features & QStyleOptionButton::Flat) != 0;
-    const Look look = lookOf(kind, option.state, t, flat);
+    const Look look = lookOf(kind, option.state, t);
     if (!look.fill.isValid() && !look.edge.isValid()) return;
     box(p, option.rect, look.fill, look.edge, grid::radius);
     if (kind == ButtonKind::Secondary && has(option.state, QStyle::State_On) && has(option.state, QStyle::State_Enabled))
@@ -65,7 +61,7 @@ void buttonBevel(QPainter& p, const QStyleOptionButton& option, const Tokens& t,
 
 void buttonLabel(QPainter& p, const QStyleOptionButton& option, const Tokens& t, const QWidget* widget) {
     const ButtonKind kind = buttonKind(widget);
-    const Look look = lookOf(kind, option.state, t, (option.features & QStyleOptionButton::Flat) != 0);
+    const Look look = lookOf(kind, option.state, t);
     const bool menu = (option.features & QStyleOptionButton::HasMenu) != 0;
     QRect area = option.rect;
     if (menu) area.adjust(0, 0, -18, 0);
@@ -188,9 +184,7 @@ void menuItem(QPainter& p, const QStyleOptionMenuItem& option, const Tokens& t) 
     p.setPen(ink);
     p.drawText(inner, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine | Qt::TextShowMnemonic, parts.value(0));
     if (parts.size() > 1) {
-        p.setFont(font(TextRole::Axis));
-        p.setPen(enabled ? t.muted : t.onDisabled);
-        p.drawText(inner, Qt::AlignVCenter | Qt::AlignRight | Qt::TextSingleLine, parts.value(1));
+        drawText(p, inner, Qt::AlignVCenter | Qt::AlignRight | Qt::TextSingleLine, parts.value(1), TextRole::Axis, enabled ? t.muted : t.onDisabled);
     }
     if (option.menuItemType == QStyleOptionMenuItem::SubMenu)
         paintGlyph(p, Glyph::ChevronRight, QRectF(option.rect.right() - 20, option.rect.center().y() - 7.5, 16, 16), t, t.muted);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The style's painters, one per kind of control. Internal to app/theme.
+// The style's painters, one per kind of control. A widget that paints itself may use box().
 #pragma once
 #include <QPainter>
 #include <QStyleOption>

@@ -29,7 +29,6 @@ bool looksDark(const QPalette& palette) { return palette.color(QPalette::Window)
 
 // Item views mark the current row, text fields their own edge; the ring is for what a key would press.
 bool wantsRing(const QWidget* widget) {
-    if (widget->property("indoubtNoRing").toBool()) return false;
     // A list without a chosen row: nothing else would show where one is.
     if (const auto* list = qobject_cast<const QAbstractItemView*>(widget); list && list->selectionModel() && !list->selectionModel()->hasSelection()) return true;
     return qobject_cast<const QAbstractButton*>(widget) != nullptr || widget->property("indoubtRing").toBool() ||

@@ -5,6 +5,7 @@
 #include <QPainter>
 
 #include "ui/theme/fonts.h"
+#include "ui/theme/paths.h"
 
 namespace indoubt::console::theme {
 
@@ -41,18 +42,15 @@ void paintVoteMark(QPainter& painter, VoteMark mark, QPointF centre, const Token
     constexpr qreal height = 16;
     QRectF box(0, 0, voteMarkWidth(mark), height);
     box.moveCenter(centre);
-    painter.save();
+    const Saved saved(painter);
     if (mark == VoteMark::No || mark == VoteMark::Late) {
-        painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(mark == VoteMark::No ? QPen(tokens.text) : QPen(tokens.inDoubt, 1, Qt::DashLine));
         painter.setBrush(mark == VoteMark::No ? tokens.text : tokens.inDoubtTint);
         painter.drawRoundedRect(box, height / 2, height / 2);
     }
     const bool cast = mark == VoteMark::Yes || mark == VoteMark::ReadOnly;
-    painter.setPen(cast ? tokens.active : mark == VoteMark::No ? tokens.surface : mark == VoteMark::Late ? tokens.text : tokens.muted);
-    painter.setFont(font(TextRole::AxisStrong));
-    drawTabular(painter, box, Qt::AlignCenter, voteWord(mark));
-    painter.restore();
+    const QColor ink = cast ? tokens.active : mark == VoteMark::No ? tokens.surface : mark == VoteMark::Late ? tokens.text : tokens.muted;
+    drawTabular(painter, box, Qt::AlignCenter, voteWord(mark), TextRole::AxisStrong, ink);
 }
 
 }  // namespace indoubt::console::theme

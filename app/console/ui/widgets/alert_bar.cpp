@@ -15,6 +15,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/labels.h"
@@ -35,9 +36,7 @@ AlertBar::AlertBar(QWidget* parent)
     letFocusRest(this);
     describe(this, QAccessible::AlertMessage, [this] { return (text() + u' ' + (m_calm ? QString() : m_remark->text())).trimmed(); });
     theme::setCompact(m_open);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, grid::cellPad, 1);
-    layout->setSpacing(8);
+    auto* layout = theme::padded<QHBoxLayout>(this, {0, 0, grid::cellPad, 1}, 8);
     layout->addStretch(1);
     layout->addWidget(m_remark);
     layout->addWidget(m_acknowledge);
@@ -271,10 +270,7 @@ void Notice::place() {
 void Notice::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const theme::Tokens& t = theme::tokensOf(this);
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(QPen(t.fieldEdge, 1));
-    p.setBrush(t.surface);
-    p.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), grid::cardRadius, grid::cardRadius);
+    theme::paint::box(p, rect(), t.surface, t.fieldEdge, grid::cardRadius + 0.5);
     theme::paintGlyph(p, m_glyph, QRectF(12, 10, 16, 16), t);
     p.setFont(theme::font(TextRole::Body));
     p.setPen(t.text);

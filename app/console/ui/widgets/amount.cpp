@@ -79,16 +79,14 @@ void paintAmount(QPainter& painter, const QRectF& box, const Amount& amount, con
     theme::drawTabular(painter, QRectF(point, box.top(), aligned + theme::grid::amountFraction - point, box.height()), Qt::AlignLeft | Qt::AlignVCenter,
                        parts.fraction);
     if (style.currency && !nothing) {
-        painter.setFont(theme::font(TextRole::Axis));
-        painter.setPen(style.currencyInk.isValid() ? style.currencyInk : t.muted);
         theme::drawTabular(painter, QRectF(box.right() - amountCurrencyColumn, box.top(), amountCurrencyColumn + 4, box.height()),
-                           Qt::AlignLeft | Qt::AlignVCenter, amount.currency);
+                           Qt::AlignLeft | Qt::AlignVCenter, amount.currency, TextRole::Axis, style.currencyInk.isValid() ? style.currencyInk : t.muted);
     }
     painter.restore();
 }
 
-qreal amountWidth(const QFontMetricsF& metrics, const Amount& amount, bool currency) {
-    return theme::tabularWidth(metrics, partsOf(amount, false).whole) + theme::grid::amountFraction + (currency ? amountCurrencyColumn : 0);
+qreal amountWidth(const QFont& font, const Amount& amount, bool currency) {
+    return theme::tabularWidth(font, partsOf(amount, false).whole) + theme::grid::amountFraction + (currency ? amountCurrencyColumn : 0);
 }
 
 AmountLabel::AmountLabel(const Amount& amount, TextRole role, QWidget* parent) : QWidget(parent), m_role(role) {
@@ -107,7 +105,7 @@ QSize AmountLabel::sizeHint() const {
     const QFontMetricsF number(theme::font(m_role));
     const TextRole small = m_role == TextRole::Title || m_role == TextRole::Counter ? TextRole::SmallStrong : TextRole::Axis;
     const qreal currency = QFontMetricsF(theme::font(small)).horizontalAdvance(m_amount.currency);
-    return {static_cast<int>(std::ceil(theme::tabularWidth(number, amountNumber(m_amount)) + 4 + currency)),
+    return {static_cast<int>(std::ceil(theme::tabularWidth(theme::font(m_role), amountNumber(m_amount)) + 4 + currency)),
             static_cast<int>(std::ceil(number.height()))};
 }
 

@@ -38,7 +38,7 @@ struct AmountStyle {
 void paintAmount(QPainter& painter, const QRectF& box, const Amount& amount, const theme::Tokens& tokens, const AmountStyle& style = {});
 // Where the decimal point of a number that wide before it stands. It leaves its column only where the number would be cut.
 qreal amountPoint(const QRectF& box, const QFont& font, const Amount& amount, const AmountStyle& style = {});
-qreal amountWidth(const QFontMetricsF& metrics, const Amount& amount, bool currency = true);  // with its point in the column
+qreal amountWidth(const QFont& font, const Amount& amount, bool currency = true);  // with its point in the column
 inline constexpr int amountCurrencyColumn = 30;  // directly after the fraction's 32; three fraction digits leave 4 px
 inline constexpr int amountGap = 4;              // the least between a number and its currency
 inline constexpr int amountBehind = 44;          // from the end of a number with two decimals to that of its cell

@@ -165,9 +165,9 @@ void BarChart::paintColumn(QPainter& painter, int index) const {
     if (bar.mark > 0)
         painter.fillRect(QRectF(box.left() + 1, foot - barLength(bar.mark / m_most, box.height()), box.width() - 2, 2), tokens.text);
     painter.fillRect(QRect(box.left(), foot, box.width(), 1), tokens.border);
-    painter.setFont(theme::font(theme::TextRole::Axis));
-    painter.setPen(tokens.muted);
-    if (index % 3 == 0) painter.drawText(QRect(box.left(), foot, 3 * box.width(), bar_text_height), Qt::AlignVCenter, bar.label);
+    if (index % 3 == 0)
+        theme::drawText(painter, QRect(box.left(), foot, 3 * box.width(), bar_text_height), Qt::AlignVCenter, bar.label,
+                        theme::TextRole::Axis, tokens.muted);
     if (index != (m_hovered >= 0 ? m_hovered : hasFocus() ? m_current : m_highest)) return;
     painter.setFont(theme::font(theme::TextRole::SmallStrong));
     painter.setPen(tokens.text);

@@ -9,7 +9,6 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
-#include <utility>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
@@ -24,22 +23,6 @@ namespace indoubt::console::widgets {
 using theme::TextRole;
 namespace grid = theme::grid;
 
-Card::Card(QWidget* parent) : QWidget(parent), m_content(new QVBoxLayout(this)) {
-    m_content->setContentsMargins(grid::pad, grid::pad, grid::pad, grid::pad);
-    m_content->setSpacing(8);
-}
-
-void Card::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    const theme::Tokens& t = theme::tokensOf(this);
-    p.setRenderHint(QPainter::Antialiasing);
-    constexpr qreal line = 1.5;
-    p.setPen(QPen(t.accent, line));
-    p.setBrush(t.surface);
-    p.drawRoundedRect(QRectF(rect()).adjusted(line / 2, line / 2, -line / 2, -line / 2), grid::cardRadius - line / 2,
-                      grid::cardRadius - line / 2);
-}
-
 CauseCard::CauseCard(QWidget* parent)
     : QWidget(parent),
       m_glyph(new GlyphLabel(theme::Glyph::Crash)),
@@ -53,15 +36,11 @@ CauseCard::CauseCard(QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     setProperty("indoubtRing", true);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
-    auto* outer = new QHBoxLayout(this);
-    outer->setContentsMargins(14, 8, grid::pad, grid::pad);
-    outer->setSpacing(10);
+    auto* outer = theme::padded<QHBoxLayout>(this, {14, 8, grid::pad, grid::pad}, 10);
     outer->addWidget(m_glyph, 0, Qt::AlignTop);
     m_title->setWordWrap(true);  // since when is the gist of it: never cut
-    auto* column = new QVBoxLayout;
-    column->setSpacing(2);
-    auto* head = new QHBoxLayout;
-    head->setSpacing(8);
+    auto* column = theme::tight<QVBoxLayout>(nullptr, 2);
+    auto* head = theme::tight<QHBoxLayout>(nullptr, 8);
     head->addWidget(m_title, 1);
     m_age->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_age->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -235,20 +214,14 @@ void CountRow::paintEvent(QPaintEvent*) {
         const QFont words = theme::font(TextRole::Small), number = theme::font(m_strong ? TextRole::SmallStrong : TextRole::Small);
         const double room = width() - compact_text - compact_gap - compact_end - theme::tabularWidth(number, m_value);
         const QString shown = QFontMetricsF(words).elidedText(beforeCount(text()), Qt::ElideRight, room);
-        p.setFont(words);
-        p.setPen(t.text);
-        theme::drawTabular(p, QRectF(compact_text, 0, room + 2, height() - 1), Qt::AlignLeft | Qt::AlignVCenter, shown);
-        p.setFont(number);
-        p.setPen(m_strong ? t.text : t.muted);
+        theme::drawTabular(p, QRectF(compact_text, 0, room + 2, height() - 1), Qt::AlignLeft | Qt::AlignVCenter, shown, TextRole::Small, t.text);
         const double x = compact_text + theme::tabularWidth(words, shown) + compact_gap;
-        theme::drawTabular(p, QRectF(x, 0, width() - x, height() - 1), Qt::AlignLeft | Qt::AlignVCenter, m_value);
+        theme::drawTabular(p, QRectF(x, 0, width() - x, height() - 1), Qt::AlignLeft | Qt::AlignVCenter, m_value, m_strong ? TextRole::SmallStrong : TextRole::Small, m_strong ? t.text : t.muted);
         return;
     }
     theme::paintGlyph(p, m_glyph, QRectF(12, (height() - 1) / 2.0 - 7, 14, 14), t);
     const QRectF area(36, 0, width() - 36 - grid::pad, height() - 1);
-    p.setFont(theme::font(m_strong ? TextRole::Strong : TextRole::Body));
-    p.setPen(m_strong ? t.text : t.muted);
-    theme::drawTabular(p, area, Qt::AlignRight | Qt::AlignVCenter, m_value);
+    theme::drawTabular(p, area, Qt::AlignRight | Qt::AlignVCenter, m_value, m_strong ? TextRole::Strong : TextRole::Body, m_strong ? t.text : t.muted);
     const qreal used = theme::tabularWidth(p.font(), m_value) + 8;
     p.setFont(theme::font(m_strong ? TextRole::Reference : TextRole::Body));
     p.setPen(isEnabled() ? t.text : t.onDisabled);
@@ -262,13 +235,10 @@ EmptyState::EmptyState(QWidget* parent)
       m_title(new TextLabel({}, TextRole::Name)),
       m_words(new TextLabel({}, TextRole::Body, Ink::Muted)),
       m_button(secondaryButton({})),
-      m_outer(new QVBoxLayout(this)) {
-    m_outer->setContentsMargins(14, 12, grid::pad, grid::pad);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(10);
+      m_outer(theme::padded<QVBoxLayout>(this, {14, 12, grid::pad, grid::pad}, 8)) {
+    auto* row = theme::tight<QHBoxLayout>(nullptr, 10);
     row->addWidget(m_glyph, 0, Qt::AlignTop);
-    auto* column = new QVBoxLayout;
-    column->setSpacing(4);
+    auto* column = theme::tight<QVBoxLayout>(nullptr, 4);
     column->addWidget(m_title);
     m_words->setWordWrap(true);
     column->addWidget(m_words);

@@ -1,33 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Cards and rows of a side pane: a card with an accent edge, the cause card, the counted row ("in doubt > 2 s  312"), the empty state.
+// Cards and rows of a side pane:  the cause card, the counted row ("in doubt > 2 s  312"), the empty state.
 #pragma once
 #include <QAbstractButton>
-#include <QFrame>
 
 #include "ui/theme/glyphs.h"
+#include "ui/widgets/fwd.h"
 
 class QPushButton;
 class QVBoxLayout;
 
 namespace indoubt::console::widgets {
-
-class ElidedLabel;
-class GlyphLabel;
-class TextLabel;
-
-// Panel fill, border, radius 6, padding 12.
-class Card : public QWidget {
-    Q_OBJECT
-  public:
-    explicit Card(QWidget* parent = nullptr);
-    QVBoxLayout* content() const { return m_content; }
-
-  protected:
-    void paintEvent(QPaintEvent*) override;
-
-  private:
-    QVBoxLayout* m_content;
-};
 
 struct CauseText {
     theme::Glyph glyph = theme::Glyph::Crash;

@@ -7,6 +7,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/strokes.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 
 namespace indoubt::console::widgets {
@@ -43,8 +44,7 @@ void Chip::setTail(const QString& tail) {
 }
 
 QSize Chip::sizeHint() const {
-    const QFontMetricsF metrics(theme::font(strongText() ? TextRole::SmallStrong : TextRole::Small));
-    qreal w = theme::tabularWidth(metrics, text()) + 16;
+    qreal w = theme::tabularWidth(theme::font(strongText() ? TextRole::SmallStrong : TextRole::Small), text()) + 16;
     if (m_glyph != theme::Glyph::None) w += 20;
     if (!m_tail.isEmpty()) w += theme::tabularWidth(theme::font(TextRole::Small), m_tail) + 5;
     return {static_cast<int>(std::ceil(w)), m_pressable || isCheckable() ? grid::minimumTarget : grid::chip};
@@ -60,23 +60,19 @@ void Chip::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const theme::Tokens& t = theme::tokensOf(this);
     const QRectF box = chipRect();
-    p.setRenderHint(QPainter::Antialiasing);
     const bool live = m_pressable || isCheckable();
-    p.setBrush(isChecked()            ? t.selection
-               : isDown() && live     ? t.buttonPressed
-               : underMouse() && live ? t.rowHover
-               : strongText()         ? t.surface
-                                      : t.panel);
-    p.setPen(QPen(edge(t), 1));
-    p.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), 3.5, 3.5);
+    const QColor fill = isChecked()            ? t.selection
+                        : isDown() && live     ? t.buttonPressed
+                        : underMouse() && live ? t.rowHover
+                        : strongText()         ? t.surface
+                                               : t.panel;
+    theme::paint::box(p, box, fill, edge(t), grid::radius);
     qreal x = 8;
     if (m_glyph != theme::Glyph::None) {
         theme::paintGlyph(p, m_glyph, QRectF(x - 1, box.top() + 3, 14, 14), t);
         x += 20 - 1;
     }
-    p.setFont(theme::font(strongText() ? TextRole::SmallStrong : TextRole::Small));
-    p.setPen(isEnabled() ? t.text : t.onDisabled);
-    theme::drawTabular(p, QRectF(x, box.top(), box.width() - x, box.height()), Qt::AlignVCenter | Qt::AlignLeft, text());
+    theme::drawTabular(p, QRectF(x, box.top(), box.width() - x, box.height()), Qt::AlignVCenter | Qt::AlignLeft, text(), strongText() ? TextRole::SmallStrong : TextRole::Small, isEnabled() ? t.text : t.onDisabled);
     if (m_tail.isEmpty()) return;
     x += theme::tabularWidth(p.font(), text()) + 5;
     p.setFont(theme::font(TextRole::Small));

@@ -113,9 +113,7 @@ class PaletteDelegate : public QStyledItemDelegate {
         const QRect box = option.rect;
         if (row.heading) {
             p->fillRect(box, t.surface);
-            p->setFont(theme::font(TextRole::Caps));
-            p->setPen(t.muted);
-            p->drawText(box.adjusted(12, 4, -12, 0), Qt::AlignVCenter | Qt::AlignLeft, row.item.text.toUpper());
+            theme::drawText(*p, box.adjusted(12, 4, -12, 0), Qt::AlignVCenter | Qt::AlignLeft, row.item.text.toUpper(), TextRole::Caps, t.muted);
             return;
         }
         const bool chosen = (option.state & QStyle::State_Selected) != 0;
@@ -155,9 +153,7 @@ CommandPalette::CommandPalette(QWidget* window)
     : QFrame(window), m_query(new QLineEdit(this)), m_list(new QListView(this)), m_model(new PaletteModel(this)) {
     setObjectName(QStringLiteral("palette"));
     setAccessibleName(tr("Search and commands"));
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(1, 1, 1, 1);
-    layout->setSpacing(0);
+    auto* layout = theme::padded<QVBoxLayout>(this, {1, 1, 1, 1}, 0);
     m_query->setObjectName(QStringLiteral("palette.query"));
     m_query->setAccessibleName(tr("Search and commands"));
     m_query->setPlaceholderText(tr("Name, amount, reference, account or command"));

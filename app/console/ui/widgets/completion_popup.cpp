@@ -36,10 +36,8 @@ class CompletionPopup::Delegate : public QStyledItemDelegate {
             p.fillRect(QRect(box.left(), box.top(), 2, box.height()), t.accent);
         }
         const QRect cells = box.adjusted(10, 0, -10, 0);
-        p.setFont(theme::font(TextRole::Mono));
-        p.setPen(t.text);
+        theme::drawText(p, cells, Qt::AlignVCenter | Qt::AlignLeft, item.text, TextRole::Mono, t.text);
         const int column = std::max(100, QFontMetrics(p.font()).horizontalAdvance(item.text) + 16);
-        p.drawText(cells, Qt::AlignVCenter | Qt::AlignLeft, item.text);
         p.setFont(theme::font(TextRole::Small));
         const QString count = item.count < 0 ? QString() : theme::groupedNumber(item.count);
         const int right = static_cast<int>(theme::tabularWidth(p.font(), count)) + 12;
@@ -114,17 +112,12 @@ void CompletionPopup::paintFrame() {
     const theme::Tokens& t = theme::tokensOf(m_field);
     p.fillRect(rect(), t.surface);
     const QRect inner = rect().adjusted(1, 1, -1, -1);
-    const QFont small = theme::font(TextRole::Axis);
 
     const QRect head(inner.left(), inner.top(), inner.width(), headHigh);
-    p.setFont(theme::font(TextRole::AxisStrong));
-    p.setPen(t.text);
     const QRect words = head.adjusted(10, 0, -10, 0);
-    p.drawText(words, Qt::AlignVCenter | Qt::AlignLeft, m_list.subject);
+    theme::drawText(p, words, Qt::AlignVCenter | Qt::AlignLeft, m_list.subject, TextRole::AxisStrong, t.text);
     const int after = m_list.subject.isEmpty() ? 0 : QFontMetrics(p.font()).horizontalAdvance(m_list.subject) + 5;
-    p.setFont(small);
-    p.setPen(t.muted);
-    p.drawText(words.adjusted(after, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, m_list.hint);
+    theme::drawText(p, words.adjusted(after, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, m_list.hint, TextRole::Axis, t.muted);
     p.drawText(words, Qt::AlignVCenter | Qt::AlignRight, m_list.right);
 
     const QRect foot(inner.left(), inner.bottom() + 1 - footHigh, inner.width(), footHigh);
@@ -137,19 +130,15 @@ void CompletionPopup::paintFrame() {
         x += size.width() + 5;
     };
     const auto say = [&](const QString& text) {
-        p.setFont(small);
-        p.setPen(t.muted);
-        p.drawText(QRectF(x, foot.top(), 120, foot.height()), Qt::AlignVCenter | Qt::AlignLeft, text);
-        x += QFontMetricsF(small).horizontalAdvance(text) + 14;
+        theme::drawText(p, QRectF(x, foot.top(), 120, foot.height()), Qt::AlignVCenter | Qt::AlignLeft, text, TextRole::Axis, t.muted);
+        x += QFontMetricsF(p.font()).horizontalAdvance(text) + 14;
     };
     key(QStringLiteral("↑"));
     key(QStringLiteral("↓"));
     say(tr("select"));
     key(tr("Tab"));
     say(tr("insert"));
-    p.setFont(small);
-    p.setPen(t.muted);
-    p.drawText(foot.adjusted(10, 0, -10, 0), Qt::AlignVCenter | Qt::AlignRight, footText());
+    theme::drawText(p, foot.adjusted(10, 0, -10, 0), Qt::AlignVCenter | Qt::AlignRight, footText(), TextRole::Axis, t.muted);
 
     p.setPen(QPen(t.fieldEdge, 1));
     p.setBrush(Qt::NoBrush);

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/data_table.h"
 
-#include <QApplication>
-#include <QContextMenuEvent>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
 #include <QScopedValueRollback>
-#include <QScrollBar>
 #include <QTimer>
 #include <QToolTip>
 #include <memory>
@@ -280,9 +277,7 @@ void DataTable::paintGroupRows() {
             theme::paintGlyph(p, static_cast<theme::Glyph>(sign.toInt()), QRectF(x, mid - 7, 14, 14), t);
             x += 22;
         }
-        p.setFont(theme::font(TextRole::Strong));
-        p.setPen(t.text);
-        theme::drawTabular(p, QRectF(x, y, viewport()->width() - x, h - 1), Qt::AlignLeft | Qt::AlignVCenter, words.toString());
+        theme::drawTabular(p, QRectF(x, y, viewport()->width() - x, h - 1), Qt::AlignLeft | Qt::AlignVCenter, words.toString(), TextRole::Strong, t.text);
         x += static_cast<int>(theme::tabularWidth(p.font(), words.toString())) + 10;
         p.setFont(theme::font(TextRole::Body));
         p.setPen(t.muted);

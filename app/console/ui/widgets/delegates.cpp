@@ -89,7 +89,6 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     if (group || tint == RowTint::Sum) ground = t.panel;
     if (tint == RowTint::Blocked) ground = t.blockedTint;
     if (hovered(option, index)) ground = t.rowHover;
-    if (tint == RowTint::Marked) ground = t.selection;
     if (selected) ground = focused ? t.selection : t.selectionIdle;
     painter->fillRect(option.rect, ground);
     painter->fillRect(QRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1), t.divider);
@@ -231,7 +230,7 @@ void AmountDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyl
         return painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, metrics.elidedText(text, Qt::ElideRight, cell.width()));
     }
     const qreal least = theme::tabularWidth(painter.font(), amountNumber(amount, m_sign)) + amountGap + (m_currency ? amountCurrencyColumn : 0);
-    const qreal wanted = m_aligned ? std::max(least, amountWidth(QFontMetricsF(painter.font()), amount, m_currency)) : least;
+    const qreal wanted = m_aligned ? std::max(least, amountWidth(painter.font(), amount, m_currency)) : least;
     if (wanted > cell.width()) needRoom(index, wanted - cell.width());
     paintAmount(painter, cell, amount, tokens, style);
 }

@@ -63,7 +63,7 @@ DialogFrame::DialogFrame(theme::Environment environment, const QString& cluster,
     : QDialog(parent),
       m_environment(environment),
       m_cluster(cluster),
-      m_body(new QVBoxLayout),
+      m_body(theme::tight<QVBoxLayout>(nullptr, 10)),
       m_buttonRow(new QHBoxLayout),
       m_safe(secondaryButton(tr("Cancel"))),
       m_act(primaryButton({})),
@@ -76,20 +76,17 @@ DialogFrame::DialogFrame(theme::Environment environment, const QString& cluster,
     setMinimumWidth(560);
     auto* outer = theme::padded<QVBoxLayout>(this, {20, (cluster.isEmpty() ? 0 : grid::band) + 16, 20, 16}, 10);
     outer->addWidget(m_heading);
-    m_body->setSpacing(10);
     outer->addLayout(m_body);
     outer->addStretch(1);
     // The last item stays in view when the rest scrolls (ui/theme/dialog_fit.h).
-    auto* foot = new QVBoxLayout;
-    foot->setSpacing(8);
+    auto* foot = theme::tight<QVBoxLayout>(nullptr, 8);
     outer->addLayout(foot);
     auto* line = new QWidget;
     line->setMinimumHeight(36);  // A message of two lines does not move the buttons.
     foot->addWidget(line);
     auto* parts = theme::tight<QHBoxLayout>(line, 8);
     parts->addWidget(m_success, 0, Qt::AlignVCenter);
-    parts->addLayout(m_messages = new QVBoxLayout, 1);
-    m_messages->setSpacing(2);
+    parts->addLayout(m_messages = theme::tight<QVBoxLayout>(nullptr, 2), 1);
     m_messages->addWidget(m_result);
     m_messages->addWidget(m_note);
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -144,8 +141,7 @@ TextLabel* DialogFrame::addWords(const Markup& words) {
 }
 
 void DialogFrame::addConsequence(theme::Glyph glyph, const QString& condition, const QString& outcome) {
-    auto* row = new QHBoxLayout;
-    row->setSpacing(10);
+    auto* row = theme::tight<QHBoxLayout>(nullptr, 10);
     row->addWidget(new GlyphLabel(glyph), 0, Qt::AlignTop);
     auto* words = new TextLabel;
     words->setMarkup(Markup::of(QStringLiteral("%1: <span style='font-weight:600'>%2</span>"), condition, outcome));
@@ -155,8 +151,7 @@ void DialogFrame::addConsequence(theme::Glyph glyph, const QString& condition, c
 }
 
 void DialogFrame::beginRow() {
-    m_row = new QHBoxLayout;
-    m_row->setSpacing(12);
+    m_row = theme::tight<QHBoxLayout>(nullptr, 12);
     m_body->addLayout(m_row);
 }
 
@@ -342,9 +337,7 @@ void DialogFrame::paintEvent(QPaintEvent*) {
     p.fillRect(QRect(0, 0, width(), grid::band), band.fill);
     p.fillRect(QRect(0, grid::band - 1, width(), 1), band.line);
     const int plate = EnvironmentBand::paintPlate(p, QRect(0, 0, width(), grid::band - 1), m_environment, t);
-    p.setFont(theme::font(TextRole::Strong));
-    p.setPen(band.text);
-    p.drawText(QRect(plate + 12, 0, width() - plate - 24, grid::band - 1), Qt::AlignVCenter | Qt::AlignLeft, m_cluster);
+    theme::drawText(p, QRect(plate + 12, 0, width() - plate - 24, grid::band - 1), Qt::AlignVCenter | Qt::AlignLeft, m_cluster, TextRole::Strong, band.text);
 }
 
 }  // namespace indoubt::console::widgets

@@ -5,14 +5,15 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
-#include <QPainterPath>
 #include <QPushButton>
 #include <algorithm>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/paths.h"
 #include "ui/theme/style.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/chip.h"
@@ -43,10 +44,7 @@ class SearchButton : public QAbstractButton {
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         const theme::Tokens& t = theme::tokensOf(this);
-        p.setRenderHint(QPainter::Antialiasing);
-        p.setBrush(t.surface);
-        p.setPen(t.fieldEdge);
-        p.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 3.5, 3.5);
+        theme::paint::box(p, rect(), t.surface, t.fieldEdge, theme::grid::radius);
         theme::paintGlyph(p, theme::Glyph::Search, QRectF(9, (height() - 16) / 2.0, 16, 16), t);
         p.setFont(theme::font(TextRole::Small));
         p.setPen(t.muted);
@@ -106,10 +104,7 @@ class PersonButton : public QPushButton {
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         const theme::BandColours band = theme::tokensOf(this).band(m_band->environment());
-        p.setPen(band.text);
-        p.setFont(theme::font(TextRole::Strong));
-        const QRect area = rect().adjusted(4, 0, -4, 0);
-        p.drawText(area, Qt::AlignVCenter | Qt::AlignLeft, name);
+        theme::drawText(p, rect().adjusted(4, 0, -4, 0), Qt::AlignVCenter | Qt::AlignLeft, name, TextRole::Strong, band.text);
         if (menu() != nullptr)
             theme::paintGlyph(p, theme::Glyph::ChevronDown, QRectF(width() - 20, height() / 2.0 - 7.5, 16, 16), theme::tokensOf(this),
                               band.text);
@@ -131,10 +126,7 @@ class ProblemButton : public QPushButton {
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         const theme::Tokens& t = theme::tokensOf(this);
-        p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(Qt::NoPen);
-        p.setBrush(t.blocked);
-        p.drawRoundedRect(rect(), theme::grid::radius, theme::grid::radius);
+        theme::paint::box(p, rect(), t.blocked, {}, theme::grid::radius);
         p.setFont(theme::font(TextRole::Strong));
         p.setPen(t.surface);
         p.drawText(rect(), Qt::AlignCenter, p.fontMetrics().elidedText(accessibleName(), Qt::ElideRight, width() - 12));
@@ -180,16 +172,10 @@ class BellButton : public QPushButton {
 };
 
 void stripes(QPainter& p, const QRectF& box, const QColor& colour) {
-    p.save();
+    const theme::Saved saved(p);
     p.setClipRect(box);
-    p.setRenderHint(QPainter::Antialiasing);
-    for (qreal x = box.left() - box.height(); x < box.right() + box.height(); x += 14) {
-        QPainterPath stripe;
-        stripe.addPolygon(
-            QPolygonF({{x, box.bottom()}, {x + 7, box.bottom()}, {x + 7 + box.height(), box.top()}, {x + box.height(), box.top()}}));
-        p.fillPath(stripe, colour);
-    }
-    p.restore();
+    for (qreal x = box.left() - box.height(); x < box.right() + box.height(); x += 14)
+        p.fillPath(theme::polygon({{x, box.bottom()}, {x + 7, box.bottom()}, {x + 7 + box.height(), box.top()}, {x + box.height(), box.top()}}), colour);
 }
 
 }  // namespace
@@ -223,7 +209,6 @@ EnvironmentBand::EnvironmentBand(QWidget* parent)
 void EnvironmentBand::setNotificationsVisible(bool visible) {
     m_notifications->setVisible(visible);
     place();
-    update();
 }
 
 QString EnvironmentBand::environmentWord(Environment environment) {
@@ -245,14 +230,12 @@ void EnvironmentBand::setEnvironment(Environment environment) {
     m_unknown.clear();
     nameIt();
     place();
-    update();
 }
 
 void EnvironmentBand::setUnknown(const QString& word) {
     m_unknown = word;
     nameIt();
     place();
-    update();
 }
 
 void EnvironmentBand::setSearchVisible(bool visible) {
@@ -269,7 +252,6 @@ void EnvironmentBand::setCluster(const QString& name, const QString& detail) {
     m_detail = detail;
     nameIt();
     place();
-    update();
 }
 
 void EnvironmentBand::setActivity(const Activity& activity) {
@@ -283,7 +265,6 @@ void EnvironmentBand::setActivity(const Activity& activity) {
     m_problem->setToolTip(activity.allProblems);
     setAccessibleDescription(activity.problem);
     place();
-    update();
 }
 
 void EnvironmentBand::setTime(const Time& time) {
@@ -307,7 +288,6 @@ void EnvironmentBand::setPerson(const QString& name) {
     person->setToolTip(tr("You are working as %1. Your actions are recorded under this name.").arg(name));
     person->setVisible(!name.isEmpty());
     place();
-    update();
 }
 
 void EnvironmentBand::setPersonMenu(QMenu* menu) {
@@ -361,6 +341,7 @@ void EnvironmentBand::place() {
     right = from - gap;
     for (Chip* chip : {m_faults, m_traffic}) putRight(chip, chip->sizeHint().width(), gap);
     m_wordsEnd = right;
+    update();
 }
 
 void EnvironmentBand::resizeEvent(QResizeEvent*) { place(); }

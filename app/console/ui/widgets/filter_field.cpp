@@ -8,11 +8,11 @@
 #include <QTextCharFormat>
 #include <QTextLayout>
 #include <QTimer>
-#include <cmath>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/completion_popup.h"
 #include "ui/widgets/filter_reason.h"
@@ -156,12 +156,8 @@ void FilterField::paintEvent(QPaintEvent* event) {
         const theme::Tokens& t = theme::tokensOf(this);
         p.setRenderHint(QPainter::Antialiasing);
         const bool focused = hasFocus();
-        const qreal line = focused ? 2 : 1;
-        p.setBrush(isEnabled() ? t.surface : t.disabled);
         const bool wrong = !m_verdict.ok && !unfinished();
-        p.setPen(QPen(wrong ? t.blocked : focused ? t.accent : t.fieldEdge, line));
-        p.drawRoundedRect(QRectF(rect()).adjusted(line / 2, line / 2, -line / 2, -line / 2), grid::radius - line / 2,
-                          grid::radius - line / 2);
+        theme::paint::box(p, rect(), isEnabled() ? t.surface : t.disabled, wrong ? t.blocked : focused ? t.accent : t.fieldEdge, grid::radius, focused ? 2 : 1);
         theme::paintGlyph(p, theme::Glyph::Search, QRectF(9, (height() - 16) / 2.0, 16, 16), t);
 
         // The same layout as the line edit's own, to know where each term stands; its scroll shows in the cursor's place.
@@ -177,9 +173,7 @@ void FilterField::paintEvent(QPaintEvent* event) {
         for (const FilterSpan& term : m_verdict.terms) {
             const QRectF chip(origin + at(term.from) - chipPad, (height() - 20) / 2.0,
                               at(term.from + term.length) - at(term.from) + 2 * chipPad, 20);
-            p.setPen(Qt::NoPen);
-            p.setBrush(t.selection);
-            p.drawRoundedRect(chip, 3, 3);
+            theme::paint::box(p, chip, t.selection, {}, 3);
         }
         if (wrong && m_verdict.errorFrom >= 0) {
             const qreal from = origin + at(m_verdict.errorFrom), to = origin + at(m_verdict.errorFrom + std::max(1, m_verdict.errorLength));

@@ -25,6 +25,25 @@ ExportResult save(const QString& path, const QByteArray& bytes) {
     return {true, {}};
 }
 
+ExportResult savePdf(const QString& path, const QString& title, const QPageSize& page, const std::function<void(QPdfWriter&)>& print) {
+    QBuffer buffer;
+    buffer.open(QIODevice::WriteOnly);
+    {
+        QPdfWriter writer(&buffer);
+        writer.setTitle(withoutIsolates(title));
+        writer.setPageSize(page);
+        writer.setPageMargins({});  // the pages have their own
+        print(writer);
+    }
+    return save(path, buffer.data());
+}
+
+void paintOn(QPaintDevice& device, QSize size, const PaintFunction& paint) {
+    QPainter painter(&device);
+    painter.fillRect(QRect(QPoint(), size), theme::Tokens::light().surface);
+    paint(painter, theme::Tokens::light());
+}
+
 }  // namespace
 
 QImage renderImage(QSize size, qreal scale, const PaintFunction& paint, const theme::Tokens& tokens) {
@@ -58,9 +77,7 @@ ExportResult exportSvg(const QString& path, QSize size, const QString& title, co
         generator.setTitle(placeholder);
         // One logical pixel is one user unit.
         generator.setResolution(96);
-        QPainter painter(&generator);
-        painter.fillRect(QRect(QPoint(), size), theme::Tokens::light().surface);
-        paint(painter, theme::Tokens::light());
+        paintOn(generator, size, paint);
     }
     // Some versions of Qt write a title as it is, and one with an & is no XML.
     bytes.replace("<title>" + placeholder.toUtf8() + "</title>", "<title>" + xmlText(title).toUtf8() + "</title>");
@@ -68,35 +85,15 @@ ExportResult exportSvg(const QString& path, QSize size, const QString& title, co
 }
 
 ExportResult exportPdf(const QString& path, QSize size, const QString& title, const PaintFunction& paint) {
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    buffer.open(QIODevice::WriteOnly);
-    {
+    return savePdf(path, title, QPageSize(QSizeF(size) * 72 / 96, QPageSize::Point), [&](QPdfWriter& writer) {
         const theme::CopyableText copyable;
-        QPdfWriter writer(&buffer);
-        writer.setTitle(withoutIsolates(title));
         writer.setResolution(96);
-        writer.setPageSize(QPageSize(QSizeF(size) * 72 / 96, QPageSize::Point));
-        writer.setPageMargins({});
-        QPainter painter(&writer);
-        painter.fillRect(QRect(QPoint(), size), theme::Tokens::light().surface);
-        paint(painter, theme::Tokens::light());
-    }
-    return save(path, bytes);
+        paintOn(writer, size, paint);
+    });
 }
 
 ExportResult exportPages(const QString& path, const QString& title, const std::function<void(QPagedPaintDevice&)>& print) {
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    buffer.open(QIODevice::WriteOnly);
-    {
-        QPdfWriter writer(&buffer);
-        writer.setTitle(withoutIsolates(title));
-        writer.setPageSize(QPageSize(QPageSize::A4));
-        writer.setPageMargins({});  // the pages have their own
-        print(writer);
-    }
-    return save(path, bytes);
+    return savePdf(path, title, QPageSize(QPageSize::A4), print);
 }
 
 ExportResult exportText(const QString& path, const QString& text) { return save(path, text.toUtf8()); }

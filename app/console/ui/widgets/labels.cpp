@@ -9,6 +9,7 @@
 
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/typed_text.h"
 
@@ -101,16 +102,11 @@ void ElidedLabel::paintEvent(QPaintEvent*) {
     p.setFont(theme::font(m_role));
     const theme::Tokens& t = theme::tokensOf(this);
     p.setPen(isEnabled() ? inkOf(m_ink, t) : t.onDisabled);
-    const qreal needed = theme::tabularWidth(p.font(), m_text);
     if (const bool link = testAttribute(Qt::WA_SetCursor) && cursor().shape() == Qt::PointingHandCursor; link && (m_alignment & Qt::AlignLeft)) {
         const int below = std::min(height(), (height() + p.fontMetrics().height()) / 2) - 1;
-        p.fillRect(QRectF(0, below, needed, 1), QBrush(t.muted, Qt::Dense4Pattern));
+        p.fillRect(QRectF(0, below, theme::tabularWidth(p.font(), m_text), 1), QBrush(t.muted, Qt::Dense4Pattern));
     }
-    if (needed <= width() + 0.5) return theme::drawTabular(p, rect(), static_cast<int>(m_alignment), m_text);
-    const QFontMetricsF metrics(p.font());
-    // Digits in cells are a little wider than the metrics know, hence the reserve.
-    const qreal extra = needed - metrics.horizontalAdvance(m_text);
-    theme::drawTabular(p, rect(), static_cast<int>(m_alignment), metrics.elidedText(m_text, m_mode, width() - std::max(0.0, extra)));
+    theme::drawTabular(p, rect(), static_cast<int>(m_alignment), theme::elidedTabular(p.font(), m_text, width(), m_mode));
 }
 
 bool ElidedLabel::event(QEvent* event) {
@@ -138,13 +134,8 @@ QSize KeyHint::sizeHint() const { return size(m_key).toSize(); }
 
 void KeyHint::paint(QPainter& p, const QRectF& box, const QString& key, const theme::Tokens& t) {
     p.save();
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(QPen(t.border, 1));
-    p.setBrush(t.panel);
-    p.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
-    p.setFont(theme::font(TextRole::Axis));
-    p.setPen(t.muted);
-    theme::drawTabular(p, box, Qt::AlignCenter, key);
+    theme::paint::box(p, box, t.panel, t.border, 3.5);
+    theme::drawTabular(p, box, Qt::AlignCenter, key, TextRole::Axis, t.muted);
     p.restore();
 }
 
@@ -167,16 +158,6 @@ void GlyphLabel::setGlyph(theme::Glyph glyph) {
 void GlyphLabel::paintEvent(QPaintEvent*) {
     QPainter p(this);
     theme::paintGlyph(p, m_glyph, rect(), theme::tokensOf(this));
-}
-
-Plate::Plate(const QString& id, QWidget* parent) : QWidget(parent), m_id(id) {
-    setFixedSize(theme::grid::plate, theme::grid::plate);
-    setAccessibleName(tr("node %1").arg(id));
-}
-
-void Plate::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    theme::paintPlate(p, rect(), m_id, theme::tokensOf(this));
 }
 
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Texts: elided, in a role of the type scale, key hint, node plate, link.
+// Texts: elided, in a role of the type scale, key hint, link.
 #pragma once
 #include <QLabel>
 #include <QPushButton>
@@ -93,25 +93,19 @@ class GlyphLabel : public QWidget {
     int m_size;
 };
 
-// The node's letter, inverse, 16 px.
-class Plate : public QWidget {
-    Q_OBJECT
-  public:
-    explicit Plate(const QString& id, QWidget* parent = nullptr);
-    QSize sizeHint() const override { return {16, 16}; }
-
-  protected:
-    void paintEvent(QPaintEvent*) override;
-
-  private:
-    QString m_id;
-};
-
 // Buttons of the four kinds; plain QPushButtons, so the style draws them.
 QPushButton* primaryButton(const QString& text, QWidget* parent = nullptr);
 QPushButton* secondaryButton(const QString& text, QWidget* parent = nullptr, bool compact = false);
 QPushButton* linkButton(const QString& text, QWidget* parent = nullptr);   // underlined
 QPushButton* quietButton(const QString& text, QWidget* parent = nullptr);  // words only, in pane heads: Zoom, Fit, Export
 QPushButton* iconButton(theme::Glyph glyph, const QString& name, QWidget* parent = nullptr);  // 24 x 24, name = accessible + tool tip
+
+// Gives the button its object name and what a click does.
+template <class Receiver, class Action>
+QPushButton* withAction(QPushButton* button, QAnyStringView name, const Receiver* receiver, Action action) {
+    button->setObjectName(name);
+    QObject::connect(button, &QPushButton::clicked, receiver, std::move(action));
+    return button;
+}
 
 }  // namespace indoubt::console::widgets

@@ -40,10 +40,8 @@ ListPage::ListPage(const Description& description, DataTable* table, QWidget* pa
 }
 
 QPushButton* ListPage::addExport(const char* name, const QString& tooltip, const std::function<void()>& save) {
-    auto* button = secondaryButton(QCoreApplication::translate("ListPage", "Export..."), this, true);
-    button->setObjectName(QLatin1String(name));
+    auto* button = withAction(secondaryButton(QCoreApplication::translate("ListPage", "Export..."), this, true), name, this, save);
     button->setToolTip(tooltip);
-    connect(button, &QPushButton::clicked, this, save);
     m_filterRow->addWidget(button);
     return button;
 }

@@ -24,12 +24,10 @@ constexpr int remark_gap = 8, remark_end = 4;  // before and after the remark
 PaneHead::PaneHead(const QString& title, QWidget* parent)
     : QWidget(parent),
       m_lead(new QSpacerItem(0, 0, QSizePolicy::Fixed)),
-      m_layout(new QHBoxLayout(this)),
+      m_layout(theme::padded<QHBoxLayout>(this, {0, 0, grid::cellPad, 1}, 8)),
       m_right(new ElidedLabel({}, TextRole::Small, Ink::Muted)) {
     setFixedHeight(grid::paneHead);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_layout->setContentsMargins(0, 0, grid::cellPad, 1);
-    m_layout->setSpacing(8);
     m_layout->addSpacerItem(m_lead);
     m_layout->addStretch(1);
     m_right->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -57,11 +55,7 @@ void PaneHead::setRight(const QString& text) {
 
 void PaneHead::addLeft(QWidget* control) {
     // Before the stretch, which is followed by the right text and the right controls.
-    for (int i = 0; i < m_layout->count(); ++i)
-        if (m_layout->itemAt(i)->spacerItem() != nullptr && m_layout->itemAt(i)->spacerItem() != m_lead) {
-            m_layout->insertWidget(i, control, 0, Qt::AlignVCenter);
-            return;
-        }
+    m_layout->insertWidget(m_layout->indexOf(m_right) - 1, control, 0, Qt::AlignVCenter);
 }
 
 void PaneHead::addRight(QWidget* control) { m_layout->addWidget(control, 0, Qt::AlignVCenter); }
@@ -84,11 +78,9 @@ void PaneHead::paintEvent(QPaintEvent*) {
     const theme::Tokens& t = theme::tokensOf(this);
     p.fillRect(rect(), t.panel);
     p.fillRect(QRect(0, height() - 1, width(), 1), t.border);
-    p.setFont(theme::font(TextRole::Caps));
-    p.setPen(t.text);
     const QString title = m_title.toUpper();
     const QRect area(grid::pad, 0, width() - grid::pad, height() - 1);
-    p.drawText(area, Qt::AlignVCenter | Qt::AlignLeft, title);
+    theme::drawText(p, area, Qt::AlignVCenter | Qt::AlignLeft, title, TextRole::Caps, t.text);
     if (m_remark.isEmpty()) return;
     const int x = grid::pad + QFontMetrics(p.font()).horizontalAdvance(title) + remark_gap;
     // Whatever stands first after the lead limits the remark.

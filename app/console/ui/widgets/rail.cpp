@@ -10,6 +10,7 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/accessible.h"
 
@@ -87,14 +88,8 @@ class RailButton : public QAbstractButton {
         return {width() - 1 - w, 6, w, 15};
     }
     void paintBadge(QPainter& p, const theme::Tokens& t) const {
-        p.setFont(theme::font(TextRole::AxisStrong));
-        const QRectF box = badgeBox();
-        p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(QPen(t.blocked, 1));
-        p.setBrush(t.surface);
-        p.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
-        p.setPen(t.text);
-        theme::drawTabular(p, box, Qt::AlignCenter, number());
+        theme::paint::box(p, badgeBox(), t.surface, t.blocked, 3.5);
+        theme::drawTabular(p, badgeBox(), Qt::AlignCenter, number(), TextRole::AxisStrong, t.text);
     }
 };
 

@@ -29,7 +29,7 @@ enum CellRole : int {
 };
 
 enum class Tone { Text, Muted, Reference, Strong, Mono, MonoMuted, Small, SmallMuted };
-enum class RowTint { None, Marked, Blocked, Sum };  // Marked: selection fill without the edge; Sum: panel fill, 500
+enum class RowTint { None, Blocked, Sum };  //  Sum: panel fill, 500
 
 struct Votes {
     QList<theme::VoteMark> votes;  // one per participant column, in lane order

@@ -9,6 +9,7 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/style_paint.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/accessible.h"
 
@@ -83,9 +84,7 @@ void SegmentedControl::paintEvent(QPaintEvent*) {
         theme::drawTabular(p, box, Qt::AlignCenter, label(i));
     }
     p.restore();
-    p.setPen(QPen(isEnabled() ? t.buttonEdge : t.border, 1));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(frame.adjusted(0.5, 0.5, -0.5, -0.5), 3.5, 3.5);
+    theme::paint::box(p, frame, {}, isEnabled() ? t.buttonEdge : t.border, theme::grid::radius);
     for (int i = 1; i < count(); ++i)
         if (isTabVisible(i)) p.fillRect(QRect(segment(i).left(), 1, 1, height() - 2), t.buttonEdge);
     if (isEnabled() && currentIndex() >= 0) {

@@ -4,7 +4,6 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QPainter>
-#include <QPainterPath>
 #include <QPushButton>
 #include <QStyleOptionButton>
 #include <QToolTip>
@@ -14,6 +13,7 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
+#include "ui/theme/paths.h"
 #include "ui/theme/strokes.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
@@ -83,10 +83,7 @@ class TimeStrip : public QWidget {
         }
         const double at = std::round(xOf(head));
         p.setRenderHint(QPainter::Antialiasing);
-        QPainterPath grip;
-        grip.addPolygon(QPolygonF({{at - 5, 2}, {at + 5, 2}, {at + 5, 7}, {at + 2, 10}, {at - 2, 10}, {at - 5, 7}}));
-        grip.closeSubpath();
-        p.fillPath(grip, t.accent);
+        p.fillPath(theme::polygon({{at - 5, 2}, {at + 5, 2}, {at + 5, 7}, {at + 2, 10}, {at - 2, 10}, {at - 5, 7}}), t.accent);
         p.fillRect(QRectF(at - 1, 8, 2, base - 7), t.accent);
     }
     void mousePressEvent(QMouseEvent* event) override {
@@ -164,15 +161,18 @@ class TimeStrip : public QWidget {
 
 namespace {
 
+QPushButton* barButton(QPushButton* button, const char* id) {
+    button->setObjectName(QStringLiteral("timebar.%1").arg(QLatin1String(id)));
+    button->setFocusPolicy(Qt::TabFocus);
+    theme::setCompact(button);
+    return button;
+}
+
 QPushButton* step(TimeBar* bar, const char* id, theme::Glyph glyph, const QString& name) {
-    auto* made = new QPushButton(bar);
-    made->setObjectName(QStringLiteral("timebar.%1").arg(QLatin1String(id)));
-    made->setIcon(theme::glyphIcon(glyph));
+    auto* made = barButton(new QPushButton(theme::glyphIcon(glyph), {}, bar), id);
     made->setIconSize({16, 16});
     made->setAccessibleName(name);
     made->setToolTip(name);
-    theme::setCompact(made);
-    made->setFocusPolicy(Qt::TabFocus);
     return made;
 }
 
@@ -213,11 +213,11 @@ TimeBar::TimeBar(QWidget* parent)
     : QWidget(parent),
       m_first(step(this, "first", theme::Glyph::StepFirst, tr("First event"))),
       m_back(step(this, "back", theme::Glyph::StepBack, tr("Previous event"))),
-      m_pause(new PauseButton(this)),
+      m_pause(barButton(new PauseButton(this), "pause")),
       m_forward(step(this, "forward", theme::Glyph::StepForward, tr("Next event"))),
       m_last(step(this, "live", theme::Glyph::StepLast, tr("Live"))),
-      m_range(new QPushButton(this)),
-      m_report(new QPushButton(tr("Report"), this)),
+      m_range(barButton(new QPushButton(this), "range")),
+      m_report(barButton(new QPushButton(tr("Report"), this), "report")),
       m_strip(new TimeStrip(this)) {
     setFixedHeight(grid::timeBar);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
@@ -227,23 +227,14 @@ TimeBar::TimeBar(QWidget* parent)
         parts.removeAll(QString());
         return parts.join(u'\n');
     });
-    m_pause->setObjectName(QStringLiteral("timebar.pause"));
-    m_pause->setFocusPolicy(Qt::TabFocus);
-    theme::setCompact(m_pause);
     connect(m_first, &QPushButton::clicked, this, &TimeBar::firstRequested);
     connect(m_back, &QPushButton::clicked, this, &TimeBar::stepBackRequested);
     connect(m_pause, &QPushButton::clicked, this, &TimeBar::pauseToggled);
     connect(m_forward, &QPushButton::clicked, this, &TimeBar::stepForwardRequested);
     connect(m_last, &QPushButton::clicked, this, &TimeBar::liveRequested);
-    m_range->setObjectName(QStringLiteral("timebar.range"));
     m_range->setToolTip(tr("Time range of the bar"));
-    m_range->setFocusPolicy(Qt::TabFocus);
-    theme::setCompact(m_range);
-    m_report->setObjectName(QStringLiteral("timebar.report"));
     m_report->setAccessibleName(tr("Time range report"));
     m_report->setToolTip(tr("Report on a time range. Drag either end of the range to adjust it."));
-    m_report->setFocusPolicy(Qt::TabFocus);
-    theme::setCompact(m_report);
     connect(m_report, &QPushButton::clicked, this, &TimeBar::reportRequested);
     connect(m_range, &QPushButton::clicked, this, [this] { emit rangeRequested(m_range->mapToGlobal(QPoint(0, 0))); });
     m_paused = true;
@@ -392,15 +383,11 @@ void TimeBar::paintEvent(QPaintEvent*) {
     const int x = m_last->geometry().right() + 13;
     theme::drawPastStrip(p, t, QRectF(x, (height() - 24) / 2, m_strip->x() - x - 8, 24), pastWord());
     const int timeX = width() - timeRoom() + 14;
-    p.setFont(theme::font(TextRole::MonoStrong));
-    p.setPen(t.text);
-    theme::drawTabular(p, QRect(timeX, 0, width() - timeX, height()), Qt::AlignVCenter | Qt::AlignLeft, m_time);
+    theme::drawTabular(p, QRect(timeX, 0, width() - timeX, height()), Qt::AlignVCenter | Qt::AlignLeft, m_time, TextRole::MonoStrong, t.text);
     const int after = timeX + qRound(theme::tabularWidth(p.font(), m_time)) + 8;
-    p.setFont(theme::font(TextRole::Small));
-    p.setPen(t.muted);
     QString zone = m_zone;  // beside a time with its day a narrow window has room for "+01:00" alone, or for none
-    while (!zone.isEmpty() && after + theme::tabularWidth(p.font(), zone) > width()) zone.truncate(std::max<qsizetype>(zone.lastIndexOf(u' '), 0));
-    theme::drawTabular(p, QRectF(after, 0, 110, height()), Qt::AlignVCenter | Qt::AlignLeft, zone);
+    while (!zone.isEmpty() && after + theme::tabularWidth(theme::font(TextRole::Small), zone) > width()) zone.truncate(std::max<qsizetype>(zone.lastIndexOf(u' '), 0));
+    theme::drawTabular(p, QRectF(after, 0, 110, height()), Qt::AlignVCenter | Qt::AlignLeft, zone, TextRole::Small, t.muted);
     if (width() < 1100) return;
     p.setFont(theme::font(TextRole::SmallStrong));
     p.setPen(t.text);

@@ -52,7 +52,7 @@ class MoneyColumnsTest : public QObject {
         QTRY_COMPARE(console.rows(QStringLiteral("accountsTable")).size(), 5);
         QVERIFY(console.click(QStringLiteral("accountsTable"), QStringLiteral("A |")));
         console.shoot(QStringLiteral("money-columns-%1").arg(size.width()));
-        const QFontMetricsF metrics(theme::font(theme::TextRole::Body));
+        const QFont font = theme::font(theme::TextRole::Body);
         for (const char* name : {"accountsTable", "accountHistoryTable", "sumsTable", "holdsTable"}) {
             if (name == QLatin1String("sumsTable")) console.find<QTabBar>(QStringLiteral("moneyPages"))->setCurrentIndex(money::MoneyPlace::Books);
             if (name == QLatin1String("holdsTable")) console.find<QTabBar>(QStringLiteral("moneyLocks"))->setCurrentIndex(money::MoneyPlace::Holds);
@@ -67,7 +67,7 @@ class MoneyColumnsTest : public QObject {
                 ++amounts;
                 const double room = table->columnWidth(column) - 2 * theme::grid::cellPad;
                 const auto fits = [&](const widgets::Amount& amount) {
-                    const double needs = widgets::amountWidth(metrics, amount, delegate->hasCurrency());
+                    const double needs = widgets::amountWidth(font, amount, delegate->hasCurrency());
                     return room + 0.5 >= needs ? QString() : QStringLiteral("%1, column %2: %3 needs %4 of %5").arg(QLatin1String(name)).arg(column).arg(widgets::amountText(amount)).arg(needs).arg(room);
                 };
                 QCOMPARE(fits({9'999'999, QStringLiteral("EUR"), 2}), QString());

@@ -59,7 +59,6 @@ class WidgetsTableTest : public QObject {
 void WidgetsTableTest::digits_stand_in_cells_of_one_width() {
     const QFont f = theme::font(theme::TextRole::Body);
     QCOMPARE(theme::tabularWidth(f, "111.11"), theme::tabularWidth(f, "888.88"));
-    QCOMPARE(theme::tabularWidth(QFontMetricsF(f), "1,234"), theme::tabularWidth(f, "1,234"));
 }
 
 void WidgetsTableTest::money_of_every_currency_has_its_own_minor_units() {
