@@ -59,14 +59,14 @@ AttachDialog::AttachDialog(const QString& environment, QWidget* parent) : Dialog
     resultLabel()->setObjectName(QStringLiteral("attach.said"));
     actButton()->setObjectName(QStringLiteral("attach.go"));
     setEnterActs(true);
-    addButton(m_practise = widgets::secondaryButton(tr("Practise on two private servers")));
-    m_practise->setObjectName(QStringLiteral("attach.practise"));
+    m_practise = widgets::withAction(widgets::secondaryButton(tr("Practise on two private servers")), "attach.practise", this,
+                                     &AttachDialog::practise);
+    addButton(m_practise);
     connect(m_method, &QComboBox::currentIndexChanged, this, &AttachDialog::showMethod);
     connect(m_choose, &QPushButton::clicked, this, [this] {
         if (const QString file = QFileDialog::getOpenFileName(this, tr("Select an option file")); !file.isEmpty()) m_address->setText(file);
     });
     connect(this, &DialogFrame::acted, this, &AttachDialog::attach);
-    connect(m_practise, &QPushButton::clicked, this, &AttachDialog::practise);
     showMethod();
 }
 

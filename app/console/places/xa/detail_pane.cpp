@@ -46,9 +46,7 @@ QWidget* DetailPane::makeHead() {
     auto* buttons = new widgets::WrappingRow;
     buttons->setSpacing(8);
     const auto add = [&](QPushButton* button, const char* name, const auto& action) {
-        button->setObjectName(QLatin1String(name));
-        buttons->addWidget(button);
-        connect(button, &QPushButton::clicked, this, action);
+        buttons->addWidget(widgets::withAction(button, name, this, action));
         return button;
     };
     m_resolve = add(widgets::primaryButton(tr("Resolve..."), head), "xa.resolve",

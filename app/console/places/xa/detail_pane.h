@@ -5,14 +5,11 @@
 
 #include "places/xa/details.h"
 #include "places/xa/monitor.h"
+#include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
 
 class QPushButton;
 class QScrollArea;
-
-namespace indoubt::console::widgets {
-class ElidedLabel;
-}
 
 namespace indoubt::console::xa {
 

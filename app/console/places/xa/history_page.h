@@ -5,16 +5,9 @@
 #include <vector>
 
 #include "places/xa/monitor.h"
+#include "ui/widgets/fwd.h"
 
 class QPushButton;
-
-namespace indoubt::console::widgets {
-class CellsModel;
-class DataTable;
-class EmptyState;
-class FilterField;
-class PaneHead;
-}  // namespace indoubt::console::widgets
 
 namespace indoubt::console::xa {
 

@@ -5,14 +5,9 @@
 
 #include "places/xa/fact_list.h"
 #include "places/xa/monitor.h"
+#include "ui/widgets/fwd.h"
 
 class QStackedWidget;
-
-namespace indoubt::console::widgets {
-class EnvironmentBand;
-class Notice;
-class Rail;
-}  // namespace indoubt::console::widgets
 
 namespace indoubt::console::xa {
 

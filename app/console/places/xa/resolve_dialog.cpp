@@ -127,10 +127,8 @@ QWidget* ResolveDialog::makeChoice(const std::vector<const recovery::Transaction
     layout->addWidget(m_resolution);
     layout->addWidget(m_server);
     layout->addStretch(1);
-    auto* again = widgets::secondaryButton(tr("Check again"), row);
-    again->setObjectName(QStringLiteral("resolve.again"));
-    connect(again, &QPushButton::clicked, this, &ResolveDialog::preview);
-    layout->addWidget(again);
+    layout->addWidget(
+        widgets::withAction(widgets::secondaryButton(tr("Check again"), row), "resolve.again", this, &ResolveDialog::preview));
     return row;
 }
 

@@ -9,14 +9,11 @@
 #include "places/xa/monitor.h"
 #include "places/xa/outcomes.h"
 #include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/fwd.h"
 
 class QCheckBox;
 class QComboBox;
 class QProgressBar;
-
-namespace indoubt::console::widgets {
-class SegmentedControl;
-}
 
 namespace indoubt::console::xa {
 

@@ -44,10 +44,8 @@ ServersPage::ServersPage(Monitor& monitor, QWidget* parent)
     auto* logs = new widgets::Pane(tr("Transaction manager logs"), m_logTable, this);
     logs->head()->setRemark(tr("their decisions make the advice certain"));
     const auto add = [this](widgets::Pane* pane, const char* name, const QString& text, const auto& action) {
-        auto* button = widgets::secondaryButton(text, pane, true);
-        button->setObjectName(QLatin1String(name));
+        auto* button = widgets::withAction(widgets::secondaryButton(text, pane, true), name, this, action);
         pane->head()->addRight(button);
-        connect(button, &QPushButton::clicked, this, action);
         return button;
     };
     m_password = add(servers, "xa.password", tr("Enter password..."), [this] { m_prompt->askAgain(selectedServer()->attached.uri); });

@@ -5,13 +5,9 @@
 #include <functional>
 
 #include "places/xa/monitor.h"
+#include "ui/widgets/fwd.h"
 
 class QPushButton;
-
-namespace indoubt::console::widgets {
-class CellsModel;
-class DataTable;
-}  // namespace indoubt::console::widgets
 
 namespace indoubt::console::xa {
 

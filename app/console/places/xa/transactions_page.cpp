@@ -47,8 +47,6 @@ TransactionsPage::TransactionsPage(Monitor& monitor, QWidget* parent)
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TransactionsPage::showSelection);
     connect(m_table, &widgets::DataTable::rowActivated, m_resolveSelected, &QPushButton::click);
-    connect(m_resolveSelected, &QPushButton::clicked, this, [this] { resolve(false); });
-    connect(m_resolveAll, &QPushButton::clicked, this, [this] { resolve(true); });
     // Sorting by keyboard steps through the visible columns, each in both directions.
     connect(new QShortcut(QKeySequence(QStringLiteral("Ctrl+S")), this), &QShortcut::activated, this, [this] {
         int next = m_sort ? m_sort->column + (m_sort->down ? 1 : 0) : 0;
@@ -82,11 +80,10 @@ QWidget* TransactionsPage::makeList() {
     auto* line = widgets::layOutFilterRow(foot);
     m_status = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, foot);
     m_status->setObjectName(QStringLiteral("xa.status"));
-    m_resolveSelected = widgets::secondaryButton(tr("Resolve selected..."), foot);
-    m_resolveSelected->setObjectName(QStringLiteral("xa.resolveSelected"));
+    m_resolveSelected = widgets::withAction(widgets::secondaryButton(tr("Resolve selected..."), foot), "xa.resolveSelected", this,
+                                            [this] { resolve(false); });
     m_resolveSelected->setShortcut(QKeySequence(QStringLiteral("Ctrl+R")));
-    m_resolveAll = widgets::secondaryButton({}, foot);
-    m_resolveAll->setObjectName(QStringLiteral("xa.resolveAll"));
+    m_resolveAll = widgets::withAction(widgets::secondaryButton({}, foot), "xa.resolveAll", this, [this] { resolve(true); });
     connect(new QShortcut(QKeySequence(QStringLiteral("Ctrl+Shift+R")), this), &QShortcut::activated, m_resolveAll, &QPushButton::click);
     line->addWidget(m_status, 1);
     line->addWidget(m_resolveSelected);

@@ -6,14 +6,9 @@
 #include "places/xa/monitor.h"
 #include "places/xa/transactions_model.h"
 #include "ui/widgets/filter_field.h"
+#include "ui/widgets/fwd.h"
 
 class QPushButton;
-
-namespace indoubt::console::widgets {
-class DataTable;
-class ElidedLabel;
-class EmptyState;
-}  // namespace indoubt::console::widgets
 
 namespace indoubt::console::xa {
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/frame/hosts_bar.h"
 
-#include <QPushButton>
-
 #include "alerts/rules/findings.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -15,10 +13,7 @@ HostsBar::HostsBar(const feed::Feed& feed, const feed::Session& session, QWidget
     : AlertBar(parent), m_feed(feed), m_session(session) {
     setObjectName(QStringLiteral("hostsBar"));
     setButtonsVisible(false);
-    auto* details = widgets::secondaryButton(tr("Details"), this);
-    details->setObjectName(QStringLiteral("hostsDetails"));
-    addRight(details);
-    connect(details, &QPushButton::clicked, this, &HostsBar::showAll);
+    addRight(widgets::withAction(widgets::secondaryButton(tr("Details"), this), "hostsDetails", this, &HostsBar::showAll));
     connect(&feed, &feed::Feed::secondPassed, this, &HostsBar::refresh);
     connect(&feed, &feed::Feed::connectionChanged, this, &HostsBar::refresh);
     hide();

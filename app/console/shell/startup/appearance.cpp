@@ -17,11 +17,7 @@ theme::ThemeChoice rememberedTheme() {
 
 }  // namespace
 
-void applyTheme(const Options& options) {
-    const auto choice = options.themeGiven ? options.theme : rememberedTheme();
-    auto* installed = theme::Theme::installed() ? theme::Theme::installed() : theme::Theme::install(*qApp, choice);
-    if (installed->choice() != choice) installed->setChoice(choice);
-}
+void applyTheme(const Options& options) { theme::Theme::install(*qApp, options.themeGiven ? options.theme : rememberedTheme()); }
 
 void chooseTheme(theme::ThemeChoice choice) {
     theme::Theme::installed()->setChoice(choice);

@@ -6,7 +6,6 @@
 #include "shell/startup/background.h"
 #include "shell/startup/known_clusters.h"
 
-#include <QFileInfo>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -25,11 +24,7 @@ void yieldToTheWindow() {
 
 ClusterHost::ClusterHost(QObject* parent) : QObject(parent) {}
 
-ClusterHost::~ClusterHost() {
-    m_pool.waitForDone();
-    m_client.reset();
-    m_cluster.reset();
-}
+ClusterHost::~ClusterHost() { m_pool.waitForDone(); }
 
 base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options& options, const QString& dataDirectory, const std::shared_ptr<recovery::Recovery>& xa) {
     auto up = std::make_shared<Up>();
@@ -80,10 +75,7 @@ void ClusterHost::start(const Options& options, const std::shared_ptr<recovery::
                 emit failed(up->error());
                 return;
             }
-            m_cluster = std::move((*up->value()).cluster);
-            m_client = up->value()->client;
-            m_connection = up->value()->connection;
-            m_info = up->value()->info;
+            m_up = std::move(*up->value());
             emit started();
         }, Qt::QueuedConnection);
     });
@@ -112,9 +104,8 @@ void ClusterHost::stopThen(const std::function<void()>& then) {
     if (m_busy) return;
     m_busy = true;
     // The pool's job owns both; the client goes first, so that the cluster's streams end from the other side.
-    auto client = std::make_shared<std::shared_ptr<client::OperatorClient>>(std::move(m_client));
-    auto cluster = std::make_shared<std::unique_ptr<cluster::Cluster>>(std::move(m_cluster));
-    m_client.reset();
+    auto client = std::make_shared<std::shared_ptr<client::OperatorClient>>(std::move(m_up.client));
+    auto cluster = std::make_shared<std::unique_ptr<cluster::Cluster>>(std::move(m_up.cluster));
     m_pool.start([this, client, cluster, then] {
         client->reset();
         if (*cluster) (*cluster)->stop();

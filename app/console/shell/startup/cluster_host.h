@@ -29,9 +29,9 @@ class ClusterHost : public QObject {
     void stop();                               // `stopped` follows, also when nothing runs
     void handOver(int memoryMb);               // stops the bundled cluster, and starts indoubtd on its directory; `handedOver` follows
     bool busy() const { return m_busy; }
-    std::shared_ptr<client::OperatorClient> client() const { return m_client; }
-    const client::ClusterInfo& info() const { return m_info; }
-    const client::Connection& connection() const { return m_connection; }  // for further clients
+    std::shared_ptr<client::OperatorClient> client() const { return m_up.client; }
+    const client::ClusterInfo& info() const { return m_up.info; }
+    const client::Connection& connection() const { return m_up.connection; }  // for further clients
     QString dataDirectory() const { return m_dataDirectory; }
     // After `failed`: the running cluster that holds our data instead. None: that was not why.
     const std::optional<client::Connection>& heldBy() const { return m_heldBy; }
@@ -45,17 +45,14 @@ class ClusterHost : public QObject {
   private:
     struct Up {
         std::unique_ptr<cluster::Cluster> cluster;   // null: somebody else's
-        std::shared_ptr<client::OperatorClient> client;
+        std::shared_ptr<client::OperatorClient> client;  // goes before the cluster
         client::ClusterInfo info;
         client::Connection connection;
     };
     static base::Result<std::shared_ptr<Up>> bring(const Options& options, const QString& dataDirectory, const std::shared_ptr<recovery::Recovery>& xa);
     void stopThen(const std::function<void()>& then);
     feed::SerialQueue m_pool{"cluster host"};
-    std::unique_ptr<cluster::Cluster> m_cluster;
-    std::shared_ptr<client::OperatorClient> m_client;
-    client::ClusterInfo m_info;
-    client::Connection m_connection;
+    Up m_up;
     QString m_dataDirectory;
     std::optional<client::Connection> m_heldBy;
     bool m_busy = false;

@@ -80,15 +80,13 @@ StartFailure startFailure(const base::Error& error, const QString& target, const
 
 StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("startPage"));
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
     auto* room = new QScrollArea(this);  // a long message, or many clusters, in a small window
     room->setObjectName(QStringLiteral("startPage.room"));
     room->setFrameShape(QFrame::NoFrame);
     room->setWidgetResizable(true);
     room->setFocusPolicy(Qt::NoFocus);
     theme::setBarOverMargin(room);
-    whole->addWidget(room);
+    theme::tight<QVBoxLayout>(this)->addWidget(room);
     auto* page = new QWidget(room);
     room->setWidget(page);
     auto* outer = new QVBoxLayout(page);
@@ -106,28 +104,18 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     head->addWidget(m_glyph, 0, Qt::AlignTop);
     head->addSpacing(8);
     head->addWidget(m_title, 1);
-    m_words = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_words->setObjectName(QStringLiteral("startPage.words"));
-    m_advice = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
+    m_words = widgets::wrappedLabel("startPage.words", theme::TextRole::Body, widgets::Ink::Text, this);
+    m_advice = widgets::wrappedLabel("startPage.advice", theme::TextRole::Body, widgets::Ink::Muted, this);
     for (auto* label : {m_words, m_advice}) {
-        label->setWordWrap(true);
         label->setFixedWidth(texts_width);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     auto* buttons = new QHBoxLayout;
-    m_advice->setObjectName(QStringLiteral("startPage.advice"));
-    m_watch = widgets::primaryButton(tr("Connect to the running cluster"), this);
-    m_watch->setObjectName(QStringLiteral("startPage.watch"));
-    m_retry = widgets::primaryButton(tr("Retry"), this);
-    m_retry->setObjectName(QStringLiteral("startPage.retry"));
-    m_elsewhere = widgets::secondaryButton({}, this);
-    m_elsewhere->setObjectName(QStringLiteral("startPage.elsewhere"));
-    m_oneMore = widgets::secondaryButton(tr("Start the sandbox"), this);
-    m_oneMore->setObjectName(QStringLiteral("startPage.oneMore"));
-    buttons->addWidget(m_watch);
-    buttons->addWidget(m_retry);
-    buttons->addWidget(m_elsewhere);
-    buttons->addWidget(m_oneMore);
+    m_watch = widgets::withAction(widgets::primaryButton(tr("Connect to the running cluster"), this), "startPage.watch", this, &StartPage::watchRequested);
+    m_retry = widgets::withAction(widgets::primaryButton(tr("Retry"), this), "startPage.retry", this, &StartPage::retryRequested);
+    m_elsewhere = widgets::withAction(widgets::secondaryButton({}, this), "startPage.elsewhere", this, &StartPage::elsewhereRequested);
+    m_oneMore = widgets::withAction(widgets::secondaryButton(tr("Start the sandbox"), this), "startPage.oneMore", this, &StartPage::oneMoreRequested);
+    for (QWidget* way : {m_watch, m_retry, m_elsewhere, m_oneMore}) buttons->addWidget(way);
     buttons->addStretch();
     column->addLayout(head);
     column->addWidget(m_words);
@@ -139,10 +127,6 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     row->addStretch();
     outer->addLayout(row);
     outer->addStretch(3);
-    connect(m_watch, &QPushButton::clicked, this, &StartPage::watchRequested);
-    connect(m_retry, &QPushButton::clicked, this, &StartPage::retryRequested);
-    connect(m_elsewhere, &QPushButton::clicked, this, &StartPage::elsewhereRequested);
-    connect(m_oneMore, &QPushButton::clicked, this, &StartPage::oneMoreRequested);
     showStarting({}, {});
 }
 
@@ -168,9 +152,7 @@ void StartPage::endChoice() {
 QWidget* StartPage::makeCommands() {
     auto* box = new QWidget(this);
     const auto add = [&](QHBoxLayout* row, const char* id, QPushButton* button) {
-        button->setObjectName(QStringLiteral("startPage.") + QLatin1String(id));
-        connect(button, &QPushButton::clicked, this, [this, id] { emit commandRequested(QLatin1String(id)); });
-        row->addWidget(button);
+        row->addWidget(widgets::withAction(button, QStringLiteral("startPage.") + QLatin1String(id), this, [this, id] { emit commandRequested(QLatin1String(id)); }));
         return button;
     };
     auto *buttons = new QHBoxLayout, *links = new QHBoxLayout;
@@ -213,8 +195,7 @@ QPushButton* StartPage::addChoice(const KnownCluster& cluster, QGridLayout& rows
     rows.addWidget(open, row, 1, Qt::AlignVCenter);
     if (cluster.saved) {
         auto* forget = widgets::iconButton(theme::Glyph::Close, tr("Remove %1 from this list; its data stays").arg(name), m_running);
-        forget->setObjectName(QStringLiteral("startPage.forget.%1").arg(row));
-        connect(forget, &QPushButton::clicked, this, [this, saved] { emit forgetRequested(saved.name); });
+        widgets::withAction(forget, QStringLiteral("startPage.forget.%1").arg(row), this, [this, saved] { emit forgetRequested(saved.name); });
         rows.addWidget(forget, row, 2, Qt::AlignVCenter);
     }
     return open;
