@@ -2,7 +2,6 @@
 #include "places/log/audit_page.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
@@ -13,8 +12,8 @@
 #include "feed/text/wording.h"
 #include "places/log/audit_model.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/list_page.h"
 #include "ui/widgets/row_text.h"
 #include "ui/widgets/wrapping_delegate.h"
@@ -53,21 +52,20 @@ void AuditPage::addButtons(widgets::ListPage& list) {
     m_field->setMaximumWidth(622);
     m_counts = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
     m_counts->setObjectName(QStringLiteral("audit.counts"));
-    m_open = widgets::secondaryButton(tr("Open payment"), this, true);
-    m_open->setObjectName(QStringLiteral("audit.open"));
+    m_open = widgets::namedButton("audit.open", tr("Open payment"), this, true);
     m_open->setEnabled(false);
     connect(m_open, &QPushButton::clicked, this, [this] { open(m_table->currentIndex().row()); });
-    m_newest = widgets::secondaryButton(tr("Newest actions"), this, true);
-    m_newest->setObjectName(QStringLiteral("audit.newest"));
+    m_newest = widgets::namedButton("audit.newest", tr("Newest actions"), this, true);
     m_newest->hide();
     connect(m_newest, &QPushButton::clicked, m_rows, &AuditModel::showNewestPage);
-    m_older = widgets::secondaryButton(tr("Older actions"), this, true);
-    m_older->setObjectName(QStringLiteral("audit.older"));
+    m_older = widgets::namedButton("audit.older", tr("Older actions"), this, true);
     m_older->hide();
     connect(m_older, &QPushButton::clicked, m_rows, &AuditModel::showOlderPage);
     list.filterRow()->addStretch(1);
     for (QWidget* control : std::initializer_list<QWidget*>{m_counts, m_newest, m_older, m_open}) list.filterRow()->addWidget(control);
-    m_export = list.addExport("audit.export", tr("Export all matching actions from the whole history as CSV"), [this] { exportDialog(); });
+    m_export = list.addExport("audit.export", tr("Export all matching actions from the whole history as CSV"), [this] {
+        feed::askToSaveCsv(m_context, this, tr("Export the audit log"), QStringLiteral("audit"), [this] { return asTable(); });
+    });
 }
 
 void AuditPage::setUpTable() {
@@ -139,10 +137,6 @@ void AuditPage::showList() {
     else
         m_empty->setText(tr("No operator actions yet."), tr("Manual payments, imports, notes, claims, resolutions, node restarts and "
                                                             "injected faults are recorded here permanently, with user, time and reason."));
-}
-
-void AuditPage::exportDialog() {
-    feed::askToSaveCsv(m_context, this, tr("Export the audit log"), QStringLiteral("audit"), [this] { return asTable(); });
 }
 
 void AuditPage::exportTo(const QString& path) { feed::saveCsv(m_context, this, path, asTable()); }

@@ -37,7 +37,6 @@ class AuditPage : public feed::Page {
     void showList();
     void open(int row);  // opens the row's payment or bulk action
     void showButton();
-    void exportDialog();
     feed::CsvTable asTable() const;
     feed::Context m_context;
     std::unique_ptr<widgets::FilterLanguage> m_language;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/log/bytes_pane.h"
 
-#include <QGuiApplication>
 #include <QPainter>
 #include <QResizeEvent>
 #include <QSplitter>
@@ -16,9 +15,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
-#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::log {
@@ -70,7 +67,6 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
     m_split->setObjectName(QStringLiteral("bytesSplit"));
     m_split->addWidget(m_hex);
     m_split->addWidget(m_text);
-    m_split->setStretchFactor(0, 0);
     m_split->setStretchFactor(1, 1);
     m_split->setChildrenCollapsible(false);
     layout->addWidget(m_head);
@@ -85,9 +81,7 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
         m_text->hide();
         return;
     }
-    m_form = new widgets::SegmentedControl({tr("Hex"), tr("Text"), tr("Both")}, this);
-    m_form->setObjectName(QStringLiteral("bytesForm"));
-    m_form->setAccessibleName(tr("Display format"));
+    m_form = widgets::segments("bytesForm", tr("Display format"), {tr("Hex"), tr("Text"), tr("Both")}, this);
     m_form->setCurrentIndex(1);
     m_hex->hide();
     m_head->addRight(m_form);

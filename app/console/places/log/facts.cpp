@@ -67,13 +67,7 @@ class Lines {
         fact.closed = closed;
     }
     Fact& row(const QString& name, const QString& value, const QString& path = {}, const QString& filter = {}) {
-        Fact fact;
-        fact.name = name;
-        fact.value = value;
-        fact.path = path;
-        fact.filter = filter;
-        out << fact;
-        return out.back();
+        return out.emplace_back(Fact{name, value, path, {}, filter});
     }
     void rowIf(const QString& name, const QString& value, const QString& path = {}, const QString& filter = {}) {
         if (!value.isEmpty()) row(name, value, path, filter);

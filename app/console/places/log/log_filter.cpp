@@ -12,8 +12,6 @@ constexpr int firstScreenMs = 40;  // so long the worker gathers before it shows
 constexpr std::size_t screenRows = 60;
 }  // namespace
 
-LogFilter::LogFilter(QObject* parent) : QObject(parent) {}
-
 LogFilter::~LogFilter() { cancel(); }
 
 void LogFilter::cancel() {

@@ -41,7 +41,7 @@ struct FilterPart {
 class LogFilter : public QObject {
     Q_OBJECT
   public:
-    explicit LogFilter(QObject* parent = nullptr);
+    using QObject::QObject;
     ~LogFilter() override;  // stops the job under way and waits for it
     void start(FilterJob job);
     void cancel();

@@ -8,6 +8,7 @@
 
 #include "places/log/log_language.h"
 #include "places/log/log_query.h"
+#include "ui/theme/metrics.h"
 #include "ui/widgets/chip.h"
 #include "ui/widgets/filter_field.h"
 #include "ui/widgets/labels.h"
@@ -25,9 +26,7 @@ const auto pinsKey = QStringLiteral("log/pins");
 LogFilterBar::LogFilterBar(const feed::Context& context, LogQuery& query, widgets::DataTable* results, QWidget* parent)
     : Surface(parent), m_query(query), m_field(new widgets::FilterField(this)) {
     setFixedHeight(43);  // 44 with the rule below it
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(12, 8, 12, 8);
-    layout->setSpacing(8);
+    auto* layout = theme::padded<QHBoxLayout>(this, {12, 8, 12, 8}, 8);
     m_field->setObjectName(QStringLiteral("logFilter"));
     m_field->setAccessibleName(tr("Log filter"));
     m_field->setFieldHint(tr("kind: node: ref: xid: vote: reason: since: amount:"));
@@ -46,8 +45,7 @@ LogFilterBar::LogFilterBar(const feed::Context& context, LogQuery& query, widget
     m_clear->setAccessibleName(tr("Clear the filter"));
     layout->addWidget(m_clear);
     connect(m_clear, &QPushButton::clicked, this, [this] { setFilter({}); });
-    m_pins = new QHBoxLayout;
-    m_pins->setSpacing(6);
+    m_pins = theme::tight<QHBoxLayout>(nullptr, 6);
     layout->addLayout(m_pins);
     showPins();
     m_counts = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);

@@ -16,7 +16,7 @@ using events::EventKind;
 using feed::countText;
 using feed::qs;
 
-LogModel::LogModel(const feed::Context& context, QObject* parent) : ColumnsModel(parent), m_context(context) { m_columns = describe(); }
+LogModel::LogModel(const feed::Context& context, QObject* parent) : SortedModel(parent), m_context(context) { m_columns = describe(); }
 
 void LogModel::showAll(const view::EventRows& rows, std::size_t count, bool reset) {
     count = std::min(count, rows.size());
@@ -195,14 +195,10 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
             return line(idAt(index.row())).text[index.column()];
-        case Qt::TextAlignmentRole:
-            return widgets::alignment(m_columns[index.column()]);
         case widgets::CopyRole: {
             const base::Xid xid = event(idAt(index.row())).xid;
             return xid.empty() ? QStringList() : QStringList{qs(xid.text())};
         }
-        case widgets::ToneRole:
-            return static_cast<int>(m_columns[index.column()].tone);
         case widgets::GlyphRole:
             return index.column() == Title ? QVariant(static_cast<int>(line(idAt(index.row())).glyph)) : QVariant();
         case widgets::PlateRole:
@@ -212,7 +208,7 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
             return index.column() == Detail && text.size() > 40 ? QVariant(text) : QVariant();
         }
         default:
-            return {};
+            return columnData(index.column(), role);
     }
 }
 

@@ -9,13 +9,12 @@
 #include <vector>
 
 #include "feed/stream/place.h"
+#include "ui/widgets/sorted_model.h"
 #include "view/store/event_store.h"
-#include "ui/widgets/column.h"
-#include "ui/widgets/column_sort.h"
 
 namespace indoubt::console::log {
 
-class LogModel : public widgets::ColumnsModel<> {
+class LogModel : public widgets::SortedModel<> {
     Q_OBJECT
   public:
     enum Column { Number, Time, Node, Title, OnDisk, Reference, Transaction, Detail, Bytes, ColumnCount };
@@ -36,7 +35,6 @@ class LogModel : public widgets::ColumnsModel<> {
     void refreshTexts();  // zone, masking, names
     // In the order of a column: these rows, until they are told anew. Others that came meanwhile are behind(). Nothing: causal order again.
     void showInOrder(const widgets::ChosenSort& sort, std::vector<view::RowId> ids);
-    const widgets::ChosenSort& sort() const { return m_sort; }
     std::size_t behind() const { return m_sort ? m_olderCount + m_count - std::min(m_order.size(), m_olderCount + m_count) : 0; }
     std::vector<view::RowId> matchingIds() const;  // in causal order; only with a filter
 
@@ -70,7 +68,6 @@ class LogModel : public widgets::ColumnsModel<> {
         QString text[ColumnCount];
         QString node;
         theme::Glyph glyph = theme::Glyph::None;
-        bool lazy = false;
     };
     const Line& line(view::RowId id) const;
     static Columns describe();
@@ -82,7 +79,6 @@ class LogModel : public widgets::ColumnsModel<> {
     std::size_t m_olderCount = 0;
     std::function<events::PaymentPtr(const base::Xid&)> m_olderPayment;
     std::vector<view::RowId> m_matches;
-    widgets::ChosenSort m_sort;
     std::vector<view::RowId> m_order;  // only with m_sort
     mutable QCache<view::RowId, Line> m_lines{512};
 };

@@ -3,21 +3,16 @@
 
 #include <QApplication>
 #include <QKeyEvent>
-#include <QMenu>
-#include <QPushButton>
 #include <QSplitter>
 #include <QTimer>
 #include <QVBoxLayout>
 
-#include "feed/filter/filter_hint.h"
 #include "feed/text/wording.h"
 #include "places/log/event_inspector.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/filter_field.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
-#include "ui/widgets/segmented_control.h"
 
 namespace indoubt::console::log {
 
@@ -45,8 +40,6 @@ LogPane::LogPane(const feed::Context& context, QWidget* parent)
     m_query->refilter();
 }
 
-LogPane::~LogPane() = default;
-
 void LogPane::buildHead() {
     m_head = new widgets::PaneHead(tr("Events"), this);
     const auto remark = [this] {
@@ -54,9 +47,7 @@ void LogPane::buildHead() {
     };
     remark();
     connect(&feed(), &feed::Feed::timeChanged, this, remark);
-    m_modes = new widgets::SegmentedControl({tr("Follow"), tr("Causal order"), tr("One payment")}, this);
-    m_modes->setObjectName(QStringLiteral("logModes"));
-    m_modes->setAccessibleName(tr("Log mode"));
+    m_modes = widgets::segments("logModes", tr("Log mode"), {tr("Follow"), tr("Causal order"), tr("One payment")}, this);
     m_modes->setToolTip(tr("Follow: scroll to new events. Causal order: do not scroll. One payment: show only the selected payment's "
                            "events."));
     m_head->addRight(m_modes);
@@ -132,7 +123,6 @@ QWidget* LogPane::buildDetail() {
 
     auto* columns = widgets::splitter(Qt::Horizontal, "logColumns", {detail, m_inspector->bytes()}, {486, 882}, this);
     columns->setChildrenCollapsible(false);
-    columns->setStretchFactor(0, 0);
     columns->setStretchFactor(1, 1);
     return columns;
 }
@@ -153,8 +143,7 @@ void LogPane::build() {
 }
 
 bool LogPane::focusFilter() {
-    m_filterBar->field()->setFocus(Qt::ShortcutFocusReason);
-    m_filterBar->field()->selectAll();
+    m_filterBar->field()->focusAndSelect();
     return true;
 }
 

@@ -4,13 +4,10 @@
 #pragma once
 #include <memory>
 
+#include "feed/filter/filter_hint.h"
 #include "places/log/log_actions.h"
 #include "places/log/log_filter_bar.h"
 #include "ui/widgets/seldom.h"
-
-namespace indoubt::console::feed {
-class FilterHint;
-}
 
 namespace indoubt::console::log {
 
@@ -20,7 +17,6 @@ class LogPane : public feed::Place {
     Q_OBJECT
   public:
     explicit LogPane(const feed::Context& context, QWidget* parent = nullptr);
-    ~LogPane() override;
     QString id() const override { return QStringLiteral("log"); }
     QString title() const override { return tr("Log"); }
     void activate() override;

@@ -60,13 +60,11 @@ class Axis {
     Place of(int event) const;     // -1: how far everything has come
     Place at(qint64 hlcNs) const;  // any instant, for what grows with time
     qint64 timeAt(double x, double scale) const;
-    Place end() const { return m_end; }  // the last event, or now; with what is still to come
     double length(double scale) const { return m_end.x(scale); }
     double scaleToFit(double width) const;
     const std::vector<Fold>& folds() const { return m_folds; }
     std::vector<Tick> ticks(double scale, double fromX, double toX) const;
 
-    double foldPx() const { return m_foldPx; }  // from the last event before a fold to the first after
     static constexpr double tailPx = 110;       // behind a last fold, so that what is open has room for its word
 
   private:
@@ -83,8 +81,8 @@ class Axis {
     std::vector<Knot> m_knots;  // time -> place, both growing
     std::vector<Fold> m_folds;
     int m_columns = 0;
-    double m_foldPx = 92;
-    Place m_end, m_reached;
+    double m_foldPx = 92;  // from the last event before a fold to the first after
+    Place m_end, m_reached;  // The end is the last event, or now, and includes what is still to come.
 };
 
 // "+2.006 s", as exact as `stepNs` asks.

@@ -3,12 +3,9 @@
 #pragma once
 #include <memory>
 
+#include "feed/session/session.h"
 #include "view/timeline/timeline_model.h"
 #include "ui/widgets/column.h"
-
-namespace indoubt::console::feed {
-class Session;
-}
 
 namespace indoubt::console::timeline {
 

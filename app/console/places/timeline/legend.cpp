@@ -3,7 +3,6 @@
 
 #include <QCoreApplication>
 #include <QGridLayout>
-#include <QMenu>
 #include <QPainter>
 #include <QWidgetAction>
 #include <utility>
@@ -14,7 +13,7 @@
 #include "ui/theme/strokes.h"
 #include "ui/theme/theme.h"
 #include "ui/theme/vote_marks.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 
 namespace indoubt::console::timeline {
 namespace {
@@ -117,10 +116,8 @@ class LegendSample : public QWidget {
 }  // namespace
 
 void showLegend(QWidget* button) {
-    auto* popup = new QMenu(button);
-    popup->setObjectName(QStringLiteral("timelineLegendPopup"));
+    auto* popup = widgets::popupMenu("timelineLegendPopup", button);
     popup->setAccessibleName(button->accessibleName());
-    popup->setAttribute(Qt::WA_DeleteOnClose);
     auto* sheet = new QWidget(popup);
     auto* grid = new QGridLayout(sheet);
     grid->setContentsMargins(8, 8, 16, 8);

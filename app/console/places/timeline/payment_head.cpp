@@ -3,12 +3,10 @@
 
 #include <QBoxLayout>
 #include <QEvent>
-#include <QPushButton>
 #include <algorithm>
 
 #include "feed/actions/customer_links.h"
 #include "feed/actions/reports.h"
-#include "feed/invariants/invariants_badge.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/timeline/party_line.h"
@@ -16,7 +14,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/chip.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/typed_text.h"
 #include "ui/widgets/wrapping_row.h"
 #include "view/fold/accounts/account_identity.h"
@@ -33,7 +31,7 @@ PaymentHead::PaymentHead(const feed::Context& context, QWidget* parent)
       m_context(context),
       m_invariants(new feed::PaymentInvariants(context, this)),
       m_badge(new feed::InvariantsBadge(context, m_invariants, this)),
-      m_reference(new widgets::ElidedLabel({}, theme::TextRole::Title, widgets::Ink::Text, this)),
+      m_reference(widgets::elidedLabel("caseReference", theme::TextRole::Title, widgets::Ink::Text, this)),
       m_amount(new widgets::AmountLabel({}, theme::TextRole::Title, this)),
       m_state(new widgets::StateChip(this)),
       m_buttons(makeButtons()),
@@ -42,7 +40,6 @@ PaymentHead::PaymentHead(const feed::Context& context, QWidget* parent)
       m_below(new widgets::WrappingRow) {
     setObjectName(QStringLiteral("paymentHead"));
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // Long names must not widen the page.
-    m_reference->setObjectName(QStringLiteral("caseReference"));
     m_reference->setElide(Qt::ElideMiddle);
     m_amount->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     auto* first = theme::tight<QHBoxLayout>(nullptr, head_gap + 4);
@@ -72,8 +69,7 @@ PaymentHead::PaymentHead(const feed::Context& context, QWidget* parent)
 
 QWidget* PaymentHead::makeButtons() {
     auto* buttons = new QWidget(this);
-    auto* report = widgets::secondaryButton(tr("Report"), buttons, true);
-    report->setObjectName(QStringLiteral("report"));
+    auto* report = widgets::namedButton("report", tr("Report"), buttons, true);
     report->setAccessibleName(tr("Report on this payment"));
     report->setToolTip(tr("Open a report on this payment to read, print or save"));
     connect(report, &QPushButton::clicked, this, [this] { m_context.navigator->report(m_payment->xid); });

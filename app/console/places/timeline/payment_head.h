@@ -2,16 +2,13 @@
 // The header of a payment wherever it is shown alone: its reference, amount and status, and below them the parties with what is booked.
 // GUI thread.
 #pragma once
+#include "feed/invariants/invariants.h"
+#include "feed/invariants/invariants_badge.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
 
 class QBoxLayout;
-
-namespace indoubt::console::feed {
-class InvariantsBadge;
-class PaymentInvariants;
-}  // namespace indoubt::console::feed
 
 namespace indoubt::console::timeline {
 

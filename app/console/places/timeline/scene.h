@@ -38,8 +38,7 @@ struct SceneMessage {
     bool repeat = false;
     bool lost = false;
     bool inferred = false;         // log records prove it, and its ends are those records
-    int held = -1, released = -1;  // a fault held it back at the recipient
-    bool crossed = false;          // arrives before it was sent, by the clocks
+    int held = -1;  // a fault held it back at the recipient
     bool folded = false;           // a retry: the folded axis draws only the first message of its series
     QString seriesText;            // replaces `text` on the folded axis: "asks T ×10"
 };
@@ -76,7 +75,6 @@ struct Scene {
     std::vector<QString> titles;   // of each event: "durable PREPARED"
     std::vector<QString> details;  // "record 11, forced, 1.25 ms"; may be empty
     bool open = false;             // lengthens with time
-    quint64 version = 0;           // changes whenever anything above does
 };
 
 Axis axisOf(const Scene& scene, AxisKind kind, qint64 nowNs, double foldPx);

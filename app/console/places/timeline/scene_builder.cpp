@@ -250,11 +250,9 @@ QString protocolWords(const events::ProtocolChoice& protocol, bool whole) {
 }
 
 std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::Session* session, const view::View* cluster) {
-    static quint64 versions = 0;
     auto scene = std::make_shared<Scene>();
     if (model.events.empty() || model.lanes.empty()) return scene;
     const feed::Zone zone = session ? session->zone() : feed::Zone::Utc;
-    scene->version = ++versions;
     scene->origin = Words::tr("from %1").arg(feed::timeText(model.begin_hlc, zone));
     scene->open = model.end_hlc > model.events.back().hlc;
     if (scene->open) scene->tail = feed::timeText(model.end_hlc, zone, feed::Precision::Seconds);
@@ -301,9 +299,6 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         out.lost = m.fate == view::MessageFate::lost && m.held < 0;  // what was held back got as far as its recipient
         out.arrive = out.lost ? m.dropped : m.received;
         out.held = m.held;
-        out.released = m.released;
-        if (out.arrive >= 0)
-            out.crossed = model.events[static_cast<std::size_t>(out.arrive)].at_ns < model.events[static_cast<std::size_t>(out.send)].at_ns;
         scene->messages.push_back(out);
         for (const int arrives : m.again) {  // a copy, which may decide more than the first
             out.arrive = arrives;

@@ -2,14 +2,12 @@
 #include "places/timeline/timeline_pane.h"
 
 #include <QEvent>
-#include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
 
 #include "feed/filter/filter_language.h"
 #include "feed/queries/story_reader.h"
 #include "feed/text/wording.h"
-#include "places/log/event_inspector.h"
 #include "ui/theme/metrics.h"
 #include "places/timeline/cost_box.h"
 #include "places/timeline/events_model.h"
@@ -18,9 +16,8 @@
 #include "places/timeline/scene_builder.h"
 #include "ui/widgets/aimed.h"
 #include "ui/widgets/chip.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 #include "view/queries/followed_payment.h"
 #include "view/queries/payment_status.h"
 
@@ -43,8 +40,7 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     connect(m_pin, &QPushButton::toggled, this, &TimelinePane::setPinned);
     auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a new window"), this);
     connect(tear, &QPushButton::clicked, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
-    m_follow = widgets::secondaryButton({}, this, true);
-    m_follow->setObjectName(QStringLiteral("timelineFollow"));
+    m_follow = widgets::namedButton("timelineFollow", {}, this, true);
     m_follow->setCheckable(true);
     m_follow->setToolTip(tr("Follow the payment that has been open longest, or else the newest"));
     connect(m_follow, &QPushButton::clicked, this, [this](bool on) {
@@ -55,14 +51,10 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     m_panel->head()->addLeft(m_pin);
     m_panel->head()->addLeft(tear);
 
-    m_rows = new QSplitter(Qt::Vertical, this);
-    m_rows->setObjectName(QStringLiteral("timelineRows"));
+    m_rows = widgets::splitter(Qt::Vertical, "timelineRows", {m_panel, buildBelow()}, {395, 368}, this);
     m_rows->setChildrenCollapsible(false);
-    m_rows->addWidget(m_panel);
-    m_rows->addWidget(buildBelow());
     m_rows->setStretchFactor(0, 1);
     m_rows->setStretchFactor(1, 1);
-    m_rows->setSizes({395, 368});
 
     auto* layout = theme::tight<QVBoxLayout>(this);
     layout->addWidget(m_head);
@@ -95,18 +87,12 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
 void TimelinePane::registerCommands() {
     feed::CommandRegistry& commands = *context().commands;
     const auto add = [&](const char* id, const QString& text, const QString& key, std::function<void()> run) {
-        feed::Command command;
-        command.id = QStringLiteral("timeline.") + QLatin1String(id);
-        command.text = text;
-        command.detail = tr("Timeline");
-        command.key = key;
-        command.glyph = theme::Glyph::Timeline;
-        command.run = [this, run = std::move(run)] {
+        const auto here = [this, run = std::move(run)] {
             context().navigator->open(this->id());
             run();
         };
-        command.whyNot = [this] { return m_panel->xid().empty() && selection().xid().empty() ? tr("No payment is selected.") : QString(); };
-        commands.add(this, std::move(command));
+        const auto whyNot = [this] { return m_panel->xid().empty() && selection().xid().empty() ? tr("No payment is selected.") : QString(); };
+        commands.add(this, {QStringLiteral("timeline.") + QLatin1String(id), text, tr("Timeline"), key, theme::Glyph::Timeline, here, whyNot});
     };
     TimelineCanvas* canvas = m_panel->canvas();
     add("folded", tr("Folded axis: collapse long waits and retries"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Folded); });
@@ -121,10 +107,6 @@ void TimelinePane::registerCommands() {
 }
 
 QWidget* TimelinePane::buildBelow() {
-    m_columns = new QSplitter(Qt::Horizontal, this);
-    m_columns->setObjectName(QStringLiteral("timelineColumns"));
-    m_columns->setChildrenCollapsible(false);
-
     m_table = makeEventsTable(m_panel->events(), this);
     m_table->setSingleKeys(context().session->singleKeys());
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
@@ -144,19 +126,13 @@ QWidget* TimelinePane::buildBelow() {
     m_inspector->facts()->choosePath(QStringLiteral("causes[0]"));  // what one asks first, and its bytes
     auto* detail = new widgets::Pane(tr("Details"), m_inspector->facts(), this);
     m_detailHead = detail->head();
-    m_details = new QSplitter(Qt::Vertical, this);
-    m_details->setObjectName(QStringLiteral("timelineRight"));
+    m_details = widgets::splitter(Qt::Vertical, "timelineRight", {detail, m_inspector->bytes()}, {238, 130}, this);
     m_details->setChildrenCollapsible(false);
-    m_details->addWidget(detail);
-    m_details->addWidget(m_inspector->bytes());
-    m_details->setSizes({238, 130});
 
     m_table->installEventFilter(this);
-    m_columns->addWidget(events);
-    m_columns->addWidget(m_details);
+    m_columns = widgets::splitter(Qt::Horizontal, "timelineColumns", {events, m_details}, {812, 556}, this);
+    m_columns->setChildrenCollapsible(false);
     m_columns->setStretchFactor(0, 1);
-    m_columns->setStretchFactor(1, 0);
-    m_columns->setSizes({812, 556});
     m_details->hide();
     return m_columns;
 }

@@ -4,16 +4,13 @@
 // selection, it follows the cluster (view/queries/followed_payment.h).
 #pragma once
 #include "feed/stream/place.h"
+#include "places/log/event_inspector.h"
 #include "places/timeline/timeline_panel.h"
 #include "ui/widgets/filter_field.h"
 #include "view/filter/filter.h"
 
 class QSplitter;
 class QPushButton;
-
-namespace indoubt::console::log {
-class EventInspector;
-}
 
 namespace indoubt::console::timeline {
 

@@ -6,9 +6,7 @@
 #include <QDir>
 #include <QEvent>
 #include <QGuiApplication>
-#include <QMenu>
 #include <QPainter>
-#include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -26,13 +24,11 @@
 #include "places/timeline/legend.h"
 #include "places/timeline/scene_builder.h"
 #include "ui/widgets/accessible.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/image_export.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
-#include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
 #include "view/queries/payment_status.h"
 
@@ -150,15 +146,12 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     m_events = new EventsModel(context.session, this);
     m_head = new widgets::PaneHead(tr("Timeline"), this);
 
-    m_axis = new widgets::SegmentedControl({tr("Folded"), tr("Order"), tr("Clock")}, this);
-    m_axis->setObjectName(QStringLiteral("timelineAxis"));
-    m_axis->setAccessibleName(tr("Timeline axis"));
+    m_axis = widgets::segments("timelineAxis", tr("Timeline axis"), {tr("Folded"), tr("Order"), tr("Clock")}, this);
     m_axis->setToolTip(
         tr("Folded: to scale, with long waits and retries collapsed. Order: one column per causal step. Clock: each node's local clock.") +
         u'\n' + tr("Shortcut: x"));
     m_head->addRight(m_axis);
-    m_counts = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);  // gives way before the title and the buttons
-    m_counts->setObjectName(QStringLiteral("timelineCounts"));
+    m_counts = widgets::elidedLabel("timelineCounts", theme::TextRole::Small, widgets::Ink::Muted, this);  // gives way before the title and the buttons
     m_head->addLeft(m_counts);
     connect(m_axis, &widgets::SegmentedControl::currentChanged, this,
             [this](int kind) { m_canvas->setAxisKind(static_cast<AxisKind>(kind)); });
@@ -195,9 +188,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
 }
 
 void TimelinePanel::openMenu(QWidget* below) {
-    auto* menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("timelineMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto* menu = widgets::popupMenu("timelineMenu", this);
     feed::Feed* feed = m_context.feed;
     if (feed->plays()) menu->addAction(widgets::buttonText(tr("Stop the replay")) + QStringLiteral("\tEnd"), feed, &feed::Feed::setLive);
     else if (!xid().empty() && feed->held() == xid()) menu->addAction(widgets::buttonText(tr("Resume the replay")) + QStringLiteral("\tF8"), feed, &feed::Feed::togglePause);

@@ -392,7 +392,7 @@ void TimelinePaneTest::clock_axis_shows_an_arrow_that_arrives_before_it_was_sent
     const Scene& scene = canvas->scene();
     const auto to_b = std::find_if(scene.messages.begin(), scene.messages.end(),
                                    [](const SceneMessage& m) { return m.to == 2 && m.kind == theme::MessageKind::Prepare; });
-    QVERIFY(to_b != scene.messages.end() && to_b->crossed);
+    QVERIFY(to_b != scene.messages.end());
     QVERIFY(canvas->x(to_b->arrive) > canvas->x(to_b->send));  // folded goes by the hybrid clock
     canvas->setAxisKind(AxisKind::Clock);
     QVERIFY(canvas->x(to_b->arrive) < canvas->x(to_b->send));
