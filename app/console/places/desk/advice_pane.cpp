@@ -5,8 +5,6 @@
 #include <QFocusEvent>
 #include <QFocusFrame>
 #include <QHBoxLayout>
-#include <QMenu>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -28,15 +26,12 @@
 #include "places/desk/together.h"
 #include "places/desk/whole_dialog.h"
 #include "places/desk/words.h"
-#include "places/timeline/follow_ups.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/aim_guard.h"
 #include "ui/widgets/aimed.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/fitting_scroll.h"
-#include "ui/widgets/whole_text.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
 #include "view/advice/closing.h"
 #include "view/fold/accounts/external.h"
@@ -141,8 +136,7 @@ void AdvicePane::addNextStep(QVBoxLayout* column) {
     m_request = new RequestBox(m_context, top);
     connect(m_request, &RequestBox::answered, this, &AdvicePane::answerRequest);
     lines->addWidget(m_request);
-    auto* titleLine = new QHBoxLayout;
-    titleLine->setSpacing(8);
+    auto* titleLine = theme::tight<QHBoxLayout>(nullptr, 8);
     m_glyph = new widgets::GlyphLabel(theme::Glyph::Undetermined, 16, top);
     m_title = widgets::wrappedLabel("adviceTitle", TextRole::Name, Ink::Text, top);
     titleLine->addWidget(m_glyph, 0, Qt::AlignVCenter);
@@ -172,9 +166,7 @@ void AdvicePane::addNextStep(QVBoxLayout* column) {
 
     auto* below = new QWidget(m_case);
     m_resultBox = new FramedBox(below);
-    auto* note = new QHBoxLayout(m_resultBox);
-    note->setContentsMargins(8, 8, 8, 8);
-    note->setSpacing(8);
+    auto* note = theme::padded<QHBoxLayout>(m_resultBox, {8, 8, 8, 8}, 8);
     m_resultGlyph = new widgets::GlyphLabel(theme::Glyph::Clock, 16, m_resultBox);
     m_result = widgets::wrappedLabel("adviceResult", TextRole::Body, Ink::Text, m_resultBox);
     m_result->setProperty("indoubtRing", true);
@@ -201,10 +193,8 @@ void AdvicePane::addNextStep(QVBoxLayout* column) {
 void AdvicePane::addCustomer(QVBoxLayout* column) {
     m_customerHead = new widgets::PaneHead({}, m_case);
     m_customerHead->setObjectName(QStringLiteral("customerHead"));
-    m_copyCustomer = widgets::secondaryButton(tr("Copy"), m_case, true);
-    m_copyCustomer->setObjectName(QStringLiteral("copyCustomer"));
+    m_copyCustomer = widgets::headButton("copyCustomer", tr("Copy"), m_customerHead);
     m_copyCustomer->setAccessibleName(tr("Copy the customer message"));
-    m_customerHead->addRight(m_copyCustomer);
     column->addWidget(m_customerHead);
     auto* box = new QWidget(m_case);
     auto* lines = sectionLines(box, 10, 10, 8);
@@ -235,14 +225,11 @@ void AdvicePane::addOutcome(QVBoxLayout* column) {
     m_forceWhy = widgets::wrappedLabel("forceWhyNot", TextRole::Small, Ink::Muted, box);
     m_outcome->addWidget(m_forceWhy);
     m_outcome->addStretch(1);
-    m_rollBack = widgets::secondaryButton(tr("Roll back..."), box);
-    m_rollBack->setObjectName(QStringLiteral("rollBackLink"));
+    m_rollBack = widgets::namedButton("rollBackLink", tr("Roll back..."), box);
     m_rollBack->setAccessibleName(tr("Roll back at all banks..."));
-    m_commit = widgets::secondaryButton(tr("Commit..."), box);
-    m_commit->setObjectName(QStringLiteral("commitLink"));
+    m_commit = widgets::namedButton("commitLink", tr("Commit..."), box);
     m_commit->setAccessibleName(tr("Commit at all banks..."));
-    m_force = widgets::secondaryButton(tr("Force one bank..."), box, true);
-    m_force->setObjectName(QStringLiteral("forceLink"));
+    m_force = widgets::namedButton("forceLink", tr("Force one bank..."), box, true);
     auto* both = theme::tight<QHBoxLayout>(nullptr, 6);
     both->addWidget(m_rollBack);
     both->addWidget(m_commit);

@@ -8,20 +8,16 @@
 
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"
+#include "places/timeline/follow_ups.h"
+#include "ui/widgets/aim_guard.h"
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
+#include "ui/widgets/whole_text.h"
 
 class QPushButton;
 class QScrollArea;
 class QVBoxLayout;
 
-namespace indoubt::console::timeline {
-class FollowUps;
-}
-namespace indoubt::console::widgets {
-class AimGuard;
-class WholeText;
-}
 namespace indoubt::console::desk {
 
 class FactsList;

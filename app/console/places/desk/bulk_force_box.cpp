@@ -41,9 +41,7 @@ BulkForceBox::BulkForceBox(QWidget* parent)
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     outer->addWidget(new widgets::PaneHead(tr("Force or close"), this));
-    auto* lines = new QVBoxLayout;
-    lines->setContentsMargins(14, 10, 14, 12);
-    lines->setSpacing(8);
+    auto* lines = theme::padded<QVBoxLayout>(nullptr, {14, 10, 14, 12}, 8);
     lines->addWidget(m_caution);
     lines->addLayout(m_rows);
     outer->addLayout(lines);

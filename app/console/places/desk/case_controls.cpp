@@ -2,7 +2,6 @@
 #include "places/desk/case_controls.h"
 
 #include <QPointer>
-#include <QPushButton>
 #include <map>
 #include <memory>
 #include <utility>
@@ -12,15 +11,13 @@
 #include "feed/actions/may_order.h"
 #include "feed/queries/story_reader.h"
 #include "feed/text/days.h"
-#include "feed/text/localized.h"
 #include "feed/text/reasons.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/hand_over_dialog.h"
 #include "places/desk/together.h"
-#include "places/timeline/payment_head.h"
 #include "ui/widgets/chip.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/accounts/external.h"
 
 namespace indoubt::console::desk {
@@ -35,14 +32,12 @@ CaseControls::CaseControls(const feed::Context& context, timeline::PaymentHead* 
       m_claimed(new widgets::Chip({}, theme::Glyph::None, head)),
       m_forced(new widgets::Chip({}, theme::Glyph::Heuristic, head)),
       m_waits(new widgets::Chip({}, theme::Glyph::Lock, head)),
-      m_claim(widgets::secondaryButton(tr("Claim"), head, true)),
-      m_note(widgets::secondaryButton(tr("Add note..."), head, true)) {
+      m_claim(widgets::namedButton("claim", tr("Claim"), head, true)),
+      m_note(widgets::namedButton("note", tr("Add note..."), head, true)) {
     m_due->setObjectName(QStringLiteral("caseDue"));
     m_claimed->setObjectName(QStringLiteral("claimedBy"));
     m_forced->setObjectName(QStringLiteral("caseForced"));
     for (QWidget* chip : {m_forced, m_due, m_claimed, m_waits}) head->addChip(chip);
-    m_claim->setObjectName(QStringLiteral("claim"));
-    m_note->setObjectName(QStringLiteral("note"));
     m_note->setAccessibleName(tr("Add a note to this payment"));
     head->addButton(m_claim);
     head->addButton(m_note);

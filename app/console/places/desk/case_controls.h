@@ -6,13 +6,10 @@
 #include <string>
 
 #include "feed/stream/place.h"
+#include "places/timeline/payment_head.h"
 #include "ui/widgets/fwd.h"
 
 class QPushButton;
-
-namespace indoubt::console::timeline {
-class PaymentHead;
-}
 
 namespace indoubt::console::desk {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/cause_rows.h"
 
-#include <QMenu>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
@@ -9,6 +8,7 @@
 #include "feed/text/cause_words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/typed_text.h"
 
@@ -88,9 +88,7 @@ void CauseRows::describe(const std::vector<view::Cause>& causes, const QString& 
 
 // The list shows the causes as of when it opened. Choosing one shows its current payments.
 void CauseRows::list() {
-    auto* menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("causesMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto* menu = widgets::popupMenu("causesMenu", this);
     menu->setAccessibleName(tr("Causes: choose one to select its payments"));
     for (const auto& cause : stuckCauses(*m_context.feed)) {
         const auto words = feed::headOf(m_context.feed->view(), cause, m_context.feed->nowHlc(), *m_context.session);

@@ -27,13 +27,10 @@ CompensateDialog::CompensateDialog(const feed::Context& context, const base::Xid
                                  m_reference));
     addBookings(m_owed);
     addWords(tr("The entries are posted atomically. If funds are insufficient or locked, the bank rejects them and nothing changes."));
-    beginRow();
-    auto* reason = addInput("Reason", tr("Reason"));
-    auto* ticket = addInput("Ticket", tr("Ticket"), false);
-    ticket->setMaximumWidth(220);
+    addReasonAndTicket();
     endRow();
     setButtons(tr("Cancel"), tr("Post entries"), true);
-    confirmWith(reason, ticket);
+    confirmWith(m_reason, m_ticket);
     connect(context.feed, &feed::Feed::advanced, this, &CompensateDialog::review);
 }
 

@@ -61,31 +61,18 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     connect(m_back, &QPushButton::clicked, this, [this] { m_queues->showTogether(m_many->payments()); });
     connect(context.selection, &feed::Selection::paymentChanged, this, &DeskPlace::showWayBack);
     connect(m_queues->model(), &QueueModel::refreshed, this, &DeskPlace::showWayBack);
-    m_columns->setStretchFactor(0, 0);
     m_columns->setStretchFactor(1, 1);
     m_columns->setSizes({queues_width - 1, 912});
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->addWidget(m_columns);
+    theme::tight<QVBoxLayout>(this)->addWidget(m_columns);
 
-    context.commands->add(this, {QStringLiteral("desk.all"), tr("Select all payments"), tr("listed on the Desk, for a bulk action"), {}, theme::Glyph::Check, [this] {
-                                     this->context().navigator->open(id());
-                                     m_queues->chooseAll();
-                                 }, {}});
-    context.commands->add(this, {QStringLiteral("desk.cause"), tr("Select payments by cause"), tr("lists the causes of stuck payments"), {}, theme::Glyph::Desk, [this] {
-                                     this->context().navigator->open(id());
-                                     m_queues->listCauses();
-                                 }, [this] { return m_queues->whyNoCause(); }});
-    context.commands->add(this, {QStringLiteral("desk.back"), tr("Back to the selected payments"), tr("after opening one of them"), {}, theme::Glyph::Desk, [this] {
-                                     this->context().navigator->open(id());
-                                     m_back->click();
-                                 }, [this] { return m_back->isHidden() ? tr("no payment was opened from a selection") : QString(); }});
+    addCommand({QStringLiteral("desk.all"), tr("Select all payments"), tr("listed on the Desk, for a bulk action"), {}, theme::Glyph::Check, [this] { m_queues->chooseAll(); }, {}});
+    addCommand({QStringLiteral("desk.cause"), tr("Select payments by cause"), tr("lists the causes of stuck payments"), {}, theme::Glyph::Desk,
+                [this] { m_queues->listCauses(); }, [this] { return m_queues->whyNoCause(); }});
+    addCommand({QStringLiteral("desk.back"), tr("Back to the selected payments"), tr("after opening one of them"), {}, theme::Glyph::Desk,
+                [this] { m_back->click(); }, [this] { return m_back->isHidden() ? tr("no payment was opened from a selection") : QString(); }});
     const std::pair<Whose, QString> lists[] = {{Whose::All, tr("Desk: show all payments in the queue")}, {Whose::Mine, tr("Desk: show my claimed payments")}, {Whose::Unclaimed, tr("Desk: show unclaimed payments")}};
     for (const auto& [whose, words] : lists)
-        context.commands->add(this, {QStringLiteral("desk.whose.%1").arg(int(whose)), words, tr("sorted by due time"), {}, theme::Glyph::Clock, [this, whose = whose] {
-                                         this->context().navigator->open(id());
-                                         m_queues->setWhose(whose);
-                                     }, {}});
+        addCommand({QStringLiteral("desk.whose.%1").arg(int(whose)), words, tr("sorted by due time"), {}, theme::Glyph::Clock, [this, whose = whose] { m_queues->setWhose(whose); }, {}});
     connect(m_queues, &QueuesPane::manyChosen, this, [this](const std::vector<base::Xid>& payments) {
         const int page = payments.empty() ? 0 : 1;
         // Else the stack would give the focus to a button of the other page, and the next space press it.
@@ -133,10 +120,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         m_shown->setCurrentWidget(list ? list : m_page);
         if (list) list->setFocus(Qt::OtherFocusReason);
     });
-    context.commands->add(this, {QStringLiteral("desk.review"), tr("Desk: %1").arg(tr("held for review")), {}, {}, theme::Glyph::Pause, [this] {
-                                     this->context().navigator->open(id());
-                                     m_queues->choose(Queue::Review);
-                                 }, {}});
+    addCommand({QStringLiteral("desk.review"), tr("Desk: %1").arg(tr("held for review")), {}, {}, theme::Glyph::Pause, [this] { m_queues->choose(Queue::Review); }, {}});
     // The rows of a queue that is a query arrive after it was opened.
     connect(m_queues->model(), &QueueModel::refreshed, this, [this] {
         if (isVisible() && selection().xid().empty() && m_queues->model()->queue() == Queue::Review) selectSomething();
@@ -148,10 +132,15 @@ void DeskPlace::addList(WorkList* list) {
     m_workLists << list;
     m_shown->addWidget(list);
     m_queues->addList(list);
-    context().commands->add(this, {QStringLiteral("desk.") + list->id(), tr("Desk: %1").arg(list->title()), {}, {}, list->glyph(), [this, list] {
-                                       context().navigator->open(id());
-                                       m_queues->chooseList(list);
-                                   }, {}});
+    addCommand({QStringLiteral("desk.") + list->id(), tr("Desk: %1").arg(list->title()), {}, {}, list->glyph(), [this, list] { m_queues->chooseList(list); }, {}});
+}
+
+void DeskPlace::addCommand(feed::Command command) {
+    command.run = [this, run = command.run] {
+        context().navigator->open(id());
+        run();
+    };
+    context().commands->add(this, std::move(command));
 }
 
 void DeskPlace::refresh() {

@@ -40,6 +40,7 @@ class DeskPlace : public feed::Place {
   private:
     void refresh();
     void addList(WorkList* list);
+    void addCommand(feed::Command command);  // It first brings the Desk to the front.
     void tellWhoWaits();
     void tellWhoAnswers(const feed::Watched& watched);
     void showWayBack();

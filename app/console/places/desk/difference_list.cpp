@@ -2,7 +2,6 @@
 #include "places/desk/difference_list.h"
 
 #include <QLineEdit>
-#include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <span>
@@ -14,10 +13,9 @@
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/dialog_frame.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::desk {
 namespace {
@@ -49,9 +47,7 @@ DifferenceList::DifferenceList(const feed::Context& context, QWidget* parent)
     setObjectName(QStringLiteral("differenceList"));
     m_head = new widgets::PaneHead(tr("Statement differences"), this);
     const auto addButton = [this](const char* name, const QString& text, auto clicked) {
-        QPushButton* button = widgets::secondaryButton(text, this, true);
-        button->setObjectName(QLatin1String(name));
-        m_head->addRight(button);
+        QPushButton* button = widgets::headButton(name, text, m_head);
         connect(button, &QPushButton::clicked, this, clicked);
         return button;
     };

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/force_dialog.h"
 
-#include <QCheckBox>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QTimer>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -20,10 +18,10 @@
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/accounts/external.h"
 #include "view/queries/approval_threshold.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
@@ -42,6 +40,13 @@ QLineEdit* CaseDialog::addInput(const char* part, const QString& label, bool req
     auto* field = addField(label, required);
     field->setObjectName(m_name + QLatin1String(part));
     return field;
+}
+
+void CaseDialog::addReasonAndTicket() {
+    beginRow();
+    m_reason = addInput("Reason", tr("Reason"));
+    m_ticket = addInput("Ticket", tr("Ticket"), false);
+    m_ticket->setMaximumWidth(220);
 }
 
 void CaseDialog::addAmountCheck() {
@@ -92,8 +97,7 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
                         m_reference, context.session->person()));
     auto* words = addInput("Words", tr("Note"));
     words->setMaxLength(120);  // 500 bytes in any script
-    auto* informed = new QCheckBox(tr("Customer informed of this"), this);
-    informed->setObjectName(QStringLiteral("noteInformed"));
+    auto* informed = widgets::checkBox("noteInformed", tr("Customer informed of this"), this);
     body()->addWidget(informed);
     auto* ticket = addField(tr("Ticket"), false);
     auto* due = view::is_request(xid) ? nullptr : new DueField(context, this);  // A reminder belongs to an attempt.
@@ -151,10 +155,7 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
         add(events::Outcome::commit, tr("If %1 decided COMMIT").arg(T));
         m_verdict = advice::advise(view, *m_payment).verdict;
     }
-    beginRow();
-    m_reason = addInput("Reason", tr("Reason"));
-    m_ticket = addInput("Ticket", tr("Ticket"), false);
-    m_ticket->setMaximumWidth(220);
+    addReasonAndTicket();
     beginRow();
     m_told = addField(tr("What the customer was told"), false);
     addAmountCheck();

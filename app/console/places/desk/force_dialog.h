@@ -19,6 +19,7 @@ class CaseDialog : public widgets::DialogFrame {
   protected:
     CaseDialog(const feed::Context& context, const base::Xid& xid, const char* name, const QString& title, QWidget* parent);
     QLineEdit* addInput(const char* part, const QString& label, bool required = true);
+    void addReasonAndTicket();  // begins a row
     void addAmountCheck();  // the act needs the payment's amount to be typed
     void setButtons(const QString& safe, const QString& act, bool dangerous);
     void confirmWith(const QLineEdit* reason, const QLineEdit* ticket = nullptr);  // the act emits confirmed() and closes the dialog
@@ -27,6 +28,7 @@ class CaseDialog : public widgets::DialogFrame {
     const base::Xid m_xid;
     const view::TransactionPtr m_payment;  // when the dialog was opened; null: not in the view
     const QString m_reference, m_name;
+    QLineEdit *m_reason = nullptr, *m_ticket = nullptr;
 };
 
 class AbortDialog : public CaseDialog {
@@ -78,7 +80,7 @@ class ForceDialog : public CaseDialog {
     commit::Verdict m_verdict = commit::Verdict::undetermined;
     bool m_asks = false;  // a second person has to approve it, as the button and these words say
     widgets::TextLabel* m_second;
-    QLineEdit *m_reason, *m_ticket, *m_told;
+    QLineEdit* m_told;
 };
 
 // Shows what is booked at one branch so that its accounts match the decision. This is no payment of its own (events/compensation.h).

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/informed_box.h"
 
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "client/api/operator_client.h"
@@ -11,7 +10,7 @@
 #include "feed/text/wording.h"
 #include "places/desk/together.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/rest_focus.h"
 #include "view/advice/customer.h"
 #include "view/filter/order_filter.h"
@@ -23,9 +22,8 @@ using feed::qs;
 InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_button(widgets::secondaryButton(tr("Mark customer informed"), this, true)),
+      m_button(widgets::namedButton("markCustomerInformed", tr("Mark customer informed"), this, true)),
       m_informed(widgets::wrappedLabel("customerInformed", theme::TextRole::Small, widgets::Ink::Muted, this)) {
-    m_button->setObjectName(QStringLiteral("markCustomerInformed"));
     widgets::letFocusRest(this);                   // when the button is disabled, the focus stays here
     m_informed->setProperty("indoubtRing", true);  // receives the focus from the button, and Tab continues after it
     auto* lines = theme::tight<QVBoxLayout>(this, 6);

@@ -4,7 +4,6 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QProgressBar>
-#include <QPushButton>
 #include <QRegularExpression>
 #include <QResizeEvent>
 #include <QVBoxLayout>
@@ -23,11 +22,9 @@
 #include "places/desk/due_field.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/aimed.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/dialog_frame.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/wrapping_delegate.h"
 
@@ -68,9 +65,7 @@ QString someText(std::size_t ordered, std::size_t left) {
 
 ManyPane::ManyPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_orders(context) {
     setObjectName(QStringLiteral("manyPane"));
-    m_halves = new QBoxLayout(QBoxLayout::LeftToRight, this);
-    m_halves->setContentsMargins(0, 0, 0, 0);
-    m_halves->setSpacing(0);
+    m_halves = theme::tight<QHBoxLayout>(this);
     m_halves->addWidget(makeCase(), 1);
     m_halves->addWidget(new widgets::Rule(Qt::Vertical, false, this));
     m_halves->addWidget(makeAdvice());
@@ -86,22 +81,17 @@ ManyPane::ManyPane(const feed::Context& context, QWidget* parent) : QWidget(pare
 QWidget* ManyPane::makeCase() {
     auto* surface = new widgets::Surface(this);
     auto* lines = theme::tight<QVBoxLayout>(surface);
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(14, 8, 14, 8);
-    head->setSpacing(12);
+    auto* head = theme::padded<QHBoxLayout>(nullptr, {14, 8, 14, 8}, 12);
     m_title = new widgets::TextLabel({}, TextRole::Title, Ink::Text, surface);
     m_title->setObjectName(QStringLiteral("manyTitle"));
     m_money = widgets::wrappedLabel("manyMoney", TextRole::Title, Ink::Text, surface);
-    m_claim = widgets::secondaryButton(tr("Claim"), surface, true);
-    m_claim->setObjectName(QStringLiteral("manyClaim"));
+    m_claim = widgets::namedButton("manyClaim", tr("Claim"), surface, true);
     m_claim->setAccessibleName(tr("Claim the selected payments"));
-    m_note = widgets::secondaryButton(tr("Add note..."), surface, true);
-    m_note->setObjectName(QStringLiteral("manyNote"));
+    m_note = widgets::namedButton("manyNote", tr("Add note..."), surface, true);
     m_note->setAccessibleName(tr("Add a note to the selected payments"));
     head->addWidget(m_title);
     head->addWidget(m_money, 1);
-    m_release = widgets::secondaryButton(tr("Release..."), surface, true);
-    m_release->setObjectName(QStringLiteral("manyRelease"));
+    m_release = widgets::namedButton("manyRelease", tr("Release..."), surface, true);
     m_release->setAccessibleName(tr("Release your claims on the selected payments"));
     m_release->hide();
     head->addWidget(m_release);  // shown and hidden here without moving another button or appearing under the pointer
@@ -152,9 +142,7 @@ QWidget* ManyPane::makeAdvice() {
     auto* surface = new widgets::Surface(this);
     auto* outer = theme::tight<QVBoxLayout>(surface);
     outer->addWidget(new widgets::PaneHead(tr("Next step"), surface));
-    auto* lines = new QVBoxLayout;
-    lines->setContentsMargins(14, 16, 14, 16);
-    lines->setSpacing(10);
+    auto* lines = theme::padded<QVBoxLayout>(nullptr, {14, 16, 14, 16}, 10);
     const auto label = [&](const char* name, Ink ink) {
         auto* made = widgets::wrappedLabel(name, ink == Ink::Muted ? TextRole::Small : TextRole::Body, ink, surface);
         lines->addWidget(made);
@@ -165,8 +153,7 @@ QWidget* ManyPane::makeAdvice() {
     theme::tight<QVBoxLayout>(m_back)->setSpacing(8);
     m_back->hide();
     lines->addWidget(m_back);
-    m_actions = new QVBoxLayout;
-    m_actions->setSpacing(8);
+    m_actions = theme::tight<QVBoxLayout>(nullptr, 8);
     lines->addLayout(m_actions);
     m_off = label("manyOff", Ink::Muted);
     m_progress = new QProgressBar(surface);
@@ -174,8 +161,7 @@ QWidget* ManyPane::makeAdvice() {
     m_progress->setAccessibleName(tr("Bulk action progress"));
     m_progress->setTextVisible(false);
     lines->addWidget(m_progress);
-    m_stop = widgets::secondaryButton(tr("Stop"), surface);
-    m_stop->setObjectName(QStringLiteral("manyStop"));
+    m_stop = widgets::namedButton("manyStop", tr("Stop"), surface);
     m_stop->setToolTip(tr("Finish the actions in progress and start no more"));
     connect(m_stop, &QPushButton::clicked, this, [this] {
         m_orders.cancel();
@@ -183,8 +169,7 @@ QWidget* ManyPane::makeAdvice() {
     });
     m_result = label("manyResult", Ink::Text);
     lines->addWidget(m_stop);
-    m_more = widgets::secondaryButton({}, surface);
-    m_more->setObjectName(QStringLiteral("manyMore"));
+    m_more = widgets::namedButton("manyMore", {}, surface);
     connect(m_more, &QPushButton::clicked, this, &ManyPane::moreWanted);
     lines->addWidget(m_more);  // last, so that showing or hiding it moves no other button
     lines->addStretch();

@@ -14,17 +14,14 @@
 
 #include "places/desk/bulk_force_box.h"
 #include "places/desk/many_words.h"
+#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/fwd.h"
+#include "ui/widgets/pane_head.h"
 
 class QBoxLayout;
 class QProgressBar;
 class QPushButton;
 class QVBoxLayout;
-
-namespace indoubt::console::widgets {
-class DialogFrame;
-class Pane;
-}  // namespace indoubt::console::widgets
 
 namespace indoubt::console::desk {
 

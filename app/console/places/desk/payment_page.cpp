@@ -12,9 +12,6 @@
 #include "places/desk/case_controls.h"
 #include "places/desk/payment_tabs.h"
 #include "places/desk/together.h"
-#include "places/timeline/follow_ups.h"
-#include "places/timeline/payment_head.h"
-#include "places/timeline/timeline_panel.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 
@@ -32,7 +29,6 @@ PaymentPage::PaymentPage(const feed::Context& context, QWidget* parent)
     static_cast<QVBoxLayout*>(middle->layout())->insertWidget(0, m_advice->requestBox());
     QSplitter* columns = widgets::splitter(Qt::Horizontal, "paymentColumns", {middle, m_advice}, {632, 279}, m_body);
     columns->setStretchFactor(0, 1);
-    columns->setStretchFactor(1, 0);
     auto* lines = theme::tight<QVBoxLayout>(m_body);
     lines->addWidget(m_head);
     lines->addWidget(new widgets::Rule(Qt::Horizontal, false, m_body));
@@ -60,7 +56,6 @@ QWidget* PaymentPage::makeMiddle() {
     m_timeline = new timeline::TimelinePanel(m_context, timeline::PanelStyle::Embedded, middle);
     m_tabs = new PaymentTabs(m_context, middle);
     QSplitter* rows = widgets::splitter(Qt::Vertical, "paymentRows", {m_timeline, m_tabs}, {284, 307}, middle);
-    rows->setStretchFactor(0, 0);
     rows->setStretchFactor(1, 1);
     auto* lines = theme::tight<QVBoxLayout>(middle);
     lines->addWidget(m_followUps);

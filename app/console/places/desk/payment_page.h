@@ -3,14 +3,11 @@
 // selected payment. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
+#include "places/timeline/follow_ups.h"
+#include "places/timeline/payment_head.h"
+#include "places/timeline/timeline_panel.h"
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
-
-namespace indoubt::console::timeline {
-class FollowUps;
-class PaymentHead;
-class TimelinePanel;
-}  // namespace indoubt::console::timeline
 
 namespace indoubt::console::desk {
 

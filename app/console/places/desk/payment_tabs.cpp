@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/payment_tabs.h"
 
-#include <QCheckBox>
 #include <QCoreApplication>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -15,10 +13,9 @@
 #include "places/desk/waiting_pane.h"
 #include "places/desk/what_if_pane.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/segmented_control.h"
 #include "ui/widgets/wrapping_delegate.h"
 
 namespace indoubt::console::desk {
@@ -38,15 +35,11 @@ void setCells(widgets::DataTable* table, const QList<widgets::CellRow>& rows) {
 PaymentTabs::PaymentTabs(const feed::Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_bar(new widgets::SegmentedControl({tr("History"), tr("Evidence"), tr("Balances"), tr("References")}, this)),
-      m_everyEvent(new QCheckBox(this)),
-      m_again(widgets::secondaryButton(tr("Refresh"), this, true)),
+      m_bar(widgets::segments("caseTab", tr("Payment details"), {tr("History"), tr("Evidence"), tr("Balances"), tr("References")}, this)),
+      m_everyEvent(widgets::checkBox("historyEvents", {}, this)),
+      m_again(widgets::namedButton("readAgain", tr("Refresh"), this, true)),
       m_stack(new QStackedWidget(this)),
       m_history(new HistoryPane(context, this)) {
-    m_bar->setObjectName(QStringLiteral("caseTab"));
-    m_bar->setAccessibleName(tr("Payment details"));
-    m_everyEvent->setObjectName(QStringLiteral("historyEvents"));
-    m_again->setObjectName(QStringLiteral("readAgain"));
     auto* head = new widgets::PaneHead({}, this);
     head->addLeft(m_bar);
     head->addRight(m_everyEvent);
@@ -95,13 +88,9 @@ QWidget* PaymentTabs::makeBalances() {
     auto* lines = theme::tight<QVBoxLayout>(body);
     for (QWidget* part : std::initializer_list<QWidget*>{m_whatIf, m_legs, m_waiting}) lines->addWidget(part);
     lines->addStretch(1);
-    auto* scroll = new QScrollArea(this);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
+    auto* scroll = widgets::bareScrollArea(this);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setWidget(body);
-    scroll->viewport()->setAutoFillBackground(false);
     body->setAutoFillBackground(false);
     return scroll;
 }

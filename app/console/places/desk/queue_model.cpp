@@ -39,14 +39,8 @@ widgets::Amount listedAmount(const view::Transaction& t) { return feed::amountOf
 
 }  // namespace
 
-QVariant QueueModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QVariant head = ColumnsModel::headerData(section, orientation, role);
-    if (!head.isValid() || role != Qt::DisplayRole) return head;
-    return head.toString() + widgets::sortArrow(m_sort, section);
-}
-
 QueueModel::QueueModel(const feed::Context& context, QObject* parent)
-    : ColumnsModel(parent),
+    : SortedModel(parent),
       m_context(context),
       m_search(new feed::PaymentSearch(context, this)),
       m_found(&m_search->pages()),
@@ -120,8 +114,7 @@ void QueueModel::setWhose(Whose whose) {
 }
 
 void QueueModel::setSort(const widgets::ChosenSort& sort) {
-    m_sort = sort;
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    markSort(sort);
     for (auto* query : queries()) ask(query);
     begin();
 }
@@ -335,19 +328,15 @@ void QueueModel::refresh() {
         m_pending = static_cast<int>(std::ranges::count_if(rows, [&](const base::Xid& xid) { return !shown.contains(xid); }));
         repaint();
     } else if (listed() && !m_rows.empty() && rows.size() > m_rows.size() && std::equal(m_rows.begin(), m_rows.end(), rows.begin())) {
-        append({rows.begin() + static_cast<std::ptrdiff_t>(m_rows.size()), rows.end()});
+        beginInsertRows({}, rowCount(), static_cast<int>(rows.size()) - 1);
+        m_rows = std::move(rows);
+        endInsertRows();
     } else {
         beginResetModel();
         m_rows = std::move(rows);
         endResetModel();
     }
     emit refreshed();
-}
-
-void QueueModel::append(const std::vector<base::Xid>& below) {
-    beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(below.size()) - 1);
-    m_rows.insert(m_rows.end(), below.begin(), below.end());
-    endInsertRows();
 }
 
 base::Xid QueueModel::xidAt(int row) const { return row < 0 || row >= rowCount() ? base::Xid{} : m_rows[static_cast<std::size_t>(row)]; }

@@ -12,9 +12,8 @@
 #include "feed/actions/csv_file.h"
 #include "feed/queries/payment_search.h"
 #include "places/desk/select_all.h"
-#include "ui/widgets/column_sort.h"
 #include "ui/widgets/amount.h"
-#include "ui/widgets/column.h"
+#include "ui/widgets/sorted_model.h"
 
 namespace indoubt::console::desk {
 
@@ -22,7 +21,7 @@ enum class Queue { Stuck, Undelivered, Waiting, Heuristic, Damage, Watched, ToAp
 inline constexpr int queue_count = 10;
 enum class Whose { All, Mine, Unclaimed };  // of the queue or cause; but Mine are all that somebody has claimed, wherever they stand
 
-class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transaction>> {
+class QueueModel : public widgets::SortedModel<widgets::TextColumn<view::Transaction>> {
     Q_OBJECT
   public:
     enum Column { Due, State, Reference, OnHold };
@@ -42,7 +41,6 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     const QString& search() const { return m_text; }
     const feed::PaymentSearch& found() const { return *m_search; }
     void setSort(const widgets::ChosenSort& sort);  // nothing: the most urgent first
-    const widgets::ChosenSort& sort() const { return m_sort; }
     const feed::PaymentPages* query() const { return listed(); }  // behind the rows; null: they come from the view
     bool settled() const;                  // the rows and matching() answer the current query
     bool exact(Queue queue) const;         // count(queue) is not a lower bound
@@ -69,7 +67,6 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
 
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : static_cast<int>(m_rows.size()); }
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   signals:
     void refreshed();
@@ -87,14 +84,12 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     std::vector<base::Xid> inOrder(std::vector<view::TransactionPtr> payments) const;
     std::vector<base::Xid> collect();
     void begin();                          // another list, from its beginning
-    void append(const std::vector<base::Xid>& below);
     Columns describe() const;
     feed::Context m_context;
     Queue m_queue = Queue::Stuck;
     QString m_cause;                       // empty: the queue
     std::unordered_set<base::Xid, base::IdHash> m_waitForIt;  // as of the last refresh
     Whose m_whose = Whose::All;
-    widgets::ChosenSort m_sort;
     QString m_text;                        // the search; empty: a queue or a cause is listed
     feed::PaymentSearch* m_search;
     feed::PaymentPages *m_found, *m_review, *m_mine, *m_reminders, *m_freeReminders;

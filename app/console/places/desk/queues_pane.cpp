@@ -5,8 +5,6 @@
 #include <QHeaderView>
 #include <QHideEvent>
 #include <QLayout>
-#include <QMenu>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QSettings>
 #include <QShowEvent>
@@ -25,20 +23,17 @@
 #include "places/desk/search_summary.h"
 #include "places/desk/work_list.h"
 #include "feed/text/cause_words.h"
-#include "feed/filter/filter_hint.h"
 #include "feed/filter/filter_language.h"
 #include "feed/text/wording.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/aimed.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/filter_field.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
-#include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
 #include "view/queries/payment_status.h"
 
@@ -189,9 +184,7 @@ QWidget* QueuesPane::buildListHead() {
     m_title->setContentsMargins(4, 0, 0, 0);
     m_title->hide();
     inside->addWidget(m_title);
-    m_whose = new widgets::SegmentedControl(whoseWords(), line);
-    m_whose->setObjectName(QStringLiteral("deskWhose"));
-    m_whose->setAccessibleName(tr("Filter the queue by owner"));
+    m_whose = widgets::segments("deskWhose", tr("Filter the queue by owner"), whoseWords(), line);
     m_whose->setCurrentIndex(std::clamp(QSettings().value(whoseKey(), 0).toInt(), 0, 2));
     m_model->setWhose(Whose(m_whose->currentIndex()));
     markQueue();
@@ -222,8 +215,7 @@ QWidget* QueuesPane::buildFoot() {
     auto* line = new QWidget(this);
     line->setFixedHeight(theme::grid::paneHead);
     auto* inside = theme::padded<QHBoxLayout>(line, {theme::grid::pad, 0, 0, 0}, 0);
-    m_count = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, line);
-    m_count->setObjectName(QStringLiteral("deskCount"));
+    m_count = widgets::elidedLabel("deskCount", theme::TextRole::Small, widgets::Ink::Muted, line);
     inside->addWidget(m_count, 1);
     m_export = feed::exportPaymentsButton(m_context, this, [this] { return m_model->asTable(); });
     inside->addWidget(m_export);
@@ -723,9 +715,7 @@ void QueuesPane::showRows(const std::vector<view::Cause>& causes) {
 }
 
 void QueuesPane::listQueues() {
-    auto* menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("queuesMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto* menu = widgets::popupMenu("queuesMenu", this);
     menu->setAccessibleName(tr("Queues: choose one to list its payments"));
     for (const Queue queue : by_urgency) {
         auto* row = m_rows[int(queue)];

@@ -3,18 +3,14 @@
 // results replace the queues.
 #pragma once
 #include <QHash>
-#include <QSet>
 #include <QWidget>
 
+#include "feed/filter/filter_hint.h"
 #include "places/desk/queue_model.h"
 #include "ui/widgets/fwd.h"
 
 class QButtonGroup;
 class QPushButton;
-
-namespace indoubt::console::feed {
-class FilterHint;
-}
 
 namespace indoubt::console::desk {
 

@@ -3,7 +3,6 @@
 
 #include <QLineEdit>
 #include <QPainter>
-#include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
 
@@ -17,7 +16,7 @@
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 #include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/force_request.h"
 #include "view/queries/approval_threshold.h"
@@ -106,10 +105,8 @@ RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBo
     m_words = label(TextRole::Small, Ink::Text, "requestWords");
     m_words->setTextInteractionFlags(Qt::TextSelectableByMouse);
     // it forces an outcome, so it asks for confirmation and is not the primary button
-    m_approve = widgets::secondaryButton(tr("Approve..."), this);
-    m_approve->setObjectName(QStringLiteral("approve"));
-    m_decline = widgets::secondaryButton(tr("Decline..."), this);
-    m_decline->setObjectName(QStringLiteral("decline"));
+    m_approve = widgets::namedButton("approve", tr("Approve..."), this);
+    m_decline = widgets::namedButton("decline", tr("Decline..."), this);
     auto* answers = theme::tight<QVBoxLayout>(nullptr, 6);
     answers->addWidget(m_approve);
     answers->addWidget(m_decline);

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/what_if_pane.h"
 
-#include <QComboBox>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
 #include "places/desk/verdict_delegate.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/segmented_control.h"
 #include "view/advice/payment_advice.h"
 
 namespace indoubt::console::desk {
@@ -29,7 +27,7 @@ QList<widgets::CellRow> withoutBanks(QList<widgets::CellRow> rows, bool narrow) 
 
 WhatIfPane::WhatIfPane(const feed::Context& context, QWidget* parent)
     : Pane(tr("What if"), new QWidget(parent), parent), m_context(context), m_bankBox(new QComboBox(this)) {
-    m_choice = new widgets::SegmentedControl({tr("Wait"), tr("Roll back"), tr("Commit")}, this);
+    m_choice = widgets::segments("whatIfChoice", tr("Action to preview"), {tr("Wait"), tr("Roll back"), tr("Commit")}, this);
     m_model = new widgets::CellsModel({{"account", tr("posted balance"), -1},
                                        {"now", tr("now", "a balance"), 96, Qt::AlignRight},
                                        {"if_commit", {}, 184, Qt::AlignRight},
@@ -45,8 +43,6 @@ WhatIfPane::WhatIfPane(const feed::Context& context, QWidget* parent)
     auto* lines = theme::tight<QVBoxLayout>(body());
     lines->addWidget(m_table);
     lines->addWidget(m_words);
-    m_choice->setObjectName(QStringLiteral("whatIfChoice"));
-    m_choice->setAccessibleName(tr("Action to preview"));
     m_bankBox->setObjectName(QStringLiteral("whatIfBank"));
     m_bankBox->setAccessibleName(tr("Bank at which the outcome would be forced"));
     m_bankBox->setSizeAdjustPolicy(QComboBox::AdjustToContents);

@@ -67,10 +67,7 @@ void WholeDialog::addRisk() {
 }
 
 void WholeDialog::addFields() {
-    beginRow();
-    m_reason = addInput("Reason", tr("Reason"));
-    m_ticket = addInput("Ticket", tr("Ticket"), false);
-    m_ticket->setMaximumWidth(220);
+    addReasonAndTicket();
     beginRow();
     m_informed = addField(tr("What the customer was told"), false);
     if (m_shown.forces && !m_closes) addAmountCheck();

@@ -33,7 +33,7 @@ class WholeDialog : public CaseDialog {
     const view::WholeOutcome m_shown;  // the preview
     widgets::CellsModel* m_banks;
     widgets::TextLabel* m_remark = nullptr;
-    QLineEdit *m_reason = nullptr, *m_ticket = nullptr, *m_informed = nullptr;
+    QLineEdit* m_informed = nullptr;
     bool m_asks = false, m_sent = false;
 };
 
