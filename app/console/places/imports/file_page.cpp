@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/imports/file_page.h"
 
-#include <QCheckBox>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QProgressBar>
-#include <QPushButton>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -25,13 +23,12 @@
 #include "places/imports/new_payees_bar.h"
 #include "places/imports/standing_tiles.h"
 #include "ui/theme/metrics.h"
-#include "ui/theme/theme.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/export_dialog.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/wrapping_delegate.h"
 
 namespace indoubt::console::imports {
@@ -96,24 +93,16 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
 
 void FilePage::makeHead() {
     m_head = new widgets::PaneHead(tr("Payment file"), this);
-    m_other = widgets::secondaryButton(tr("Open another file..."), this, true);
-    m_other->setObjectName(QStringLiteral("file.other"));
-    m_next = widgets::secondaryButton(tr("Next file"), this, true);
-    m_next->setObjectName(QStringLiteral("file.next"));
+    m_other = widgets::namedButton("file.other", tr("Open another file..."), this, true);
+    m_next = widgets::namedButton("file.next", tr("Next file"), this, true);
     m_close = widgets::iconButton(theme::Glyph::Close, tr("Close this file"), this);
     m_close->setObjectName(QStringLiteral("file.close"));
-    m_map = widgets::secondaryButton(tr("Map columns"), this, true);
-    m_map->setObjectName(QStringLiteral("file.map"));
+    m_map = widgets::namedButton("file.map", tr("Map columns"), this, true);
     connect(m_map, &QPushButton::clicked, this, [this] { setMapping(!m_mapping); });
-    m_answers = widgets::secondaryButton(tr("Ask again"), this, true);
-    m_answers->setObjectName(QStringLiteral("file.answers"));
+    m_answers = widgets::namedButton("file.answers", tr("Ask again"), this, true);
     m_answers->setToolTip(tr("Discards your answers about the ignored columns and titles."));
     connect(m_answers, &QPushButton::clicked, &m_run, &FileRun::forgetAnswers);
-    m_head->addRight(m_answers);
-    m_head->addRight(m_map);
-    m_head->addRight(m_next);
-    m_head->addRight(m_other);
-    m_head->addRight(m_close);
+    for (QPushButton* button : {m_answers, m_map, m_next, m_other, m_close}) m_head->addRight(button);
     connect(m_other, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.file")); });
     for (auto* button : {m_next, m_close}) connect(button, &QPushButton::clicked, &m_run, &FileRun::close);
 }
@@ -151,32 +140,24 @@ void FilePage::makeTable() {
 QWidget* FilePage::makeFoot() {
     auto* foot = m_foot = new QWidget(this);
     foot->setFixedHeight(foot_height);
-    m_all = new QCheckBox(foot);
-    m_all->setObjectName(QStringLiteral("file.all"));
-    m_otherNames = new QCheckBox(tr("Also pay rows that name another holder"), foot);
-    m_otherNames->setObjectName(QStringLiteral("file.otherNames"));
+    m_all = widgets::checkBox("file.all", {}, foot);
+    m_otherNames = widgets::checkBox("file.otherNames", tr("Also pay rows that name another holder"), foot);
     connect(m_otherNames, &QCheckBox::clicked, &m_run, &FileRun::allowOtherNames);
-    m_note = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, foot);
-    m_note->setObjectName(QStringLiteral("file.note"));
+    m_note = widgets::elidedLabel("file.note", theme::TextRole::Body, widgets::Ink::Muted, foot);
     m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_progress = new QProgressBar(foot);
     m_progress->setObjectName(QStringLiteral("file.progress"));
     m_progress->setAccessibleName(tr("Payments processed"));
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(progress_width);
-    m_stop = widgets::secondaryButton(tr("Stop"), foot);
-    m_stop->setObjectName(QStringLiteral("file.stop"));
+    m_stop = widgets::namedButton("file.stop", tr("Stop"), foot);
     m_stop->setToolTip(tr("Payments in progress will finish. The others will not be submitted."));
-    m_report = widgets::secondaryButton(tr("Save the status report..."), foot);
-    m_report->setObjectName(QStringLiteral("file.report"));
-    m_again = widgets::secondaryButton(tr("Check again"), foot);
-    m_again->setObjectName(QStringLiteral("file.again"));
+    m_report = widgets::namedButton("file.report", tr("Save the status report..."), foot);
+    m_again = widgets::namedButton("file.again", tr("Check again"), foot);
     m_again->setToolTip(tr("Checks each row again. No payment is made twice."));
     m_pay = widgets::primaryButton({}, foot);
     m_pay->setObjectName(QStringLiteral("file.pay"));
-    auto* row = new QHBoxLayout(foot);
-    row->setContentsMargins(grid::pad, 0, grid::pad, 0);
-    row->setSpacing(12);
+    auto* row = theme::padded<QHBoxLayout>(foot, {grid::pad, 0, grid::pad, 0}, 12);
     row->addWidget(m_all);
     row->addWidget(m_otherNames);
     row->addWidget(m_note, 1);

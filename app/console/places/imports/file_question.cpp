@@ -3,13 +3,13 @@
 
 #include <QHBoxLayout>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "feed/text/days.h"
 #include "feed/text/wording.h"
 #include "places/imports/account_box.h"
-#include "ui/widgets/labels.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/accounts/account_choice.h"
 
 namespace indoubt::console::imports {
@@ -23,24 +23,19 @@ FileQuestion::FileQuestion(const feed::Context& context, QWidget* parent)
       m_context(context),
       m_title(new widgets::TextLabel({}, theme::TextRole::Name, widgets::Ink::Text, this)),
       m_words(new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this)),
-      m_first(widgets::secondaryButton({}, this)),
-      m_second(widgets::secondaryButton({}, this)),
+      m_first(widgets::namedButton("fileQuestion.first", {}, this)),
+      m_second(widgets::namedButton("fileQuestion.second", {}, this)),
       m_take(widgets::primaryButton(tr("Use this account"), this)),
       m_payer(new AccountBox(tr("Debtor account"), this)) {
     setObjectName(QStringLiteral("fileQuestion"));
     m_title->setObjectName(QStringLiteral("fileQuestion.title"));
-    m_first->setObjectName(QStringLiteral("fileQuestion.first"));
-    m_second->setObjectName(QStringLiteral("fileQuestion.second"));
     m_take->setObjectName(QStringLiteral("fileQuestion.take"));
     m_payer->setObjectName(QStringLiteral("fileQuestion.payer"));
     m_words->setWordWrap(true);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(36, 24, 24, 24);
-    outer->setSpacing(8);
+    auto* outer = theme::padded<QVBoxLayout>(this, {36, 24, 24, 24}, 8);
     outer->addWidget(m_title);
     outer->addWidget(m_words);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
+    auto* row = theme::tight<QHBoxLayout>(nullptr, 8);
     for (QWidget* one : std::initializer_list<QWidget*>{m_first, m_second, m_payer, m_take}) row->addWidget(one);
     row->addStretch(1);
     outer->addSpacing(4);

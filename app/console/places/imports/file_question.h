@@ -8,7 +8,6 @@
 #include "payments/files/payment_file.h"
 #include "ui/widgets/fwd.h"
 
-class QLineEdit;
 class QPushButton;
 
 namespace indoubt::console::imports {

@@ -16,7 +16,7 @@ namespace indoubt::console::imports {
 using feed::qs;
 using widgets::Tone;
 
-FileRows::FileRows(const feed::Context& context, FileRun& run, QObject* parent) : ColumnsModel(parent), m_context(context), m_run(run) {
+FileRows::FileRows(const feed::Context& context, FileRun& run, QObject* parent) : SortedModel(parent), m_context(context), m_run(run) {
     m_columns = describe();
     connect(&run, &FileRun::changed, this, &FileRows::arrange);
     connect(&run, &FileRun::rowsChanged, this, &FileRows::repaint);
@@ -33,8 +33,7 @@ void FileRows::showOnly(std::optional<Standing> standing) {
 
 void FileRows::setSort(const widgets::ChosenSort& sort) {
     if (m_run.stage() == Stage::Paying) return;
-    m_sort = sort;
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    markSort(sort);
     putInOrder();
 }
 
@@ -167,11 +166,6 @@ FileRows::Columns FileRows::describe() const {
             {{"earlier", tr("earlier payment"), 200}, [this](std::size_t order) { return earlierText(order); }}};
 }
 
-QVariant FileRows::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QVariant head = ColumnsModel::headerData(section, orientation, role);
-    return head.isValid() && role == Qt::DisplayRole ? head.toString() + widgets::sortArrow(m_sort, section) : head;
-}
-
 QVariant FileRows::headData(Standing standing, int column, int role) const {
     if (column != 0) return {};
     switch (role) {
@@ -199,21 +193,17 @@ QVariant FileRows::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
             return m_columns[column].text(order);
-        case Qt::TextAlignmentRole:
-            return widgets::alignment(m_columns[column]);
         case Qt::CheckStateRole:
             if (column != State || m_run.stage() != Stage::Ready || m_run.standing(order) != Standing::Suspected) return {};
             return int(m_run.allowed(order) ? Qt::Checked : Qt::Unchecked);
         case widgets::GlyphRole:
             return column == State ? QVariant(int(glyphOf(m_run.standing(order)))) : QVariant();
-        case widgets::ToneRole:
-            return int(m_columns[column].tone);
         case widgets::AmountRole:
             return column == Amount ? QVariant::fromValue(feed::amountOf(m_run.file()->orders[order].amount)) : QVariant();
         case Qt::ToolTipRole:
             return column == Where ? QVariant(feed::localized(m_run.file()->orders[order].where)) : QVariant();
         default:
-            return {};
+            return columnData(column, role);
     }
 }
 

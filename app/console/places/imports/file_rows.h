@@ -7,12 +7,11 @@
 #include <stop_token>
 
 #include "places/imports/file_run.h"
-#include "ui/widgets/column.h"
-#include "ui/widgets/column_sort.h"
+#include "ui/widgets/sorted_model.h"
 
 namespace indoubt::console::imports {
 
-class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> {  // the columns take the row's position in the file
+class FileRows : public widgets::SortedModel<widgets::TextColumn<std::size_t>> {  // the columns take the row's position in the file
     Q_OBJECT
   public:
     enum Column { State, Where, Reference, Parties, Name, Account, Amount, Day, Why, Earlier };
@@ -21,7 +20,6 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     void showOnly(std::optional<Standing> standing);
     std::optional<Standing> shownOnly() const { return m_only; }
     void setSort(const widgets::ChosenSort& sort);
-    const widgets::ChosenSort& sort() const { return m_sort; }
     // The row's position in the file, or nothing for a heading.
     std::optional<std::size_t> orderAt(int row) const;
     std::optional<Standing> headAt(int row) const;
@@ -32,7 +30,6 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
 
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     bool setData(const QModelIndex& index, const QVariant& value, int role) override;  // ticks a suspected duplicate
     Qt::ItemFlags flags(const QModelIndex& index) const override;
 
@@ -46,7 +43,6 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     FileRun& m_run;
     std::vector<std::int32_t> m_rows;  // positions in the file; a heading is -1 minus its Standing
     std::optional<Standing> m_only;
-    widgets::ChosenSort m_sort;
     std::stop_source m_sorting;
     bool m_repeats = false, m_dated = false;
 };

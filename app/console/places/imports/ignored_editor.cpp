@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/imports/ignored_editor.h"
 
-#include <QCheckBox>
 #include <QGridLayout>
-#include <QPushButton>
 #include <QScrollArea>
 
 #include "base/account_number.h"
@@ -11,7 +9,7 @@
 #include "feed/text/wording.h"
 #include "places/imports/mapping_box.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::imports {
@@ -21,12 +19,9 @@ using workload::IgnoredPart;
 IgnoredEditor::IgnoredEditor(const feed::Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_list(new QScrollArea(this)),
+      m_list(widgets::bareScrollArea(this)),
       m_problem(widgets::wrappedLabel("ignored.problem", theme::TextRole::Body, widgets::Ink::Text, this)) {
     setObjectName(QStringLiteral("ignoredEditor"));
-    m_list->setWidgetResizable(true);
-    m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);  // Its height must not push the page's buttons out of view.
     auto* hint = widgets::wrappedLabel("ignored.hint", theme::TextRole::Body, widgets::Ink::Muted, this);
     hint->setText(tr("The import does not use these parts of the file. Your answers are kept for files with the same columns."));
@@ -52,7 +47,6 @@ void IgnoredEditor::ask(const std::vector<IgnoredPart>& parts) {
     layout->setRowStretch(layout->rowCount(), 1);
     m_list->setWidget(list);
     list->setAutoFillBackground(false);
-    m_list->viewport()->setAutoFillBackground(false);
     m_problem->clear();
     if (!m_lines.empty()) m_lines.front().use->setFocus();
 }
@@ -89,8 +83,7 @@ QString IgnoredEditor::valueText(const IgnoredPart::Value& value) const {
 void IgnoredEditor::addLine(const IgnoredPart& part, QGridLayout& layout) {
     QWidget* list = layout.parentWidget();
     Line line{part, makeUseBox(part, list)};
-    auto* details = new QVBoxLayout;
-    details->setSpacing(4);
+    auto* details = theme::tight<QVBoxLayout>(nullptr, 4);
     const auto addText = [&](const QString& text, theme::TextRole role, widgets::Ink ink) {
         auto* label = widgets::wrappedLabel("ignored.text", role, ink, list);
         label->setText(text);

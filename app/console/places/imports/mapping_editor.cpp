@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/imports/mapping_editor.h"
 
-#include <QComboBox>
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QScrollArea>
@@ -15,9 +14,9 @@
 #include "places/imports/file_run.h"
 #include "places/imports/mapping_box.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/file_columns.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/wrapping_row.h"
 
 namespace indoubt::console::imports {
@@ -69,14 +68,9 @@ MappingEditor::MappingEditor(const feed::Context& context, FileRun& run, QWidget
       m_header(new MappingBox(this)),
       m_units(new MappingBox(this)),
       m_currency(new QLineEdit(this)),
-      m_columns(new QScrollArea(this)) {
+      m_columns(widgets::bareScrollArea(this)) {
     setObjectName(QStringLiteral("mappingEditor"));
-    m_columns->setWidgetResizable(true);
-    m_columns->setFrameShape(QFrame::NoFrame);
-    m_columns->setFocusPolicy(Qt::NoFocus);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
-    outer->setSpacing(8);
+    auto* outer = theme::padded<QVBoxLayout>(this, {theme::grid::pad, 8, theme::grid::pad, 8}, 8);
     outer->addWidget(m_hint);
     outer->addWidget(makeSettings());
     outer->addWidget(m_columns, 1);
@@ -218,7 +212,6 @@ void MappingEditor::showColumns(const QStringList& fields) {
     layout->setColumnStretch(layout->columnCount(), 1);
     m_columns->setWidget(list);
     list->setAutoFillBackground(false);
-    m_columns->viewport()->setAutoFillBackground(false);
     QWidget* previous = m_currency;
     for (QComboBox* box : m_fields) setTabOrder(std::exchange(previous, box), box);
 }

@@ -2,24 +2,19 @@
 #include "places/imports/new_payees_bar.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
 
 #include "feed/actions/may_order.h"
 #include "feed/text/wording.h"
 #include "places/imports/file_run.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 
 namespace indoubt::console::imports {
 
 NewPayeesBar::NewPayeesBar(const feed::Context& context, FileRun& run, QWidget* parent) : QWidget(parent), m_context(context), m_run(run) {
     m_text = widgets::wrappedLabel("file.payees", theme::TextRole::Body, widgets::Ink::Text, this);
-    m_button = widgets::secondaryButton({}, this, true);
-    m_button->setObjectName(QStringLiteral("file.accounts"));
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(theme::grid::pad, 6, theme::grid::pad, 6);
-    row->setSpacing(12);
+    m_button = widgets::namedButton("file.accounts", {}, this, true);
+    auto* row = theme::padded<QHBoxLayout>(this, {theme::grid::pad, 6, theme::grid::pad, 6}, 12);
     row->addWidget(m_text, 1);
     row->addWidget(m_button);
     connect(m_button, &QPushButton::clicked, &run, [&run] { run.openPayees(!run.opensPayees()); });

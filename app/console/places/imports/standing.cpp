@@ -88,9 +88,7 @@ Glyph glyphOf(Standing standing) { return lookOf(standing).glyph; }
 QString wordOf(Standing standing) { return lookOf(standing).word; }
 
 QString totalWordOf(Standing standing) {
-    if (standing == Standing::Suspected) return PaymentFile::tr("suspected duplicates");
-    if (standing == Standing::Kept) return PaymentFile::tr("scheduled");
-    return standing == Standing::Ahead ? PaymentFile::tr("to schedule") : wordOf(standing);
+    return standing == Standing::Suspected ? PaymentFile::tr("suspected duplicates") : wordOf(standing);
 }
 
 QString groupWordOf(Standing standing, bool over) {

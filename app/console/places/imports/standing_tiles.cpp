@@ -72,9 +72,7 @@ void StandingTile::paintEvent(QPaintEvent*) {
 }
 
 StandingTiles::StandingTiles(QWidget* parent) : QWidget(parent) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 1);
-    row->setSpacing(0);
+    auto* row = theme::padded<QHBoxLayout>(this, {0, 0, 0, 1}, 0);
     for (std::size_t i = 0; i < standings; ++i) {
         auto* tile = new StandingTile(static_cast<Standing>(i), this);
         tile->hide();

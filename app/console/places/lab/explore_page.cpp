@@ -2,11 +2,8 @@
 #include "places/lab/explore_page.h"
 
 #include <QButtonGroup>
-#include <QCheckBox>
-#include <QComboBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QRadioButton>
 #include <QScopedValueRollback>
 #include <QSpinBox>
@@ -19,10 +16,9 @@
 #include "places/lab/play_lesson.h"
 #include "places/lab/protocol_page.h"
 #include "ui/theme/metrics.h"
-#include "ui/theme/theme.h"
 #include "ui/widgets/cells_model.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::lab {
@@ -79,9 +75,7 @@ QList<QWidget*> ExplorePage::regions() const { return {m_start, m_choice, m_find
 
 QWidget* ExplorePage::makeBudget() {
     auto* box = new QWidget(this);
-    auto* lines = new QVBoxLayout(box);
-    lines->setContentsMargins(0, 0, 0, 12);
-    lines->setSpacing(8);
+    auto* lines = theme::padded<QVBoxLayout>(box, {0, 0, 0, 12}, 8);
     auto* head = new widgets::PaneHead(tr("Explore"), box);
     head->setRemark(tr("model checking for one payment"));
     lines->addWidget(head);
@@ -103,8 +97,7 @@ QWidget* ExplorePage::makeBudget() {
     buttons->setContentsMargins(12, 4, 12, 0);
     m_start = widgets::primaryButton(tr("Explore"), box);
     m_start->setObjectName(QStringLiteral("explore.start"));
-    m_cancel = widgets::secondaryButton(tr("Cancel"), box);
-    m_cancel->setObjectName(QStringLiteral("explore.cancel"));
+    m_cancel = widgets::namedButton("explore.cancel", tr("Cancel"), box);
     buttons->addWidget(m_start);
     buttons->addWidget(m_cancel);
     buttons->addStretch();
@@ -152,9 +145,7 @@ QWidget* ExplorePage::makeSettings(QWidget* parent) {
     m_crashes = number("explore.crashes", tr("Crashes"), tr("Total crashes across all nodes"), 0, 15, 1);
     m_restarts = number("explore.restarts", tr("Restarts"), tr("Total restarts across all nodes"), 0, 15, 1);
     m_ballots = number("explore.ballots", tr("Ma&x. ballot or term"), tr("Maximum ballot or term"), 1, 9, 3);
-    m_detector = new QComboBox(box);
-    m_detector->setObjectName(QStringLiteral("explore.detector"));
-    m_detector->setAccessibleName(tr("Failure detector"));
+    m_detector = widgets::comboBox("explore.detector", tr("Failure detector"), box);
     m_detector->addItems({tr("unreliable, lossy links"), tr("perfect, reliable links")});
     form->addRow(tr("&Detector"), m_detector);
     m_states = number("explore.states", tr("&State limit"), tr("State limit, in thousands"), 1, 400'000, default_states);
@@ -163,8 +154,7 @@ QWidget* ExplorePage::makeSettings(QWidget* parent) {
     m_memory = number("explore.memory", tr("&Memory limit"), tr("Memory limit, in GiB"), 1, 64, 2);
     m_memory->setSuffix(tr(" GiB"));
     const auto check = [&](const char* name, const QString& label, bool on) {
-        auto* made = new QCheckBox(label, box);
-        made->setObjectName(QLatin1String(name));
+        auto* made = widgets::checkBox(name, label, box);
         made->setChecked(on);
         form->addRow(QString(), made);
         return made;
@@ -199,10 +189,8 @@ QWidget* ExplorePage::makeResults() {
     lines->addWidget(m_findingsTable);
     m_stepsHead = new widgets::PaneHead(tr("Trace"), box);
     m_stepsHead->setRemark(tr("the shortest possible"));
-    m_replay = widgets::secondaryButton(tr("Open in the stepper"), m_stepsHead, true);
-    m_replay->setObjectName(QStringLiteral("explore.replay"));
-    m_copy = widgets::secondaryButton(tr("Copy scenario"), m_stepsHead, true);
-    m_copy->setObjectName(QStringLiteral("explore.copy"));
+    m_replay = widgets::namedButton("explore.replay", tr("Open in the stepper"), m_stepsHead, true);
+    m_copy = widgets::namedButton("explore.copy", tr("Copy scenario"), m_stepsHead, true);
     m_copy->setToolTip(tr("Save it as a *.scenario.textproto file to replay it with indoubtctl simulate"));
     m_stepsHead->addRight(m_copy);
     m_stepsHead->addRight(m_replay);

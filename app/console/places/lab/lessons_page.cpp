@@ -4,7 +4,6 @@
 #include <QCoreApplication>
 #include <QFileDialog>
 #include <QPointer>
-#include <QPushButton>
 #include <QSettings>
 #include <QVBoxLayout>
 
@@ -19,10 +18,10 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/cells_model.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/file_columns.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/wrapping_delegate.h"
 
 namespace indoubt::console::lab {
@@ -40,11 +39,9 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Page(p
     m_head = new widgets::PaneHead(tr("Course"), this);
     m_head->setRemark(tr("each lesson runs on its own simulated cluster"));
     const auto addButton = [this](const char* name, const QString& text, const QString& tip, void (LessonsPage::*act)()) {
-        auto* button = widgets::secondaryButton(text, m_head, true);
-        button->setObjectName(QLatin1String(name));
+        auto* button = widgets::headButton(name, text, m_head);
         button->setToolTip(tip);
         connect(button, &QPushButton::clicked, this, act);
-        m_head->addRight(button);
         return button;
     };
     theme::setButtonKind(addButton("lessons.open", tr("Open lesson"), {}, &LessonsPage::openSelected), theme::ButtonKind::Primary);

@@ -2,7 +2,6 @@
 #include "places/lab/protocol_page.h"
 
 #include <QAbstractItemView>
-#include <QComboBox>
 #include <QHBoxLayout>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -14,10 +13,9 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
-#include "ui/theme/theme.h"
 #include "ui/widgets/cells_model.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
 
 namespace indoubt::console::lab {
 
@@ -76,12 +74,8 @@ class WideListBox : public QComboBox {
 }  // namespace
 
 QWidget* scrolled(QWidget* inner, QWidget* parent) {
-    auto* scroll = new QScrollArea(parent);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
+    auto* scroll = widgets::bareScrollArea(parent);
     scroll->setWidget(inner);
-    scroll->setWidgetResizable(true);
-    scroll->viewport()->setAutoFillBackground(false);
     inner->setAutoFillBackground(false);
     return scroll;
 }
@@ -156,9 +150,7 @@ QList<QWidget*> ProtocolPage::regions() const { return {m_choice, m_arrowsTable,
 
 QWidget* ProtocolPage::makeWords() {
     auto* box = new QWidget(this);
-    auto* lines = new QVBoxLayout(box);
-    lines->setContentsMargins(12, 12, 12, 12);
-    lines->setSpacing(8);
+    auto* lines = theme::padded<QVBoxLayout>(box, {12, 12, 12, 12}, 8);
     m_choice = protocolBox(box);
     m_choice->setObjectName(QStringLiteral("protocol.choice"));
     m_choice->setMinimumContentsLength(24);

@@ -2,7 +2,6 @@
 #include "places/money/account_bar.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "feed/actions/may_order.h"
@@ -10,7 +9,7 @@
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/accounts/account_line.h"
 
 namespace indoubt::console::money {
@@ -23,8 +22,7 @@ QString settingsText(const view::AccountRow& row) {
 
 template <class Dialog>
 QPushButton* AccountBar::addButton(const char* name, const QString& text) {
-    auto* button = widgets::secondaryButton(text, this, true);
-    button->setObjectName(QLatin1String(name));
+    auto* button = widgets::namedButton(name, text, this, true);
     connect(button, &QPushButton::clicked, this, [this] {
         if (m_row) (new Dialog(m_context, *m_row, window()))->open();
     });
@@ -32,8 +30,7 @@ QPushButton* AccountBar::addButton(const char* name, const QString& text) {
 }
 
 AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
-    m_words = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_words->setObjectName(QStringLiteral("account.settings"));
+    m_words = widgets::elidedLabel("account.settings", theme::TextRole::Body, widgets::Ink::Text, this);
     m_freeze = addButton<FreezeAccountDialog>("account.freeze", tr("Freeze..."));
     m_change = addButton<ChangeAccountDialog>("account.change", tr("Change account..."));
     m_close = addButton<CloseAccountDialog>("account.close", tr("Close account..."));
@@ -49,13 +46,10 @@ AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(
                                  theme::Glyph::Lock,
                                  [this] { m_freeze->click(); },
                                  whyNot});
-    auto* row = new QHBoxLayout;
-    row->setSpacing(6);
+    auto* row = theme::tight<QHBoxLayout>(nullptr, 6);
     for (QPushButton* button : buttons()) row->addWidget(button);
     row->addStretch();
-    auto* lines = new QVBoxLayout(this);
-    lines->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 8);
-    lines->setSpacing(8);
+    auto* lines = theme::padded<QVBoxLayout>(this, {theme::grid::pad, 0, theme::grid::pad, 8}, 8);
     lines->addLayout(row);
     lines->addWidget(m_words);
     hide();

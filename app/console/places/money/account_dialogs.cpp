@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/account_dialogs.h"
 
-#include <QCheckBox>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
 
@@ -12,9 +10,7 @@
 #include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "places/imports/account_box.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/accounts/account_choice.h"
 
 namespace indoubt::console::money {
@@ -89,9 +85,7 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     : AccountDialog(context, row, "changeAccountDialog", tr("Change the account of %1"), parent) {
     addWords(tr("The balance is %1, of which %2 is on hold.")
                  .arg(feed::amountText(row.posted_minor, row.currency), feed::amountText(row.held_minor, row.currency)));
-    m_state = new widgets::SegmentedControl({tr("Open"), tr("Credits only"), tr("Frozen")}, this);
-    m_state->setObjectName(QStringLiteral("account.state"));
-    m_state->setAccessibleName(tr("Account status"));
+    m_state = widgets::segments("account.state", tr("Account status"), {tr("Open"), tr("Credits only"), tr("Frozen")}, this);
     m_state->setCurrentIndex(row.state == AccountState::no_payments_out ? 1 : row.state == AccountState::frozen ? 2 : 0);
     body()->addWidget(m_state, 0, Qt::AlignLeft);
     m_consequence = addWords({});
@@ -103,8 +97,7 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     m_paymentLimit = addBound(tr("Payment limit"), "account.paymentLimit", std::max<std::int64_t>(row.limit_minor, 0));
     if (row.limit_minor == 0) m_paymentLimit->setText(QStringLiteral("0"));
     endRow();
-    m_alone = new QCheckBox(tr("One debit at a time"), this);
-    m_alone->setObjectName(QStringLiteral("alone"));
+    m_alone = widgets::checkBox("alone", tr("One debit at a time"), this);
     m_alone->setChecked(row.alone);
     m_alone->setToolTip(
         tr("Each debit waits for the decision on the previous one. If this is off, a debit waits only when its result depends on "

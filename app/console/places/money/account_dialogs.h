@@ -2,14 +2,11 @@
 // The dialogs that change, freeze or close an account. Each explains the effect of its action first.
 #pragma once
 #include "feed/stream/place.h"
+#include "places/imports/account_box.h"
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/fwd.h"
 
 class QCheckBox;
-
-namespace indoubt::console::imports {
-class AccountBox;
-}
 
 namespace indoubt::console::money {
 

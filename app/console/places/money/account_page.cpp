@@ -10,8 +10,7 @@
 #include "places/money/activity_pane.h"
 #include "places/money/commitments_pane.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/reachability.h"
 
@@ -20,22 +19,16 @@ namespace indoubt::console::money {
 AccountPage::AccountPage(const feed::Context& context, QWidget* parent)
     : Surface(parent),
       m_context(context),
-      m_name(new widgets::ElidedLabel({}, theme::TextRole::Title, widgets::Ink::Text, this)),
-      m_number(new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this)),
-      m_balance(new widgets::ElidedLabel({}, theme::TextRole::Parties, widgets::Ink::Text, this)),
-      m_reserved(new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Text, this)),
+      m_name(widgets::elidedLabel("customerName", theme::TextRole::Title, widgets::Ink::Text, this)),
+      m_number(widgets::elidedLabel("accountNumber", theme::TextRole::Body, widgets::Ink::Muted, this)),
+      m_balance(widgets::elidedLabel("customerBalance", theme::TextRole::Parties, widgets::Ink::Text, this)),
+      m_reserved(widgets::elidedLabel("accountReserved", theme::TextRole::Body, widgets::Ink::Text, this)),
       m_controls(new AccountBar(context, this)),
       m_commitments(new CommitmentsPane(context, this)),
       m_activity(new ActivityPane(context, this)) {
     setObjectName(QStringLiteral("accountPage"));
     setMinimumWidth(540);  // the activity without its counterparties
-    m_name->setObjectName(QStringLiteral("customerName"));
-    m_number->setObjectName(QStringLiteral("accountNumber"));
-    m_balance->setObjectName(QStringLiteral("customerBalance"));
-    m_reserved->setObjectName(QStringLiteral("accountReserved"));
-    auto* texts = new QVBoxLayout;
-    texts->setContentsMargins(theme::grid::pad, 10, theme::grid::pad, 8);
-    texts->setSpacing(4);
+    auto* texts = theme::padded<QVBoxLayout>(nullptr, {theme::grid::pad, 10, theme::grid::pad, 8}, 4);
     for (widgets::ElidedLabel* label : {m_name, m_number, m_balance}) texts->addWidget(label);
     auto* lists = widgets::splitter(Qt::Vertical, "accountLists", {m_commitments, m_activity}, {132, 360}, this);
     lists->setStretchFactor(1, 1);

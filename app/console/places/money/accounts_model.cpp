@@ -123,7 +123,7 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
     return scan;
 }
 
-AccountsModel::AccountsModel(const feed::Context& context, QObject* parent) : ColumnsModel(parent), m_context(context) { m_columns = describe(); }
+AccountsModel::AccountsModel(const feed::Context& context, QObject* parent) : SortedModel(parent), m_context(context) { m_columns = describe(); }
 
 void AccountsModel::setFilter(const QString& words) {
     m_filter = words.trimmed();
@@ -142,8 +142,7 @@ void AccountsModel::setNarrow(bool narrow) {
 }
 
 void AccountsModel::setSort(const widgets::ChosenSort& sort) {
-    m_sort = sort;
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    markSort(sort);
     begin();
     refresh();
 }
@@ -285,7 +284,6 @@ QVariant AccountsModel::data(const QModelIndex& index, int role) const {
             return widgets::alignment(m_columns[column]);
         case widgets::PlateRole: return column == Node ? QVariant(qs(row->node.name())) : QVariant();
         case widgets::GlyphRole: return column == (m_narrow ? Holder : Available) ? QVariant(int(stateSign(*row))) : QVariant();
-        case widgets::ToneRole: return int(m_columns[column].tone);
         case widgets::AmountRole: {
             const auto amount = [&](std::int64_t minor) { return QVariant::fromValue(feed::amountOf({minor, row->currency})); };
             if (column == Posted) return amount(row->posted_minor);
@@ -293,7 +291,7 @@ QVariant AccountsModel::data(const QModelIndex& index, int role) const {
             if (column == Available) return events::has_floor(row->kind) && row->state == events::AccountState::open ? amount(row->available_minor()) : QVariant();
             return {};
         }
-        default: return {};
+        default: return columnData(column, role);
     }
 }
 

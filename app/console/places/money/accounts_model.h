@@ -5,10 +5,9 @@
 #include <stop_token>
 
 #include "base/wide_sum.h"
-#include "ui/widgets/column_sort.h"
 #include "feed/actions/csv_file.h"
 #include "feed/stream/place.h"
-#include "ui/widgets/column.h"
+#include "ui/widgets/sorted_model.h"
 
 namespace indoubt::console::money {
 
@@ -46,7 +45,7 @@ QString holderText(const view::AccountRow& row);  // and that its opening is los
 // By node and number, or as `sort` says. Stopped: a part.
 AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop = {}, const widgets::ChosenSort& sort = {}, Whose whose = Whose::All);
 
-class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::AccountRow>> {
+class AccountsModel : public widgets::SortedModel<widgets::TextColumn<view::AccountRow>> {
     Q_OBJECT
   public:
     enum Column { Node, Account, Holder, Currency, Posted, Held, Available, Settings, Changed };
@@ -57,7 +56,6 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     void setNarrow(bool narrow);                      // without the column "available" a state stands before the holder
     const Matching& matching() const { return m_matching; }
     void setSort(const widgets::ChosenSort& sort);
-    const widgets::ChosenSort& sort() const { return m_sort; }
     void setHeld(bool held);                          // rows keep their places; others wait, unless somebody asks for another filter
     bool standsStill() const { return !m_next.empty(); }  // held, and other rows or another order would be due
     void refresh();                                   // asks a worker again, at a pace the size allows
@@ -88,7 +86,6 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     QString m_filter;
     Whose m_whose = Whose::All;
     Matching m_matching;
-    widgets::ChosenSort m_sort;
     std::stop_source m_scan;
     QElapsedTimer m_since;
     qint64 m_pauseMs = 0;

@@ -14,9 +14,8 @@
 #include "places/money/activity_lines.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/pane_head.h"
-#include "ui/widgets/segmented_control.h"
 #include "view/fold/causes/reachability.h"
 
 namespace indoubt::console::money {
@@ -49,9 +48,8 @@ CommitmentsPane::CommitmentsPane(const feed::Context& context, QWidget* parent)
                         {{"loan", tr("loan"), -1}, {"owed", tr("outstanding"), 134, Qt::AlignRight}, status})};
     m_lists[Holds].table->setGivingWay({m_lists[Holds].table->columnOf("age"), m_lists[Holds].table->columnOf("with")});
     m_lists[Scheduled].table->setGivingWay({m_lists[Scheduled].table->columnOf("with")});
-    m_tabs = new widgets::SegmentedControl({m_lists[Holds].title, m_lists[Scheduled].title, m_lists[Loans].title}, m_head);
-    m_tabs->setObjectName(QStringLiteral("accountCommitments"));
-    m_tabs->setAccessibleName(tr("Holds, scheduled payments or loans"));
+    m_tabs = widgets::segments("accountCommitments", tr("Holds, scheduled payments or loans"),
+                               {m_lists[Holds].title, m_lists[Scheduled].title, m_lists[Loans].title}, m_head);
     m_head->addLeft(m_tabs);
     auto* tables = new QStackedWidget(this);
     for (const List& list : m_lists) tables->addWidget(list.table);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/loans_page.h"
 
-#include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -17,7 +16,7 @@
 #include "places/money/money_commands.h"
 #include "places/money/open_loan_dialog.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 
 namespace indoubt::console::money {
 
@@ -71,11 +70,8 @@ void LoansPage::addActions() {
                                        return feed::insideSentence(whyNotChange());
                                    }});
     m_first = m_list->emptyState()->setAction(tr("Open a loan..."));
-    m_payOff = widgets::secondaryButton(tr("Pay off..."), this, true);
-    m_payOff->setObjectName(QStringLiteral("loans.payOff"));
-    m_cancel = widgets::secondaryButton(tr("Cancel loan..."), this, true);
-    m_cancel->setObjectName(QStringLiteral("loans.cancel"));
-    for (QPushButton* button : {m_payOff, m_cancel}) m_head->addRight(button);
+    m_payOff = widgets::headButton("loans.payOff", tr("Pay off..."), m_head);
+    m_cancel = widgets::headButton("loans.cancel", tr("Cancel loan..."), m_head);
     addCommandButton(m_context, "loans.open", tr("Open a loan..."), m_head);
     connect(m_first, &QPushButton::clicked, this, open);
     connect(m_payOff, &QPushButton::clicked, this, &LoansPage::quotePayoff);

@@ -2,13 +2,12 @@
 #include "places/money/money_commands.h"
 
 #include <QCoreApplication>
-#include <QPushButton>
 
 #include "feed/actions/may_order.h"
 #include "places/money/books_reports.h"
 #include "places/money/securities_dialogs.h"
 #include "places/money/statement_dialogs.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 
 namespace indoubt::console::money {
 
@@ -31,9 +30,7 @@ void addDialogCommands(const feed::Context& context, QObject* owner, QWidget* wi
 }
 
 QPushButton* addCommandButton(const feed::Context& context, const char* id, const QString& text, widgets::PaneHead* head) {
-    auto* button = widgets::secondaryButton(text, head, true);
-    button->setObjectName(QLatin1String(id));
-    head->addRight(button);
+    auto* button = widgets::headButton(id, text, head);
     QObject::connect(button, &QPushButton::clicked, button, [=] { context.navigator->run(button->objectName()); });
     for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::secondPassed})
         QObject::connect(context.feed, signal, button, [=] { feed::allow(button, feed::whyNotRun(context, button->objectName())); });

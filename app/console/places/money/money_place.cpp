@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/money_place.h"
 
-#include <QCheckBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QMenu>
-#include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -21,7 +18,6 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/imports/file_page.h"
-#include "places/imports/file_run.h"
 #include "places/money/account_bar.h"
 #include "places/money/account_page.h"
 #include "places/money/accounts_model.h"
@@ -37,10 +33,9 @@
 #include "places/money/waits_pane.h"
 #include "places/money/whose_accounts.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/list_page.h"
-#include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
 #include "ui/widgets/wrapping_row.h"
 #include "view/fold/accounts/external.h"
@@ -86,8 +81,7 @@ MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent, imports::F
 }
 
 void MoneyPlace::makePages(imports::FileRun& file) {
-    m_unmask = new QCheckBox(tr("Show names and accounts in full"), this);
-    m_unmask->setObjectName(QStringLiteral("unmask"));
+    m_unmask = widgets::checkBox("unmask", tr("Show names and accounts in full"), this);
     m_unmask->setChecked(context().session->unmasked());
     addBesideTabs(m_unmask);
     connect(m_unmask, &QCheckBox::clicked, this, &MoneyPlace::setUnmasked);
@@ -145,9 +139,7 @@ QWidget* MoneyPlace::makeAccounts() {
         feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
     });
     addCommandButton(context(), "accounts.import", tr("Import accounts..."), m_accountsHead);
-    auto* open = widgets::secondaryButton(tr("New account..."), list, true);
-    open->setObjectName(QStringLiteral("accounts.open"));
-    m_accountsHead->addRight(open);
+    auto* open = widgets::headButton("accounts.open", tr("New account..."), m_accountsHead);
     m_noAccounts = list->emptyState();
     const auto openAccount = [this] { (new OpenAccountDialog(context(), window()))->open(); };
     for (auto* button : {open, m_noAccounts->setAction({})}) connect(button, &QPushButton::clicked, this, openAccount);
@@ -205,9 +197,7 @@ void MoneyPlace::markAccount() {
 
 void MoneyPlace::showAccountMenu(const QModelIndex& index, QPoint at) {
     m_accountsTable->setCurrentIndex(index);
-    auto* menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("accountMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto* menu = widgets::popupMenu("accountMenu", this);
     for (QPushButton* button : m_account->controls()->buttons()) menu->addAction(widgets::buttonText(button->text()), button, &QPushButton::click)->setEnabled(button->isEnabled());
     menu->addAction(tr("Export a statement..."), this, [this] { context().navigator->run(QStringLiteral("statement.export")); });
     menu->popup(at);
@@ -241,9 +231,7 @@ QWidget* MoneyPlace::makeHolds() {
                                    {"waiting", tr("waiting"), -1}},
                                   this);
     m_holdsHead = new widgets::PaneHead({}, this);
-    m_locks = new widgets::SegmentedControl({tr("Trial balance"), tr("Holds"), tr("Waits")}, m_holdsHead);
-    m_locks->setObjectName(QStringLiteral("moneyLocks"));
-    m_locks->setAccessibleName(tr("Trial balance, holds or lock waits"));
+    m_locks = widgets::segments("moneyLocks", tr("Trial balance, holds or lock waits"), {tr("Trial balance"), tr("Holds"), tr("Waits")}, m_holdsHead);
     m_holdsHead->addLeft(m_locks);
     m_holdsTable = new widgets::DataTable("holdsTable", tr("Holds and locks"), m_holdsModel, this);
     m_holdsTable->setStretchMinimum(48);

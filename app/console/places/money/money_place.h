@@ -4,11 +4,8 @@
 #include <QCheckBox>
 
 #include "feed/stream/tabbed_place.h"
+#include "places/imports/file_run.h"
 #include "ui/widgets/fwd.h"
-
-namespace indoubt::console::imports {
-class FileRun;
-}
 
 namespace indoubt::console::money {
 

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/open_account_dialog.h"
 
-#include <QComboBox>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "base/account_number.h"
@@ -12,8 +10,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/accounts/external.h"
 #include "view/queries/instruments.h"
@@ -29,14 +26,10 @@ OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* pare
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
     addWords(tr("The account opens with a zero balance. Fund it with a payment, a deposit or a top-up."));
-    m_bank = addControl(tr("Bank"), new QComboBox(this));
-    m_bank->setObjectName(QStringLiteral("open.bank"));
-    m_bank->setAccessibleName(tr("Bank"));
+    m_bank = addControl(tr("Bank"), widgets::comboBox("open.bank", tr("Bank"), this));
     for (const auto& node : context.feed->newest().nodes())
         if (!node.coordinator) m_bank->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
-    m_kind = new widgets::SegmentedControl({tr("Current account"), tr("Wallet")}, this);
-    m_kind->setObjectName(QStringLiteral("open.kind"));
-    m_kind->setAccessibleName(tr("Account type"));
+    m_kind = widgets::segments("open.kind", tr("Account type"), {tr("Current account"), tr("Wallet")}, this);
     body()->addWidget(m_kind, 0, Qt::AlignLeft);
     beginRow();
     m_number = add(tr("Number"), "open.number");

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/positions_page.h"
 
-#include <QComboBox>
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -23,8 +21,8 @@
 #include "places/money/position_bar.h"
 #include "places/money/settlement_acts.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/list_page.h"
 
 namespace indoubt::console::money {
@@ -76,9 +74,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     setObjectName(QStringLiteral("positionsPage"));
     m_head = new widgets::PaneHead(tr("Positions"), this);
     m_head->setRemark(tr("what banks owe each other"));
-    m_currency = new QComboBox(this);
-    m_currency->setObjectName(QStringLiteral("positions.currency"));
-    m_currency->setAccessibleName(tr("Currency"));
+    m_currency = widgets::comboBox("positions.currency", tr("Currency"), this);
     m_currency->hide();  // until there are several
     m_head->addLeft(m_currency);
     connect(m_currency, &QComboBox::activated, this, [this] {
@@ -110,8 +106,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     both->setStretchFactor(1, 2);
 
     auto* start = new widgets::Surface(this);
-    auto* words = theme::tight<QVBoxLayout>(start, theme::grid::pad);
-    words->setContentsMargins(theme::grid::pad, theme::grid::pad, theme::grid::pad, theme::grid::pad);
+    auto* words = theme::padded<QVBoxLayout>(start, QMargins() + theme::grid::pad, theme::grid::pad);
     m_none = new widgets::EmptyState(start);
     m_none->setText(
         tr("Interbank settlement is not set up."),
@@ -142,9 +137,7 @@ bool PositionsPage::focusFilter() {
 
 void PositionsPage::makeButtons() {
     const auto add = [this](const QString& label, const char* name, auto act) {
-        auto* button = widgets::secondaryButton(label, this, true);
-        button->setObjectName(QLatin1String(name));
-        m_head->addRight(button);
+        auto* button = widgets::headButton(name, label, m_head);
         connect(button, &QPushButton::clicked, this, act);
         return button;
     };
@@ -155,14 +148,10 @@ void PositionsPage::makeButtons() {
 
 QWidget* PositionsPage::makeStopBar() {
     m_stopBar = new QWidget(this);
-    auto* row = new QHBoxLayout(m_stopBar);
-    row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);
-    row->setSpacing(8);
-    m_review = widgets::secondaryButton(tr("Review corrections"), m_stopBar, true);
-    m_review->setObjectName(QStringLiteral("positions.review"));
+    auto* row = theme::padded<QHBoxLayout>(m_stopBar, {theme::grid::pad, 0, theme::grid::pad, theme::grid::pad}, 8);
+    m_review = widgets::namedButton("positions.review", tr("Review corrections"), m_stopBar, true);
     connect(m_review, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("recovery.review")); });
-    m_adjust = widgets::secondaryButton(tr("Book an adjustment..."), m_stopBar, true);
-    m_adjust->setObjectName(QStringLiteral("positions.adjust"));
+    m_adjust = widgets::namedButton("positions.adjust", tr("Book an adjustment..."), m_stopBar, true);
     connect(m_adjust, &QPushButton::clicked, this, [this] { m_acts->adjust(*m_shown.standing); });
     row->addWidget(m_review);
     row->addWidget(m_adjust);
@@ -177,12 +166,9 @@ QWidget* PositionsPage::makeBankBar() {
     m_bankHead = new widgets::PaneHead(tr("Bank"), bar);
     m_bankWords = widgets::wrappedLabel("positions.bank", theme::TextRole::Body, widgets::Ink::Text, bar);
     m_bankWords->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);
-    row->setSpacing(8);
+    auto* row = theme::padded<QHBoxLayout>(nullptr, {theme::grid::pad, 0, theme::grid::pad, theme::grid::pad}, 8);
     const auto add = [&](const QString& label, const char* name, auto act) {
-        auto* button = widgets::secondaryButton(label, bar, true);
-        button->setObjectName(QLatin1String(name));
+        auto* button = widgets::namedButton(name, label, bar, true);
         row->addWidget(button);
         connect(button, &QPushButton::clicked, this, [this, act] {
             if (const auto bank = chosenBank()) act(*m_shown.standing, *bank);

@@ -5,7 +5,6 @@
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QPlainTextEdit>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -18,10 +17,9 @@
 #include "feed/text/wording.h"
 #include "places/money/score_histogram.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/dialog_frame.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::money {
 
@@ -82,9 +80,7 @@ QWidget* RiskPage::makeEditor() {
     column->addWidget(m_hint);
     auto* pane = new widgets::Pane(tr("Risk rules"), body, this);
     m_rulesHead = pane->head();
-    m_load = widgets::secondaryButton(tr("Load rules..."), pane, true);
-    m_load->setObjectName(QStringLiteral("risk.load"));
-    m_rulesHead->addRight(m_load);
+    m_load = widgets::headButton("risk.load", tr("Load rules..."), m_rulesHead);
     return pane;
 }
 
@@ -123,12 +119,8 @@ QWidget* RiskPage::makeResult() {
     column->addWidget(m_table, 2);
     auto* pane = new widgets::Pane(tr("Backtest"), body, this);
     m_resultHead = pane->head();
-    m_onHistory = widgets::secondaryButton(tr("Test on history"), pane, true);
-    m_onHistory->setObjectName(QStringLiteral("risk.onHistory"));
-    m_onFile = widgets::secondaryButton(tr("Test on a file..."), pane, true);
-    m_onFile->setObjectName(QStringLiteral("risk.onFile"));
-    m_resultHead->addRight(m_onHistory);
-    m_resultHead->addRight(m_onFile);
+    m_onHistory = widgets::headButton("risk.onHistory", tr("Test on history"), m_resultHead);
+    m_onFile = widgets::headButton("risk.onFile", tr("Test on a file..."), m_resultHead);
     return pane;
 }
 

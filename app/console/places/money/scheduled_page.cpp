@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/scheduled_page.h"
 
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "feed/actions/cancel_scheduled.h"
 #include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
-#include "feed/text/days.h"
 #include "feed/text/wording.h"
 #include "places/money/scheduled_rows.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/labels.h"
 #include "ui/widgets/list_page.h"
 #include "view/queries/request_rows.h"
 
@@ -25,9 +23,7 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
     setObjectName(QStringLiteral("parkedPage"));
     m_head = new widgets::PaneHead(tr("Scheduled"), this);
     m_head->setRemark(tr("waiting for their execution date; the Desk also finds those that have ended"));
-    m_withdraw = widgets::secondaryButton(tr("Cancel payment..."), this, true);
-    m_withdraw->setObjectName(QStringLiteral("parked.withdraw"));
-    m_head->addRight(m_withdraw);
+    m_withdraw = widgets::headButton("parked.withdraw", tr("Cancel payment..."), m_head);
     connect(m_withdraw, &QPushButton::clicked, this, &ScheduledPage::withdraw);
     auto* list = new widgets::ListPage({"parkedTable", tr("Scheduled payments"), "parkedFilter", tr("Filter scheduled payments"),
                                         QStringLiteral("state:held ref: party: account: amount: file:"), nullptr, "parked.empty"},

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/scheduled_rows.h"
 
-#include <QCoreApplication>
 #include <algorithm>
 #include <utility>
 
@@ -51,7 +50,6 @@ widgets::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
                             const widgets::ChosenSort& sort) {
     ScheduledList list;
-    list.lost_ns = view.scheduled_lost_ns();
     list.filtered = !filter.empty();
     const auto wanted = view::Filter::parse(filter, view::Scope::payments);
     if (!wanted) {
@@ -73,25 +71,19 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
         for (const auto& [key, place] : sorting) list.order.push_back(place);
         return list;
     }
-    const auto begin = [&list](const std::string& due) {
-        list.order.push_back(-1 - static_cast<std::int32_t>(list.days.size()));
-        list.days.push_back({due, 0, {}});
-    };
-    const auto take = [&list](std::int32_t place) {
-        const auto& payment = list.rows[static_cast<std::size_t>(place)].payment();
-        list.order.push_back(place);
+    for (std::int32_t place = 0; const auto& row : list.rows) {  // by day, as the view has them
+        if (list.days.empty() || list.days.back().due != row.due()) {
+            list.order.push_back(-1 - static_cast<std::int32_t>(list.days.size()));
+            list.days.push_back({row.due(), 0, {}});
+        }
+        list.order.push_back(place++);
         ++list.days.back().payments;
-        events::add(list.days.back().sums, payment->amount);
-    };
-    for (std::size_t i = 0; i < list.rows.size(); ++i) {  // by day, as the view has them
-        const auto& row = list.rows[i];
-        if (list.days.empty() || list.days.back().due != row.due()) begin(row.due());
-        take(static_cast<std::int32_t>(i));
+        events::add(list.days.back().sums, row.payment()->amount);
     }
     return list;
 }
 
-ScheduledRows::ScheduledRows(const feed::Context& context, QObject* parent) : ColumnsModel(parent), m_context(context) {
+ScheduledRows::ScheduledRows(const feed::Context& context, QObject* parent) : SortedModel(parent), m_context(context) {
     m_columns = describe();
     connect(context.session, &feed::Session::preferencesChanged, this, &ScheduledRows::repaint);
 }
@@ -104,8 +96,7 @@ void ScheduledRows::setFilter(const QString& filter) {
 }
 
 void ScheduledRows::setSort(const widgets::ChosenSort& sort) {
-    m_sort = sort;
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    markSort(sort);
     m_asked = false;
     m_wanted = true;
     refresh();
@@ -201,11 +192,6 @@ ScheduledRows::Columns ScheduledRows::describe() const {
             {{"day", tr("execution date"), 124, left, Tone::Muted}, [](const Row& row) { return feed::dayText(row.due()); }}};
 }
 
-QVariant ScheduledRows::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QVariant head = ColumnsModel::headerData(section, orientation, role);
-    return head.isValid() && role == Qt::DisplayRole ? head.toString() + widgets::sortArrow(m_sort, section) : head;
-}
-
 QVariant ScheduledRows::headData(const ScheduledDay& day, int column, int role) const {
     if (column != 0) return {};
     switch (role) {
@@ -231,16 +217,12 @@ QVariant ScheduledRows::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
             return m_columns[column].text(*row);
-        case Qt::TextAlignmentRole:
-            return widgets::alignment(m_columns[column]);
         case widgets::GlyphRole:
             return column == State ? QVariant(int(feed::statusGlyph(*view::request_row(*row)))) : QVariant();
-        case widgets::ToneRole:
-            return int(m_columns[column].tone);
         case widgets::AmountRole:
             return column == Amount ? QVariant::fromValue(feed::amountOf(row->payment()->amount)) : QVariant();
         default:
-            return {};
+            return columnData(column, role);
     }
 }
 

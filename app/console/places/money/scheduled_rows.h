@@ -5,8 +5,7 @@
 #include <memory>
 
 #include "feed/stream/place.h"
-#include "ui/widgets/column.h"
-#include "ui/widgets/column_sort.h"
+#include "ui/widgets/sorted_model.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::console::money {
@@ -21,20 +20,18 @@ struct ScheduledList {
     std::vector<ScheduledDay> days;
     std::vector<std::int32_t> order;  // indices into `rows`; a heading is -1 minus its index in `days`
     bool filtered = false;
-    QString problem;           // of the filter
-    std::int64_t lost_ns = 0;  // payments accepted from this time on may be missing
+    QString problem;  // of the filter
 };
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
                             const widgets::ChosenSort& sort = {});
 
-class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::ScheduledRow>> {
+class ScheduledRows : public widgets::SortedModel<widgets::TextColumn<view::ScheduledRow>> {
     Q_OBJECT
   public:
     enum Column { State, Reference, Parties, Account, Amount, Since, Remark, Day };
     ScheduledRows(const feed::Context& context, QObject* parent);
     void setFilter(const QString& filter);
     void setSort(const widgets::ChosenSort& sort);
-    const widgets::ChosenSort& sort() const { return m_sort; }
     void refresh();           // if something has changed
     void setHeld(bool held);  // rows keep their positions; a new list is deferred unless the filter changes
     const ScheduledList& list() const { return *m_list; }
@@ -43,7 +40,6 @@ class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::Sch
 
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   signals:
     void listed();
@@ -56,7 +52,6 @@ class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::Sch
     void take(std::shared_ptr<const ScheduledList> list);
     feed::Context m_context;
     QString m_filter;
-    widgets::ChosenSort m_sort;
     std::shared_ptr<const ScheduledList> m_list = std::make_shared<const ScheduledList>();
     std::shared_ptr<const ScheduledList> m_next;
     std::uint64_t m_version = 0;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/settlement_acts.h"
 
-#include <QCheckBox>
-#include <QComboBox>
 #include <QLineEdit>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -13,8 +11,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"
-#include "ui/widgets/dialog_frame.h"
-#include "ui/widgets/labels.h"
+#include "ui/widgets/controls.h"
 
 namespace indoubt::console::money {
 
@@ -82,9 +79,7 @@ void SettlementActs::setUp() {
     box->addWords(
         tr("Select the settlement agent: the bank that keeps a settlement account for each of the others. It cannot be changed later. From "
            "then on, each interbank payment updates the banks' positions. This step moves no customer money."));
-    auto* agent = box->addControl(tr("Settlement agent"), new QComboBox(box));
-    agent->setObjectName(QStringLiteral("settlementAgent"));
-    agent->setAccessibleName(tr("Settlement agent"));
+    auto* agent = box->addControl(tr("Settlement agent"), widgets::comboBox("settlementAgent", tr("Settlement agent"), box));
     for (const auto& node : m_context.feed->view().nodes())
         if (!node.coordinator) agent->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
     agent->setCurrentIndex(agent->count() - 1);
@@ -212,9 +207,7 @@ void SettlementActs::adjust(const clearing::Standing& standing) {
     box->addWords(
         tr("The amount is added to the account that is wrong, against that bank's suspense account. It may be negative. Above "
            "the approval threshold, another user must release it."));
-    auto* account = box->addControl(tr("Account"), new QComboBox(box));
-    account->setObjectName(QStringLiteral("adjustedAccount"));
-    account->setAccessibleName(tr("Account"));
+    auto* account = box->addControl(tr("Account"), widgets::comboBox("adjustedAccount", tr("Account"), box));
     account->setPlaceholderText(tr("Choose the account that is wrong"));
     for (const std::string& name : standing.imbalanced_accounts) account->addItem(qs(name));
     box->beginRow();
@@ -279,9 +272,9 @@ void SettlementActs::settle(const clearing::Standing& standing) {
     if (lacks.minor > 0) {
         const QString refused = tr("With this shortfall, the settlement will fail and no money will move.");
         if (standing.guarantee_minor >= lacks.minor) {
-            cover = new QCheckBox(
+            cover = widgets::checkBox(
+                "settlementCover",
                 tr("Cover %1 from the guarantee fund, which holds %2").arg(feed::amountText(lacks.minor, lacks.currency), holds), box);
-            cover->setObjectName(QStringLiteral("settlementCover"));
             box->body()->addWidget(cover);
             connect(cover, &QCheckBox::toggled, box, [words = box->addWords(refused), refused](bool on) {
                 words->setText(on ? tr("Every bank is paid. A bank with a shortfall will owe it to the fund.") : refused);

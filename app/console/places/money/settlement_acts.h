@@ -7,10 +7,7 @@
 #include "client/api/settlement_calls.h"
 #include "feed/stream/place.h"
 #include "payments/clearing/standing.h"
-
-namespace indoubt::console::widgets {
-class DialogFrame;
-}
+#include "ui/widgets/dialog_frame.h"
 
 namespace indoubt::console::money {
 

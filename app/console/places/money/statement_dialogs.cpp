@@ -8,15 +8,12 @@
 
 #include "base/output_file.h"
 #include "feed/actions/may_order.h"
-#include "feed/text/days.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/camt/statement_writer.h"
 #include "places/money/account_field.h"
 #include "places/money/period_field.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cells_model.h"
-#include "ui/widgets/data_table.h"
 #include "ui/widgets/export_dialog.h"
 
 namespace indoubt::console::money {

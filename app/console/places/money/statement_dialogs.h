@@ -4,13 +4,8 @@
 #include "client/api/operator_client.h"
 #include "client/books/statements.h"
 #include "feed/actions/job_dialog.h"
-
-class QComboBox;
-
-namespace indoubt::console::widgets {
-class CellsModel;
-class DataTable;
-}  // namespace indoubt::console::widgets
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
 
 namespace indoubt::console::money {
 

@@ -69,7 +69,7 @@ QString whyKept(Why why) {
     return {};
 }
 
-WaitsModel::WaitsModel(const feed::Context& context, QObject* parent) : ColumnsModel(parent), m_context(context), m_waits(context) {
+WaitsModel::WaitsModel(const feed::Context& context, QObject* parent) : SortedModel(parent), m_context(context), m_waits(context) {
     m_columns = describe();
     connect(&m_waits, &feed::LockWaits::changed, this, &WaitsModel::take);
 }
@@ -125,8 +125,7 @@ void WaitsModel::show(std::vector<WaitRow> rows) {
 }
 
 void WaitsModel::setSort(const widgets::ChosenSort& sort) {
-    m_sort = sort;
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    markSort(sort);
     std::vector<WaitRow> rows = rowsOf(*m_waits.known());
     inOrder(rows);
     show(std::move(rows));
@@ -181,11 +180,6 @@ WaitsModel::Columns WaitsModel::describe() const {
             {{"remark", tr("cause"), -1}, remark}};
 }
 
-QVariant WaitsModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    const QVariant head = ColumnsModel::headerData(section, orientation, role);
-    return head.isValid() && role == Qt::DisplayRole ? head.toString() + widgets::sortArrow(m_sort, section) : head;
-}
-
 QVariant WaitsModel::data(const QModelIndex& index, int role) const {
     const WaitRow* row = index.isValid() ? rowAt(index.row()) : nullptr;
     if (!row) return {};
@@ -193,10 +187,6 @@ QVariant WaitsModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
             return m_columns[column].text(*row);
-        case Qt::TextAlignmentRole:
-            return widgets::alignment(m_columns[column]);
-        case widgets::ToneRole:
-            return int(m_columns[column].tone);
         case widgets::PlateRole:
             return column == Node ? QVariant(qs(row->node.name())) : QVariant();
         case widgets::GlyphRole:
@@ -204,7 +194,7 @@ QVariant WaitsModel::data(const QModelIndex& index, int role) const {
         case widgets::RowTintRole:
             return column == 0 && row->place == 0 ? QVariant(int(widgets::RowTint::Sum)) : QVariant();
         default:
-            return {};
+            return columnData(column, role);
     }
 }
 

@@ -6,8 +6,7 @@
 
 #include "feed/queries/lock_waits.h"
 #include "ui/theme/glyphs.h"
-#include "ui/widgets/column.h"
-#include "ui/widgets/column_sort.h"
+#include "ui/widgets/sorted_model.h"
 
 namespace indoubt::console::money {
 
@@ -26,7 +25,7 @@ struct WaitRow {
     bool sameAs(const WaitRow& other) const { return xid == other.xid && node == other.node && account == other.account; }
 };
 
-class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
+class WaitsModel : public widgets::SortedModel<widgets::TextColumn<WaitRow>> {
     Q_OBJECT
   public:
     enum Column { Node, Account, Place, Reference, Since, Remark };
@@ -34,7 +33,6 @@ class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
     void refresh();
     void setHeld(bool held);
     void setSort(const widgets::ChosenSort& sort);  // nothing: queue by queue
-    const widgets::ChosenSort& sort() const { return m_sort; }
     const WaitRow* rowAt(int row) const;
     int rowOf(const WaitRow& row) const;  // -1: not in the list
     QString referenceOf(const base::Xid& xid) const;
@@ -44,7 +42,6 @@ class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
 
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
   signals:
     void listed();
@@ -63,7 +60,6 @@ class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
     std::optional<std::vector<WaitRow>> m_next;  // deferred while the pointer is on the list
     std::size_t m_waiters = 0;
     std::int64_t m_moment = 0;
-    widgets::ChosenSort m_sort;
     bool m_held = false;
 };
 

@@ -2,8 +2,6 @@
 #include "places/watch/cluster_pane.h"
 
 #include <QHBoxLayout>
-#include <QMenu>
-#include <QPushButton>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -14,8 +12,6 @@
 #include "engine/commit/declared.h"
 #include "feed/actions/may_order.h"
 #include "feed/actions/traffic.h"
-#include "feed/invariants/invariants_badge.h"
-#include "feed/queries/armed_faults.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/localized.h"
 #include "feed/text/vote_mark.h"
@@ -23,9 +19,7 @@
 #include "places/watch/fault_menu.h"
 #include "ui/theme/metrics.h"
 #include "places/watch/cluster_map.h"
-#include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
-#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/controls.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/timeline/timeline_model.h"
 
@@ -107,14 +101,11 @@ QWidget* ClusterPane::makeControls() {
     auto* row = theme::padded<QHBoxLayout>(controls, {theme::grid::pad, 4, theme::grid::cellPad, 4}, 6);
     QStringList labels;
     for (const int rate : traffic_rates) labels << (rate == 0 ? tr("Off") : tr("%1/s").arg(rate));
-    m_traffic = new widgets::SegmentedControl(labels << QString(), controls);  // The last one shows a rate that a command has set.
-    m_traffic->setObjectName(QStringLiteral("trafficRate"));
-    m_traffic->setAccessibleName(tr("Traffic"));
+    m_traffic = widgets::segments("trafficRate", tr("Traffic"), labels << QString(), controls);  // The last one shows a rate that a command has set.
     connect(m_traffic, &widgets::SegmentedControl::currentChanged, this, [this](int index) {
         if (m_context.traffic && index >= 0 && index < std::ssize(traffic_rates)) m_context.traffic->setRate(traffic_rates.at(static_cast<std::size_t>(index)));
     });
-    m_inject = widgets::secondaryButton(tr("Inject fault"), controls, true);
-    m_inject->setObjectName(QStringLiteral("injectFault"));
+    m_inject = widgets::namedButton("injectFault", tr("Inject fault"), controls, true);
     connect(m_inject, &QPushButton::clicked, this, &ClusterPane::showFaultMenu);
     row->addWidget(new widgets::ElidedLabel(tr("Traffic"), theme::TextRole::Small, widgets::Ink::Text, controls));
     row->addWidget(m_traffic);
@@ -144,17 +135,13 @@ void ClusterPane::resizeEvent(QResizeEvent* event) {
 }
 
 void ClusterPane::showFaultMenu() {
-    auto* menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("faultMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto* menu = widgets::popupMenu("faultMenu", this);
     addClusterFaults(*menu, m_context, m_faults->list());
     menu->popup(m_inject->mapToGlobal(m_inject->rect().bottomLeft()));
 }
 
 void ClusterPane::showNodeMenu(base::NodeId node, QPoint pos) {
-    auto* menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("nodeMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    auto* menu = widgets::popupMenu("nodeMenu", this);
     addNodeActions(*menu, m_context, node, m_faults->list());
     menu->popup(pos);
 }

@@ -3,6 +3,9 @@
 #pragma once
 #include <QWidget>
 
+#include "feed/invariants/invariants.h"
+#include "feed/invariants/invariants_badge.h"
+#include "feed/queries/armed_faults.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
@@ -11,12 +14,6 @@ class QPushButton;
 namespace indoubt::view {
 struct TimelineModel;
 }
-
-namespace indoubt::console::feed {
-class ArmedFaults;
-class ClusterInvariants;
-class InvariantsBadge;
-}  // namespace indoubt::console::feed
 
 namespace indoubt::console::watch {
 

@@ -53,7 +53,7 @@ FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWin
         if (before && second.second < before->until_s) second.committed = second.aborted = second.rejected = 0;  // The bars count them.
     auto points = view::flow_points(later, first * width, last * width, width);
     if (before) addBars(points, *before, width);
-    std::vector<std::uint32_t> recent, recentAborts;
+    std::vector<std::uint32_t> recent;
     std::int64_t beganBefore = 0;  // of those ten seconds the first in which anything was committed
     for (const auto& second : flow) {
         if (series.lastCommitSecond - second.second < before_seconds && second.second <= series.lastCommitSecond && (second.committed > 0 || beganBefore != 0)) {
@@ -65,13 +65,11 @@ FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWin
         if (now - second.second <= counted && second.second < now) {
             series.commitsNow += second.committed / static_cast<double>(counted);
             recent.insert(recent.end(), second.latency.us.begin(), second.latency.us.end());
-            recentAborts.insert(recentAborts.end(), second.abort_latency.us.begin(), second.abort_latency.us.end());
         }
     }
     if (beganBefore) series.commitsBefore /= static_cast<double>(series.lastCommitSecond - beganBefore + 1);
     if (counted == 0) series.commitsNow = -1;
     series.p50Now = view::percentile_ms(recent, 0.5);
-    series.abortP50Now = view::percentile_ms(recentAborts, 0.5);
     const std::int64_t waiting = view.oldest_in_doubt_ns(nowHlc);
     for (std::int64_t i = first; i <= last; ++i) {
         const view::FlowPoint& point = points[static_cast<std::size_t>(i - first)];

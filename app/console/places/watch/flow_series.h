@@ -22,7 +22,6 @@ struct FlowSeries {
     QVector<double> oldest;                      // ms; NaN when nothing was in doubt
     double commitsNow = 0, commitsBefore = 0;    // per second, last 5 s (below 0: not known); the ten seconds up to the last commit
     double p50Now = 0, oldestNow = 0;            // ms; p50Now < 0: nothing committed within the last 5 s
-    double abortP50Now = 0;                      // ms; < 0: nothing aborted within the last 5 s
     std::int64_t lastCommitSecond = 0;           // 0: none is known
     std::int64_t lastSettledSecond = 0;          // when the last commit had reached all its branches, as the latencies count it
 };

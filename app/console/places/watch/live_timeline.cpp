@@ -6,7 +6,6 @@
 #include <QStackedLayout>
 
 #include "feed/text/wording.h"
-#include "places/timeline/timeline_panel.h"
 #include "places/watch/flow_pane.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/chip.h"

@@ -5,15 +5,12 @@
 #include <QTimer>
 
 #include "feed/stream/place.h"
+#include "places/timeline/timeline_panel.h"
 #include "ui/widgets/fwd.h"
 #include "view/timeline/timeline_model.h"
 
 class QPushButton;
 class QStackedLayout;
-
-namespace indoubt::console::timeline {
-class TimelinePanel;
-}
 
 namespace indoubt::console::watch {
 

@@ -66,7 +66,7 @@ std::vector<base::Xid> byUrgency(const view::View& view, const std::vector<base:
 }  // namespace
 
 PaymentsModel::PaymentsModel(const feed::Context& context, QObject* parent)
-    : ColumnsModel(parent), m_context(context), m_pages(new feed::PaymentPages(context, this, scope)), m_waits(new feed::LockWaits(context, this)) {
+    : SortedModel(parent), m_context(context), m_pages(new feed::PaymentPages(context, this, scope)), m_waits(new feed::LockWaits(context, this)) {
     m_columns = describe();
     m_pages->listFromFirstEvent();
     connect(context.feed, &feed::Feed::advanced, this, &PaymentsModel::onAdvanced);
@@ -105,8 +105,7 @@ void PaymentsModel::setFilter(const QString& filter) {
 
 void PaymentsModel::setSort(widgets::ChosenSort sort) {
     if (sort == m_sort) return;
-    m_sort = sort;
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    markSort(sort);
     ask();
 }
 

@@ -14,14 +14,13 @@
 #include "feed/queries/payment_pages.h"
 #include "feed/session/poller.h"
 #include "ui/theme/glyphs.h"
-#include "ui/widgets/column.h"
-#include "ui/widgets/column_sort.h"
+#include "ui/widgets/sorted_model.h"
 
 namespace indoubt::console::watch {
 
 struct PaymentCell;
 
-class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCell>> {
+class PaymentsModel : public widgets::SortedModel<widgets::TextColumn<PaymentCell>> {
     Q_OBJECT
   public:
     // payments_columns.cpp describes each. A person's choice is kept by its name there, so a new one may stand anywhere.
@@ -43,7 +42,6 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
     void setFilter(const QString& filter);
     Order order() const { return m_order; }
     void setSort(widgets::ChosenSort sort);  // nothing: the list's own order
-    const widgets::ChosenSort& sort() const { return m_sort; }
     view::PaymentOrder sortOrder() const { return m_sort ? view::PaymentOrder{sortField(m_sort->column), m_sort->down} : view::PaymentOrder{}; }
     std::vector<base::Xid> groupedPayments() const;  // in the order shown, including folded groups; empty if the list is not grouped
     void showTo(int last, int first = 0) { m_pages->show(first, last); }  // the visible rows
@@ -110,7 +108,6 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
     feed::LockWaits* m_waits;
     QString m_filter;
     Order m_order = Order::NewestFirst;
-    widgets::ChosenSort m_sort;
     std::vector<Row> m_rows;
     std::vector<base::NodeId> m_participants;
     bool m_held = false;

@@ -5,16 +5,13 @@
 #include <QWidget>
 
 #include "feed/actions/csv_file.h"
+#include "feed/filter/filter_hint.h"
+#include "feed/queries/payments_begun.h"
 #include "places/watch/payments_model.h"
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/seldom.h"
 
 class QPushButton;
-
-namespace indoubt::console::feed {
-class FilterHint;
-class PaymentsBegun;
-}
 
 namespace indoubt::console::watch {
 

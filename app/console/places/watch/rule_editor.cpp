@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/rule_editor.h"
 
-#include <QCheckBox>
-#include <QComboBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
@@ -18,8 +15,8 @@
 #include "places/watch/rule_words.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/filter_field.h"
-#include "ui/widgets/labels.h"
 
 namespace indoubt::console::watch {
 
@@ -36,11 +33,8 @@ RuleEditor::RuleEditor(const feed::Context& context, QWidget* parent) : Surface(
     m_head = new widgets::PaneHead({}, this);
     auto* left = new QWidget(this);
     left->setFixedWidth(form_width);
-    auto* scroll = new QScrollArea(left);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
+    auto* scroll = widgets::bareScrollArea(left);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
     theme::setBarOverMargin(scroll);
     scroll->setWidget(makeForm());
     auto* column = theme::tight<QVBoxLayout>(left);
@@ -81,9 +75,7 @@ QWidget* RuleEditor::makeForm() {
     m_filter->setKeyHintText(QStringLiteral("Ctrl F"));
     m_filter->setResults([this] { return m_measure; });
     form->addRow(tr("Payments"), m_filter);
-    m_measure = new QComboBox(box);
-    m_measure->setObjectName(QStringLiteral("rule.measure"));
-    m_measure->setAccessibleName(tr("Metric"));
+    m_measure = widgets::comboBox("rule.measure", tr("Metric"), box);
     m_measure->addItem(tr("abort rate"), QStringLiteral("20%"));
     m_measure->addItem(tr("p99 latency"), QStringLiteral("2s"));
     m_measure->addItem(tr("age of oldest open payment"), QStringLiteral("10m"));
@@ -94,13 +86,9 @@ QWidget* RuleEditor::makeForm() {
     m_limit->setObjectName(QStringLiteral("rule.limit"));
     m_limit->setAccessibleName(tr("The alert fires above this threshold"));
     form->addRow(tr("Threshold"), m_limit);
-    m_within = new QComboBox(box);
-    m_within->setObjectName(QStringLiteral("rule.within"));
-    m_within->setAccessibleName(tr("Time window for finished payments"));
+    m_within = widgets::comboBox("rule.within", tr("Time window for finished payments"), box);
     form->addRow(tr("Within"), m_within);
-    m_severity = new QComboBox(box);
-    m_severity->setObjectName(QStringLiteral("rule.severity"));
-    m_severity->setAccessibleName(tr("Severity"));
+    m_severity = widgets::comboBox("rule.severity", tr("Severity"), box);
     for (const auto severity : {rules::Severity::info, rules::Severity::warning, rules::Severity::critical})
         m_severity->addItem(severityName(severity));
     form->addRow(tr("Severity"), m_severity);
@@ -127,21 +115,16 @@ QWidget* RuleEditor::makeForm() {
 QWidget* RuleEditor::makeFoot() {
     auto* foot = new widgets::Surface(this);
     m_note = widgets::wrappedLabel("rule.note", theme::TextRole::Small, widgets::Ink::Muted, foot);
-    m_cancel = widgets::secondaryButton(tr("Cancel"), foot);
-    m_cancel->setObjectName(QStringLiteral("rule.cancel"));
-    m_try = widgets::secondaryButton(tr("Test on history"), foot);
-    m_try->setObjectName(QStringLiteral("rule.try"));
+    m_cancel = widgets::namedButton("rule.cancel", tr("Cancel"), foot);
+    m_try = widgets::namedButton("rule.try", tr("Test on history"), foot);
     m_keep = widgets::primaryButton(tr("Save rule"), foot);
     m_keep->setObjectName(QStringLiteral("rule.keep"));
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
+    auto* buttons = theme::tight<QHBoxLayout>(nullptr, 8);
     buttons->addWidget(m_cancel);
     buttons->addStretch(1);
     buttons->addWidget(m_try);
     buttons->addWidget(m_keep);
-    auto* lines = new QVBoxLayout(foot);
-    lines->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
-    lines->setSpacing(8);
+    auto* lines = theme::padded<QVBoxLayout>(foot, {theme::grid::pad, 8, theme::grid::pad, 8}, 8);
     lines->addWidget(m_note);
     lines->addLayout(buttons);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
@@ -264,10 +247,7 @@ void RuleEditor::keep() {
         });
 }
 
-void RuleEditor::focusFilter() {
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
-}
+void RuleEditor::focusFilter() { m_filter->focusAndSelect(); }
 
 QList<QWidget*> RuleEditor::regions() const { return {m_isKept ? m_limit : m_name, m_trial->table(), m_keep}; }
 

@@ -84,7 +84,6 @@ class WatchFlowTest : public QObject {
         QCOMPARE(series.commitsNow, 20.0);
         QCOMPARE(series.commitsBefore, 20.0);
         QCOMPARE(series.p50Now, 22.0);  // 100 commits; how quickly five were refused is no part of it
-        QCOMPARE(series.abortP50Now, 3.0);
         QCOMPARE(series.oldestNow, 0.0);
         QCOMPARE(series.lastCommitSecond, begun + 9);
     }
