@@ -5166,6 +5166,14 @@
         <source>Confirm amount (%1)</source>
         <translation>确认金额（%1）</translation>
     </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::CauseRows</name>
@@ -5216,14 +5224,6 @@
     <message>
         <source>The entries are posted atomically. If funds are insufficient or locked, the bank rejects them and nothing changes.</source>
         <translation>所有分录以原子方式入账。如果资金不足或被锁定，银行会拒绝入账，不做任何更改。</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -5520,14 +5520,6 @@
     <message>
         <source>Force ROLLBACK at %1</source>
         <translation>在 %1 强制 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
     </message>
     <message>
         <source>What the customer was told</source>
@@ -7044,14 +7036,6 @@
     <message>
         <source>heuristic damage of %1 is recorded under your name</source>
         <translation>将以你的名义记录 %1 的启发式不一致</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
     </message>
     <message>
         <source>What the customer was told</source>
