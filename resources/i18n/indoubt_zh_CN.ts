@@ -14037,7 +14037,7 @@
     </message>
     <message>
         <source>webhook</source>
-        <translation>Webhook</translation>
+        <translation>Webhook 地址</translation>
     </message>
     <message>
         <source>last error</source>

@@ -123,7 +123,7 @@ class ShellMenusTest : public QObject {
             const auto* page = m_console->find<QTextBrowser>("manual.page");
             QVERIFY(page);
             QTRY_VERIFY2(page->cursorForPosition({30, 8}).block().text().startsWith(headings[place - 1]),
-                         qPrintable(page->cursorForPosition({30, 8}).block().text()));
+                         qPrintable(headings[place - 1] + ": " + page->cursorForPosition({30, 8}).block().text()));
         }
         auto* page = m_console->find<QTextBrowser>("manual.page");
         QCOMPARE(m_console->find<QListWidget>("manual.list")->currentItem()->text(), QString("The console"));

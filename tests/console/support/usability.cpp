@@ -6,6 +6,7 @@
 #include <QDialog>
 #include <QHeaderView>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -63,7 +64,7 @@ bool isWhollyInView(const QWidget& widget) {
 }
 
 QStringList conventionFaults(QWidget& window) {
-    static const QRegularExpression capitalised(QStringLiteral("^[A-Z][a-z]"));
+    static const QRegularExpression capitalised(QStringLiteral("^[A-Z][a-z][ -~]*$"));
     static const QRegularExpression otherDate(
         QStringLiteral(R"(\b\d{1,2} (Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\b|\d+/\d+/(20)?\d\d\b|\d+月\d+日)"));
     QStringList faults;
@@ -86,6 +87,7 @@ bool showsPages(const QTabBar& tabs) { return tabs.objectName() != QLatin1String
 
 QStringList pageFaults(QWidget& window) {
     QStringList faults = cutTexts(window) + spoiltTexts(window) + conventionFaults(window);
+    for (auto* field : shownIn<QLineEdit>(window)) field->deselect();  // A selection is a second ground within one text.
     faults << faintTexts(window, console::theme::tokensOf(&window));
     for (auto* widget : shownIn<QWidget>(window))
         if (isControl(*widget) && !hasName(*widget)) faults << QStringLiteral("%1 has no accessible name").arg(described(*widget));

@@ -69,6 +69,7 @@ class ConsoleWalkTest : public QObject {
 
     // Runs an action, and checks and closes the windows that it opens. Only a label with an ellipsis may ask something, and it must.
     void follow(const QString& where, const QString& label, const std::function<void()>& act, bool changesCluster = false) {
+        const QString cluster = m_console->context().session->cluster();
         const QList<QWidget*> before = otherWindows();
         const QSignalSpy notices(m_console->context().navigator, &console::feed::Navigator::noticeRequested);
         bool asked = false, offered = false;
@@ -77,13 +78,14 @@ class ConsoleWalkTest : public QObject {
                 if (!window || before.contains(window)) continue;
                 auto* dialog = qobject_cast<QDialog*>(window);
                 const auto* frame = qobject_cast<console::widgets::DialogFrame*>(window);
-                const bool isChooser = window->inherits("QFileDialog"), isMenu = window->inherits("QMenu");
+                const bool isChooser = window->inherits("QFileDialog") || window->inherits("QPrintDialog"),
+                           isMenu = window->inherits("QMenu");
                 asked = asked || isChooser || (frame && frame->actButton()->isVisible());
                 offered = offered || isMenu;
                 if (!isChooser && !isMenu) {
                     keepPicture(*window, where);
                     m_dialogs += dialog ? 1 : 0;
-                    if (frame && changesCluster && frame->actButton()->isVisible() && !frame->windowTitle().contains("Local sandbox"))
+                    if (frame && changesCluster && frame->actButton()->isVisible() && !frame->windowTitle().contains(cluster))
                         note(where, {"'" + label + "' does not show the environment"});
                     note(where, dialog ? tests::dialogFaults(*dialog) : tests::pageFaults(*window));
                     if (!dialog) pressButtons(where, *window);
@@ -213,7 +215,7 @@ class ConsoleWalkTest : public QObject {
     // The dialogs that close a case exist only after an outcome has been forced.
     void walkForcedCase() {
         m_console->context().navigator->openPayment("desk", m_stuck);
-        QCOMPARE(indoubtctl({"tx", "resolve", "INV-2044", "--commit", "--all-branches", "--reason", "test", "--yes"}), 0);
+        QCOMPARE(indoubtctl({"tx", "resolve", "INV-2044", "--commit", "--all-branches", "--reason", "test"}), 0);
         QCOMPARE(indoubtctl({"node", "restart", "T"}), 0);
         QVERIFY(m_console->until(m_stuck, [](const view::Transaction& payment) { return payment.damage_open(); }));
         walkTabs("damaged desk", *m_console->window().places()->currentPlace());
