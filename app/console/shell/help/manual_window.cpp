@@ -62,9 +62,8 @@ class ManualPage : public QTextBrowser {
     void doSetSource(const QUrl& url, QTextDocument::ResourceType /*type*/) override {
         if (!url.isRelative() && url.scheme() != QLatin1String("qrc")) return;
         const QUrl target = source().resolved(url);
-        const bool samePage = target.path() == source().path();
         QTextBrowser::doSetSource(target, QTextDocument::MarkdownResource);
-        if (!samePage) applyStyle();
+        applyStyle();  // Qt reads a styled page again, even for a link within it.
         if (!target.hasFragment()) return;
         // This finishes the layout, which is otherwise done in steps, and would move the heading.
         document()->documentLayout()->blockBoundingRect(document()->lastBlock());
@@ -74,20 +73,15 @@ class ManualPage : public QTextBrowser {
 
   public:
     void backward() override {
-        revisit([this] { QTextBrowser::backward(); });
+        QTextBrowser::backward();
+        applyStyle();
     }
     void forward() override {
-        revisit([this] { QTextBrowser::forward(); });
+        QTextBrowser::forward();
+        applyStyle();
     }
 
   private:
-    template <class Move>
-    void revisit(const Move& move) {
-        const QString before = source().path();
-        move();
-        if (source().path() != before) applyStyle();
-    }
-
     // Underlines the links, and makes an image share the width with the other columns of its table.
     static void styleFragments(const QTextBlock& block, int columns) {
         for (const QTextLayout::FormatRange& range : block.textFormats()) {
