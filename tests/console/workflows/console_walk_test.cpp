@@ -101,6 +101,7 @@ class ConsoleWalkTest : public QObject {
         blocked.stop();
         settle();
         inspect();
+        if (auto* palette = m_console->find<QWidget>("palette.query")) QTest::keyClick(palette, Qt::Key_Escape);
         settle();
         // A command may also say why it does not apply, or offer a menu.
         if (asked != asks(label) && (asked || (notices.isEmpty() && !offered)))

@@ -52,7 +52,8 @@ void ResultAmountDelegate::paintCell(QPainter& painter, const QRect& cell, const
         // If the references leave no room for the due column, its time replaces the age.
         const QString due = index.siblingAtColumn(QueueModel::Due).data().toString();
         const bool showsDue = static_cast<const QTableView*>(parent())->isColumnHidden(QueueModel::Due) && due != QStringLiteral("–");
-        const QString text = showsDue ? QueueModel::tr("due %1").arg(due) : age;
+        const QString labelled = QueueModel::tr("due %1").arg(due);
+        const QString text = !showsDue ? age : due.contains(u'-') && smallTextWidth(labelled) > cell.width() ? due : labelled;
         if (const int missing = smallTextWidth(text) - cell.width(); showsDue && missing > 0) needRoom(index, missing);
         painter.setFont(theme::font(theme::TextRole::Small));
         painter.setPen(tokens.muted);

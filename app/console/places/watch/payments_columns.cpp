@@ -26,7 +26,7 @@ QString dueText(const Cell& cell) {
     // The remaining time matters only in a work list, and only for open payments.
     if (cell.byCause) return feed::dueText(due, cell.now, zone);
     const bool overdue = cell.payment.open() && due < cell.now;
-    return overdue ? feed::dueText(due, cell.now, zone).section(QStringLiteral(", "), 0, 0) : feed::dueShort(due, cell.now, zone);
+    return overdue ? feed::dueText(due, cell.now, zone) : feed::dueShort(due, cell.now, zone);
 }
 
 // A text from the submitted payment; empty if only its events are known.
