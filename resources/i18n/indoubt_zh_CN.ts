@@ -21,7 +21,7 @@
     </message>
     <message>
         <source>Accepting the item...</source>
-        <translation>正在接受该事项...</translation>
+        <translation>正在接受该事项…</translation>
     </message>
     <message>
         <source>The correction is booked.</source>
@@ -174,7 +174,7 @@
     </message>
     <message>
         <source>Calculating the interest...</source>
-        <translation>正在计算利息...</translation>
+        <translation>正在计算利息…</translation>
     </message>
     <message>
         <source>Cancelling the loan writes off its interest, whose amount is unknown. %1</source>
@@ -610,7 +610,7 @@
     </message>
     <message>
         <source>Check the store...</source>
-        <translation>检查存储...</translation>
+        <translation>检查存储…</translation>
     </message>
     <message>
         <source>Open alerts</source>
@@ -1360,7 +1360,7 @@
     </message>
     <message>
         <source>Custom fault...</source>
-        <translation>自定义故障...</translation>
+        <translation>自定义故障…</translation>
     </message>
     <message>
         <source>The node stops, and then needs a restart.</source>
@@ -1843,7 +1843,7 @@
     <name>ListPage</name>
     <message>
         <source>Export...</source>
-        <translation>导出...</translation>
+        <translation>导出…</translation>
     </message>
 </context>
 <context>
@@ -1885,15 +1885,15 @@
     <name>MoneyCommands</name>
     <message>
         <source>Export a statement...</source>
-        <translation>导出对账单...</translation>
+        <translation>导出对账单…</translation>
     </message>
     <message>
         <source>Reconcile a statement...</source>
-        <translation>核对对账单...</translation>
+        <translation>核对对账单…</translation>
     </message>
     <message>
         <source>Export the journal...</source>
-        <translation>导出日记账...</translation>
+        <translation>导出日记账…</translation>
     </message>
     <message>
         <source>Settle a trade...</source>
@@ -2077,7 +2077,7 @@
     </message>
     <message>
         <source>Searching...</source>
-        <translation>正在搜索……</translation>
+        <translation>正在搜索…</translation>
     </message>
     <message>
         <source>Near matches</source>
@@ -2350,7 +2350,7 @@
     </message>
     <message>
         <source>Export...</source>
-        <translation>导出...</translation>
+        <translation>导出…</translation>
     </message>
 </context>
 <context>
@@ -2523,7 +2523,7 @@
     </message>
     <message>
         <source>Saving...</source>
-        <translation>正在保存...</translation>
+        <translation>正在保存…</translation>
     </message>
 </context>
 <context>
@@ -2696,7 +2696,7 @@
     </message>
     <message>
         <source>Saving...</source>
-        <translation>正在保存...</translation>
+        <translation>正在保存…</translation>
     </message>
 </context>
 <context>
@@ -4055,7 +4055,7 @@
     </message>
     <message>
         <source>Compensate at %1...</source>
-        <translation>在 %1 补偿……</translation>
+        <translation>在 %1 补偿…</translation>
     </message>
     <message>
         <source>pain.002 status</source>
@@ -4323,11 +4323,11 @@
     </message>
     <message>
         <source>Abort at %1...</source>
-        <translation>在 %1 中止...</translation>
+        <translation>在 %1 中止…</translation>
     </message>
     <message>
         <source>Ask %1 to vote NO...</source>
-        <translation>要求 %1 投 NO...</translation>
+        <translation>要求 %1 投 NO…</translation>
     </message>
     <message>
         <source>Every branch has committed. This payment needs no action.</source>
@@ -4367,11 +4367,11 @@
     </message>
     <message>
         <source>Close as paid...</source>
-        <translation>按已支付结案...</translation>
+        <translation>按已支付结案…</translation>
     </message>
     <message>
         <source>Close as unpaid...</source>
-        <translation>按未支付结案...</translation>
+        <translation>按未支付结案…</translation>
     </message>
     <message>
         <source>Every branch has committed.</source>
@@ -4505,7 +4505,7 @@
     </message>
     <message>
         <source>Reading %1&apos;s log ...</source>
-        <translation>正在读取 %1 的日志……</translation>
+        <translation>正在读取 %1 的日志…</translation>
     </message>
     <message>
         <source>read the log of %1</source>
@@ -4529,7 +4529,7 @@
     </message>
     <message>
         <source>%1 ...</source>
-        <translation>%1……</translation>
+        <translation>%1…</translation>
     </message>
     <message>
         <source>Abort at the coordinator</source>
@@ -4545,11 +4545,11 @@
     </message>
     <message>
         <source>Force ROLLBACK at %1...</source>
-        <translation>在 %1 强制 ROLLBACK……</translation>
+        <translation>在 %1 强制 ROLLBACK…</translation>
     </message>
     <message>
         <source>Force COMMIT at %1...</source>
-        <translation>在 %1 强制 COMMIT……</translation>
+        <translation>在 %1 强制 COMMIT…</translation>
     </message>
     <message>
         <source>Compensate at %1</source>
@@ -4633,11 +4633,11 @@
     </message>
     <message>
         <source>Roll back at all banks...</source>
-        <translation>在所有银行回滚...</translation>
+        <translation>在所有银行回滚…</translation>
     </message>
     <message>
         <source>Commit at all banks...</source>
-        <translation>在所有银行提交...</translation>
+        <translation>在所有银行提交…</translation>
     </message>
     <message>
         <source>Roll back every branch, without forcing if there is a safe way</source>
@@ -4677,11 +4677,11 @@
     </message>
     <message>
         <source>Roll back...</source>
-        <translation>回滚...</translation>
+        <translation>回滚…</translation>
     </message>
     <message>
         <source>Commit...</source>
-        <translation>提交...</translation>
+        <translation>提交…</translation>
     </message>
     <message>
         <source>Nothing copied: this payment has not been loaded yet.</source>
@@ -4757,11 +4757,11 @@
     </message>
     <message>
         <source>Close as unpaid...</source>
-        <translation>按未支付结案...</translation>
+        <translation>按未支付结案…</translation>
     </message>
     <message>
         <source>Close as paid...</source>
-        <translation>按已支付结案...</translation>
+        <translation>按已支付结案…</translation>
     </message>
 </context>
 <context>
@@ -4859,11 +4859,11 @@
     </message>
     <message>
         <source>Checking 1 payment...</source>
-        <translation>正在检查 1 笔支付...</translation>
+        <translation>正在检查 1 笔支付…</translation>
     </message>
     <message>
         <source>Checking %1 payments...</source>
-        <translation>正在检查 %1 笔支付...</translation>
+        <translation>正在检查 %1 笔支付…</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -4966,35 +4966,35 @@
     </message>
     <message>
         <source>Roll back...</source>
-        <translation>回滚...</translation>
+        <translation>回滚…</translation>
     </message>
     <message>
         <source>Commit...</source>
-        <translation>提交...</translation>
+        <translation>提交…</translation>
     </message>
     <message>
         <source>Close as unpaid...</source>
-        <translation>按未支付结案...</translation>
+        <translation>按未支付结案…</translation>
     </message>
     <message>
         <source>Close as paid...</source>
-        <translation>按已支付结案...</translation>
+        <translation>按已支付结案…</translation>
     </message>
     <message>
         <source>Roll back the selected payments...</source>
-        <translation>回滚所选支付...</translation>
+        <translation>回滚所选支付…</translation>
     </message>
     <message>
         <source>Commit the selected payments...</source>
-        <translation>提交所选支付...</translation>
+        <translation>提交所选支付…</translation>
     </message>
     <message>
         <source>Close the selected payments as unpaid...</source>
-        <translation>将所选支付按未支付结案...</translation>
+        <translation>将所选支付按未支付结案…</translation>
     </message>
     <message>
         <source>Close the selected payments as paid...</source>
-        <translation>将所选支付按已支付结案...</translation>
+        <translation>将所选支付按已支付结案…</translation>
     </message>
     <message>
         <source>None of these payments can be rolled back.</source>
@@ -5021,7 +5021,7 @@
     </message>
     <message>
         <source>Add note...</source>
-        <translation>添加备注...</translation>
+        <translation>添加备注…</translation>
     </message>
     <message>
         <source>Add a note to this payment</source>
@@ -5357,7 +5357,7 @@
     </message>
     <message>
         <source>Loading...</source>
-        <translation>正在加载...</translation>
+        <translation>正在加载…</translation>
     </message>
     <message>
         <source>Statement differences</source>
@@ -5369,11 +5369,11 @@
     </message>
     <message>
         <source>Resolve all in statement...</source>
-        <translation>处理整份对账单...</translation>
+        <translation>处理整份对账单…</translation>
     </message>
     <message>
         <source>Resolve...</source>
-        <translation>处理...</translation>
+        <translation>处理…</translation>
     </message>
     <message>
         <source>day</source>
@@ -5485,7 +5485,7 @@
     </message>
     <message>
         <source>Reconcile a statement...</source>
-        <translation>核对对账单...</translation>
+        <translation>核对对账单…</translation>
     </message>
     <message>
         <source>Reconciling a bank&apos;s statement with an account lists its differences here.</source>
@@ -5547,7 +5547,7 @@
     </message>
     <message>
         <source>Checking whether approval is required...</source>
-        <translation>正在检查是否需要审批……</translation>
+        <translation>正在检查是否需要审批…</translation>
     </message>
     <message>
         <source>Cannot check whether approval is required: %1</source>
@@ -5608,11 +5608,11 @@
     </message>
     <message>
         <source>Requesting approval...</source>
-        <translation>正在提交审批请求……</translation>
+        <translation>正在提交审批请求…</translation>
     </message>
     <message>
         <source>Forcing the outcome...</source>
-        <translation>正在强制结果……</translation>
+        <translation>正在强制结果…</translation>
     </message>
     <message>
         <source>Balances after each decision</source>
@@ -5792,7 +5792,7 @@
     </message>
     <message>
         <source>Recording...</source>
-        <translation>正在记录...</translation>
+        <translation>正在记录…</translation>
     </message>
     <message>
         <source>mark the customer as informed</source>
@@ -5811,7 +5811,7 @@
     <name>indoubt::console::desk::ManyAction</name>
     <message>
         <source>%1...</source>
-        <translation>%1...</translation>
+        <translation>%1…</translation>
     </message>
 </context>
 <context>
@@ -5878,7 +5878,7 @@
     </message>
     <message>
         <source>%1 of %2 ...</source>
-        <translation>%1 / %2...</translation>
+        <translation>%1 / %2…</translation>
     </message>
     <message>
         <source>Commit</source>
@@ -6115,7 +6115,7 @@
     </message>
     <message>
         <source>Add note...</source>
-        <translation>添加备注...</translation>
+        <translation>添加备注…</translation>
     </message>
     <message>
         <source>Release...</source>
@@ -6153,23 +6153,23 @@
     <name>indoubt::console::desk::PaymentActions</name>
     <message>
         <source>Release for payment...</source>
-        <translation>放行并支付...</translation>
+        <translation>放行并支付…</translation>
     </message>
     <message>
         <source>Reject payment...</source>
-        <translation>拒绝支付...</translation>
+        <translation>拒绝支付…</translation>
     </message>
     <message>
         <source>Cancel payment...</source>
-        <translation>取消支付...</translation>
+        <translation>取消支付…</translation>
     </message>
     <message>
         <source>Mark as fraud...</source>
-        <translation>标记为欺诈...</translation>
+        <translation>标记为欺诈…</translation>
     </message>
     <message>
         <source>Mark as good...</source>
-        <translation>标记为正常...</translation>
+        <translation>标记为正常…</translation>
     </message>
     <message>
         <source>no payment is selected</source>
@@ -6778,11 +6778,11 @@
     </message>
     <message>
         <source>Approve...</source>
-        <translation>批准...</translation>
+        <translation>批准…</translation>
     </message>
     <message>
         <source>Decline...</source>
-        <translation>驳回...</translation>
+        <translation>驳回…</translation>
     </message>
     <message>
         <source>Reason: %1</source>
@@ -6834,7 +6834,7 @@
     </message>
     <message>
         <source>Withdraw...</source>
-        <translation>撤回...</translation>
+        <translation>撤回…</translation>
     </message>
     <message>
         <source>no payment is selected</source>
@@ -7075,7 +7075,7 @@
     </message>
     <message>
         <source>Checking whether approval is required...</source>
-        <translation>正在检查是否需要审批……</translation>
+        <translation>正在检查是否需要审批…</translation>
     </message>
     <message>
         <source>Amounts above %1 require four-eyes approval. Approvers: %2.</source>
@@ -7099,11 +7099,11 @@
     </message>
     <message>
         <source>Requesting approval...</source>
-        <translation>正在提交审批请求……</translation>
+        <translation>正在提交审批请求…</translation>
     </message>
     <message>
         <source>Resolving the branches...</source>
-        <translation>正在处置各分支...</translation>
+        <translation>正在处置各分支…</translation>
     </message>
     <message>
         <source>The result is unknown; check the payment. %1</source>
@@ -7386,7 +7386,7 @@
     </message>
     <message>
         <source>Cancelling...</source>
-        <translation>正在取消...</translation>
+        <translation>正在取消…</translation>
     </message>
     <message>
         <source>Browse...</source>
@@ -7609,7 +7609,7 @@
     </message>
     <message>
         <source>Save the status report...</source>
-        <translation>保存状态报告...</translation>
+        <translation>保存状态报告…</translation>
     </message>
     <message>
         <source>no payment file is ready</source>
@@ -7649,7 +7649,7 @@
     </message>
     <message>
         <source>Choose another file...</source>
-        <translation>选择另一个文件...</translation>
+        <translation>选择另一个文件…</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -7661,7 +7661,7 @@
     </message>
     <message>
         <source>Open another file...</source>
-        <translation>打开其他文件...</translation>
+        <translation>打开其他文件…</translation>
     </message>
     <message>
         <source>Payments in the file</source>
@@ -7786,7 +7786,7 @@
     </message>
     <message>
         <source>%1...</source>
-        <translation>%1...</translation>
+        <translation>%1…</translation>
     </message>
     <message>
         <source>Pay %1</source>
@@ -7970,7 +7970,7 @@
     </message>
     <message>
         <source>Choose...</source>
-        <translation>请选择...</translation>
+        <translation>请选择…</translation>
     </message>
     <message>
         <source>Ignore</source>
@@ -8109,7 +8109,7 @@
     </message>
     <message>
         <source>Choose...</source>
-        <translation>请选择...</translation>
+        <translation>请选择…</translation>
     </message>
     <message>
         <source>Major units (12.50)</source>
@@ -8125,11 +8125,11 @@
     </message>
     <message>
         <source>Load mapping...</source>
-        <translation>加载映射...</translation>
+        <translation>加载映射…</translation>
     </message>
     <message>
         <source>Save mapping...</source>
-        <translation>保存映射...</translation>
+        <translation>保存映射…</translation>
     </message>
     <message>
         <source>Preview payments</source>
@@ -8591,7 +8591,7 @@
     </message>
     <message>
         <source>Exploring ...</source>
-        <translation>正在探索……</translation>
+        <translation>正在探索…</translation>
     </message>
     <message>
         <source>explore</source>
@@ -8603,7 +8603,7 @@
     </message>
     <message>
         <source>Stopping after %1 states ...</source>
-        <translation>将在 %1 个状态后停止……</translation>
+        <translation>将在 %1 个状态后停止…</translation>
     </message>
     <message>
         <source>%1 states, %2 generated.</source>
@@ -8849,7 +8849,7 @@
     </message>
     <message>
         <source>Blank stepper...</source>
-        <translation>空白单步执行器...</translation>
+        <translation>空白单步执行器…</translation>
     </message>
     <message>
         <source>Step through a payment under any protocol, without a lesson</source>
@@ -8857,7 +8857,7 @@
     </message>
     <message>
         <source>Export course...</source>
-        <translation>导出全部课程...</translation>
+        <translation>导出全部课程…</translation>
     </message>
     <message>
         <source>Write all lessons as one HTML file that works offline</source>
@@ -8885,7 +8885,7 @@
     </message>
     <message>
         <source>Classroom...</source>
-        <translation>课堂...</translation>
+        <translation>课堂…</translation>
     </message>
     <message>
         <source>Let students play the course in their browsers</source>
@@ -9035,7 +9035,7 @@
     </message>
     <message>
         <source>Exploring two branches, one crash, one restart ...</source>
-        <translation>正在探索：两个分支、一次崩溃、一次重启……</translation>
+        <translation>正在探索：两个分支、一次崩溃、一次重启…</translation>
     </message>
     <message>
         <source>Assumptions: %1. %2</source>
@@ -9043,7 +9043,7 @@
     </message>
     <message>
         <source>running the state machine ...</source>
-        <translation>正在运行状态机……</translation>
+        <translation>正在运行状态机…</translation>
     </message>
     <message>
         <source>generated from all %1 states of small clusters</source>
@@ -9704,7 +9704,7 @@
     </message>
     <message>
         <source>Export all listed events...</source>
-        <translation>导出所有列出的事件...</translation>
+        <translation>导出所有列出的事件…</translation>
     </message>
     <message>
         <source>Filter by the selected field</source>
@@ -9819,19 +9819,19 @@
     </message>
     <message>
         <source>Change account...</source>
-        <translation>更改账户...</translation>
+        <translation>更改账户…</translation>
     </message>
     <message>
         <source>Close account...</source>
-        <translation>销户...</translation>
+        <translation>销户…</translation>
     </message>
     <message>
         <source>Freeze...</source>
-        <translation>停用...</translation>
+        <translation>停用…</translation>
     </message>
     <message>
         <source>Unfreeze...</source>
-        <translation>恢复...</translation>
+        <translation>恢复…</translation>
     </message>
     <message>
         <source>An internal account cannot be frozen</source>
@@ -9874,7 +9874,7 @@
     </message>
     <message>
         <source>Saving...</source>
-        <translation>正在保存...</translation>
+        <translation>正在保存…</translation>
     </message>
     <message>
         <source>The account of %1 was updated.</source>
@@ -10022,7 +10022,7 @@
     </message>
     <message>
         <source>loading...</source>
-        <translation>正在加载...</translation>
+        <translation>正在加载…</translation>
     </message>
     <message>
         <source>statuses of the latest %1 payments</source>
@@ -10183,7 +10183,7 @@
     </message>
     <message>
         <source>Closing...</source>
-        <translation>正在销户...</translation>
+        <translation>正在销户…</translation>
     </message>
     <message>
         <source>The account of %1 was closed.</source>
@@ -10198,7 +10198,7 @@
     <name>indoubt::console::money::CommitmentsPane</name>
     <message>
         <source>loading...</source>
-        <translation>正在加载...</translation>
+        <translation>正在加载…</translation>
     </message>
     <message>
         <source>search the Desk for more</source>
@@ -10333,7 +10333,7 @@
     </message>
     <message>
         <source>Opening...</source>
-        <translation>正在开户...</translation>
+        <translation>正在开户…</translation>
     </message>
 </context>
 <context>
@@ -10391,11 +10391,11 @@
     </message>
     <message>
         <source>Checking...</source>
-        <translation>正在检查...</translation>
+        <translation>正在检查…</translation>
     </message>
     <message>
         <source>Opening...</source>
-        <translation>正在开户...</translation>
+        <translation>正在开户…</translation>
     </message>
     <message>
         <source>Accounts opened: %1.</source>
@@ -10441,11 +10441,11 @@
     </message>
     <message>
         <source>Save as...</source>
-        <translation>另存为...</translation>
+        <translation>另存为…</translation>
     </message>
     <message>
         <source>Reading the postings...</source>
-        <translation>正在读取入账记录...</translation>
+        <translation>正在读取入账记录…</translation>
     </message>
     <message>
         <source>Saved %1. Rows: %2.</source>
@@ -10460,7 +10460,7 @@
     <name>indoubt::console::money::LoansPage</name>
     <message>
         <source>Reading the loans...</source>
-        <translation>正在读取贷款...</translation>
+        <translation>正在读取贷款…</translation>
     </message>
     <message>
         <source>loan</source>
@@ -10517,11 +10517,11 @@
     </message>
     <message>
         <source>Pay off...</source>
-        <translation>提前结清...</translation>
+        <translation>提前结清…</translation>
     </message>
     <message>
         <source>Cancel loan...</source>
-        <translation>取消贷款...</translation>
+        <translation>取消贷款…</translation>
     </message>
     <message>
         <source>The list may be incomplete, because a node is unreachable or the history is behind.</source>
@@ -10655,7 +10655,7 @@
     </message>
     <message>
         <source>Checking...</source>
-        <translation>正在检查...</translation>
+        <translation>正在检查…</translation>
     </message>
     <message>
         <source>Settling...</source>
@@ -10919,11 +10919,11 @@
     </message>
     <message>
         <source>Postings at %1...</source>
-        <translation>%1 的分录...</translation>
+        <translation>%1 的分录…</translation>
     </message>
     <message>
         <source>Check the store of %1...</source>
-        <translation>检查 %1 的存储...</translation>
+        <translation>检查 %1 的存储…</translation>
     </message>
     <message>
         <source>Show the payer</source>
@@ -10979,7 +10979,7 @@
     </message>
     <message>
         <source>Import accounts...</source>
-        <translation>导入账户...</translation>
+        <translation>导入账户…</translation>
     </message>
     <message>
         <source>open a current account or a wallet</source>
@@ -10987,15 +10987,15 @@
     </message>
     <message>
         <source>Export a statement...</source>
-        <translation>导出对账单...</translation>
+        <translation>导出对账单…</translation>
     </message>
     <message>
         <source>Reconcile a statement...</source>
-        <translation>核对对账单...</translation>
+        <translation>核对对账单…</translation>
     </message>
     <message>
         <source>Export the journal...</source>
-        <translation>导出日记账...</translation>
+        <translation>导出日记账…</translation>
     </message>
     <message>
         <source>Trial balance, holds or lock waits</source>
@@ -11101,7 +11101,7 @@
     </message>
     <message>
         <source>Opening...</source>
-        <translation>正在开户...</translation>
+        <translation>正在开户…</translation>
     </message>
     <message>
         <source>The account of %1 was opened.</source>
@@ -11176,7 +11176,7 @@
     </message>
     <message>
         <source>Checking...</source>
-        <translation>正在检查...</translation>
+        <translation>正在检查…</translation>
     </message>
     <message>
         <source>Pay out %1</source>
@@ -11188,7 +11188,7 @@
     </message>
     <message>
         <source>Opening...</source>
-        <translation>正在开户...</translation>
+        <translation>正在开户…</translation>
     </message>
     <message>
         <source>The loan %1 already exists. Nothing was paid again.</source>
@@ -11268,7 +11268,7 @@
     </message>
     <message>
         <source>Set up settlement...</source>
-        <translation>设置结算...</translation>
+        <translation>设置结算…</translation>
     </message>
     <message>
         <source>Intraday positions</source>
@@ -11288,11 +11288,11 @@
     </message>
     <message>
         <source>Add funds...</source>
-        <translation>注资...</translation>
+        <translation>注资…</translation>
     </message>
     <message>
         <source>Repay fund...</source>
-        <translation>偿还基金...</translation>
+        <translation>偿还基金…</translation>
     </message>
     <message>
         <source>bank</source>
@@ -11416,27 +11416,27 @@
     </message>
     <message>
         <source>Add to fund...</source>
-        <translation>向基金注资...</translation>
+        <translation>向基金注资…</translation>
     </message>
     <message>
         <source>Close settlement window...</source>
-        <translation>关闭结算场次...</translation>
+        <translation>关闭结算场次…</translation>
     </message>
     <message>
         <source>Settle debts...</source>
-        <translation>结算债务...</translation>
+        <translation>结算债务…</translation>
     </message>
     <message>
         <source>Set credit line...</source>
-        <translation>设定信用额度...</translation>
+        <translation>设定信用额度…</translation>
     </message>
     <message>
         <source>Set cap...</source>
-        <translation>设置上限...</translation>
+        <translation>设置上限…</translation>
     </message>
     <message>
         <source>Book an adjustment...</source>
-        <translation>记入调整...</translation>
+        <translation>记入调整…</translation>
     </message>
     <message>
         <source>Alert: %1</source>
@@ -11522,7 +11522,7 @@
     </message>
     <message>
         <source>Reading the statement...</source>
-        <translation>正在读取对账单...</translation>
+        <translation>正在读取对账单…</translation>
     </message>
     <message>
         <source>The statement has %1 accounts. Enter the one to reconcile.</source>
@@ -11538,11 +11538,11 @@
     </message>
     <message>
         <source>Recording the result...</source>
-        <translation>正在记录结果...</translation>
+        <translation>正在记录结果…</translation>
     </message>
     <message>
         <source>Comparing the statement with the ledger...</source>
-        <translation>正在比对对账单与账本...</translation>
+        <translation>正在比对对账单与账本…</translation>
     </message>
     <message>
         <source>probable match</source>
@@ -11597,7 +11597,7 @@
     </message>
     <message>
         <source>Load rules...</source>
-        <translation>加载规则...</translation>
+        <translation>加载规则…</translation>
     </message>
     <message>
         <source>Precision</source>
@@ -11637,7 +11637,7 @@
     </message>
     <message>
         <source>Test on a file...</source>
-        <translation>用文件回测...</translation>
+        <translation>用文件回测…</translation>
     </message>
     <message>
         <source>The history is incomplete: %1.</source>
@@ -11665,7 +11665,7 @@
     </message>
     <message>
         <source>Testing the rules...</source>
-        <translation>正在回测规则...</translation>
+        <translation>正在回测规则…</translation>
     </message>
     <message>
         <source>shadow rule, tested as if enforced</source>
@@ -11776,7 +11776,7 @@
     </message>
     <message>
         <source>Cancel payment...</source>
-        <translation>取消支付...</translation>
+        <translation>取消支付…</translation>
     </message>
     <message>
         <source>Filter scheduled payments</source>
@@ -11828,7 +11828,7 @@
     </message>
     <message>
         <source>New payment...</source>
-        <translation>新建支付...</translation>
+        <translation>新建支付…</translation>
     </message>
 </context>
 <context>
@@ -12251,7 +12251,7 @@
     </message>
     <message>
         <source>Save as...</source>
-        <translation>另存为...</translation>
+        <translation>另存为…</translation>
     </message>
     <message>
         <source>Enter an account.</source>
@@ -12259,7 +12259,7 @@
     </message>
     <message>
         <source>Reading the postings...</source>
-        <translation>正在读取入账记录...</translation>
+        <translation>正在读取入账记录…</translation>
     </message>
     <message>
         <source>Saved %1. Entries: %2. Opening balance: %3. Closing balance: %4.</source>
@@ -12374,7 +12374,7 @@
     </message>
     <message>
         <source>Checking...</source>
-        <translation>正在检查...</translation>
+        <translation>正在检查…</translation>
     </message>
     <message>
         <source>Settle the trade</source>
@@ -12421,7 +12421,7 @@
     </message>
     <message>
         <source>Save as CSV...</source>
-        <translation>保存为 CSV...</translation>
+        <translation>保存为 CSV…</translation>
     </message>
     <message>
         <source>At the end of</source>
@@ -12449,7 +12449,7 @@
     </message>
     <message>
         <source>Reading the postings...</source>
-        <translation>正在读取入账记录...</translation>
+        <translation>正在读取入账记录…</translation>
     </message>
     <message>
         <source>Opening balances</source>
@@ -12675,7 +12675,7 @@
     </message>
     <message>
         <source>Changing the configuration...</source>
-        <translation>正在更改配置...</translation>
+        <translation>正在更改配置…</translation>
     </message>
 </context>
 <context>
@@ -12788,7 +12788,7 @@
     </message>
     <message>
         <source>Copying and verifying the logs...</source>
-        <translation>正在复制并校验日志...</translation>
+        <translation>正在复制并校验日志…</translation>
     </message>
     <message>
         <source>The backup is in %1.</source>
@@ -12883,7 +12883,7 @@
     </message>
     <message>
         <source>Reading the open items...</source>
-        <translation>正在读取待复核事项...</translation>
+        <translation>正在读取待复核事项…</translation>
     </message>
     <message>
         <source>What is unproved</source>
@@ -12927,7 +12927,7 @@
     </message>
     <message>
         <source>Verifying the logs...</source>
-        <translation>正在校验日志...</translation>
+        <translation>正在校验日志…</translation>
     </message>
     <message>
         <source>Cancelled.</source>
@@ -12962,7 +12962,7 @@
     </message>
     <message>
         <source>Add a bank...</source>
-        <translation>添加银行...</translation>
+        <translation>添加银行…</translation>
     </message>
     <message>
         <source>Compare the store...</source>
@@ -13141,7 +13141,7 @@
     </message>
     <message>
         <source>Finishing the work in progress...</source>
-        <translation>正在完成进行中的操作……</translation>
+        <translation>正在完成进行中的操作…</translation>
     </message>
     <message>
         <source>Stop the bulk action?</source>
@@ -13340,7 +13340,7 @@
     </message>
     <message>
         <source>Compare the store of %1 with its log...</source>
-        <translation>将 %1 的存储与其日志比较...</translation>
+        <translation>将 %1 的存储与其日志比较…</translation>
     </message>
     <message>
         <source>finds lost payments and books them again</source>
@@ -13348,7 +13348,7 @@
     </message>
     <message>
         <source>Show the postings to an account of %1...</source>
-        <translation>显示 %1 某账户的分录...</translation>
+        <translation>显示 %1 某账户的分录…</translation>
     </message>
     <message>
         <source>%1 is running. A restart aborts or delays its payments in progress.</source>
@@ -13569,15 +13569,15 @@
     </message>
     <message>
         <source>New cluster...</source>
-        <translation>新建集群...</translation>
+        <translation>新建集群…</translation>
     </message>
     <message>
         <source>Connect to a cluster...</source>
-        <translation>连接到集群...</translation>
+        <translation>连接到集群…</translation>
     </message>
     <message>
         <source>Open a data directory...</source>
-        <translation>打开数据目录...</translation>
+        <translation>打开数据目录…</translation>
     </message>
     <message>
         <source>Close the cluster</source>
@@ -13589,11 +13589,11 @@
     </message>
     <message>
         <source>Back up the cluster...</source>
-        <translation>备份集群...</translation>
+        <translation>备份集群…</translation>
     </message>
     <message>
         <source>Restore a backup as a new cluster...</source>
-        <translation>将备份恢复为新集群...</translation>
+        <translation>将备份恢复为新集群…</translation>
     </message>
     <message>
         <source>a cluster is starting or stopping</source>
@@ -13613,7 +13613,7 @@
     </message>
     <message>
         <source>Add a bank...</source>
-        <translation>添加银行...</translation>
+        <translation>添加银行…</translation>
     </message>
     <message>
         <source>a cluster has at most %1 banks</source>
@@ -13672,7 +13672,7 @@
     </message>
     <message>
         <source>Connecting...</source>
-        <translation>正在连接……</translation>
+        <translation>正在连接…</translation>
     </message>
     <message>
         <source>an invitation, a data directory, cluster.json or an address</source>
@@ -13886,7 +13886,7 @@
     </message>
     <message>
         <source>T is reading its log...</source>
-        <translation>T 正在读取日志……</translation>
+        <translation>T 正在读取日志…</translation>
     </message>
     <message>
         <source>The console was closed while T was down, so T restarted together with the console.</source>
@@ -13906,7 +13906,7 @@
     </message>
     <message>
         <source>Paying...</source>
-        <translation>正在支付……</translation>
+        <translation>正在支付…</translation>
     </message>
     <message>
         <source>pay %1</source>
@@ -13914,7 +13914,7 @@
     </message>
     <message>
         <source>Injecting the fault...</source>
-        <translation>正在注入故障……</translation>
+        <translation>正在注入故障…</translation>
     </message>
     <message>
         <source>inject the fault</source>
@@ -13929,11 +13929,11 @@
     <name>indoubt::console::shell::FirstSteps</name>
     <message>
         <source>Open accounts...</source>
-        <translation>开立账户...</translation>
+        <translation>开立账户…</translation>
     </message>
     <message>
         <source>Import accounts...</source>
-        <translation>导入账户...</translation>
+        <translation>导入账户…</translation>
     </message>
     <message>
         <source>from a CSV file</source>
@@ -13949,11 +13949,11 @@
     </message>
     <message>
         <source>Make a deposit...</source>
-        <translation>存款...</translation>
+        <translation>存款…</translation>
     </message>
     <message>
         <source>Make a payment...</source>
-        <translation>发起支付...</translation>
+        <translation>发起支付…</translation>
     </message>
     <message>
         <source>&lt;b&gt;Step 3 of 3: make the first payment.&lt;/b&gt; Afterwards, Admin can keep the cluster running in the background and invite colleagues.</source>
@@ -14419,7 +14419,7 @@
     </message>
     <message>
         <source>Saving...</source>
-        <translation>正在保存...</translation>
+        <translation>正在保存…</translation>
     </message>
     <message>
         <source>The payment types are loaded.</source>
@@ -14623,7 +14623,7 @@
     </message>
     <message>
         <source>Connecting...</source>
-        <translation>正在连接……</translation>
+        <translation>正在连接…</translation>
     </message>
     <message>
         <source>All connections work. Nothing was changed.</source>
@@ -14631,7 +14631,7 @@
     </message>
     <message>
         <source>Creating the cluster...</source>
-        <translation>正在创建集群...</translation>
+        <translation>正在创建集群…</translation>
     </message>
     <message>
         <source>For trying things out. You can inject faults and act as any user.</source>
@@ -15069,7 +15069,7 @@
     </message>
     <message>
         <source>Reading the history...</source>
-        <translation>正在读取历史记录...</translation>
+        <translation>正在读取历史记录…</translation>
     </message>
     <message>
         <source>compensation</source>
@@ -15249,7 +15249,7 @@
     </message>
     <message>
         <source>Restoring the logs...</source>
-        <translation>正在恢复日志...</translation>
+        <translation>正在恢复日志…</translation>
     </message>
     <message>
         <source>The cluster %1 is in %2.</source>
@@ -15343,7 +15343,7 @@
     </message>
     <message>
         <source>Stop the cluster...</source>
-        <translation>停止集群...</translation>
+        <translation>停止集群…</translation>
     </message>
     <message>
         <source>Data directory</source>
@@ -15363,7 +15363,7 @@
     </message>
     <message>
         <source>Invite a colleague...</source>
-        <translation>邀请同事...</translation>
+        <translation>邀请同事…</translation>
     </message>
     <message>
         <source>An invitation needs a shared cluster</source>
@@ -15454,7 +15454,7 @@
     </message>
     <message>
         <source>Open another directory...</source>
-        <translation>打开其他目录……</translation>
+        <translation>打开其他目录…</translation>
     </message>
     <message>
         <source>Close the program that uses the port, then retry.</source>
@@ -15538,11 +15538,11 @@
     </message>
     <message>
         <source>New cluster...</source>
-        <translation>新建集群...</translation>
+        <translation>新建集群…</translation>
     </message>
     <message>
         <source>Connect...</source>
-        <translation>连接...</translation>
+        <translation>连接…</translation>
     </message>
     <message>
         <source>All clusters</source>
@@ -15629,7 +15629,7 @@
     </message>
     <message>
         <source>Comparing the store with the log...</source>
-        <translation>正在比较存储与日志...</translation>
+        <translation>正在比较存储与日志…</translation>
     </message>
     <message>
         <source>The first %1 are listed.</source>
@@ -15673,7 +15673,7 @@
     </message>
     <message>
         <source>Changing the store...</source>
-        <translation>正在更改存储...</translation>
+        <translation>正在更改存储…</translation>
     </message>
     <message>
         <source>Skip all</source>
@@ -15999,7 +15999,7 @@
     </message>
     <message>
         <source>Saving...</source>
-        <translation>正在保存...</translation>
+        <translation>正在保存…</translation>
     </message>
 </context>
 <context>
@@ -16154,7 +16154,7 @@
     </message>
     <message>
         <source>Saving...</source>
-        <translation>正在保存……</translation>
+        <translation>正在保存…</translation>
     </message>
     <message>
         <source>The token of %1 is in %2.</source>
@@ -16268,19 +16268,19 @@
     </message>
     <message>
         <source>Add a user...</source>
-        <translation>添加用户...</translation>
+        <translation>添加用户…</translation>
     </message>
     <message>
         <source>Change permissions...</source>
-        <translation>更改权限...</translation>
+        <translation>更改权限…</translation>
     </message>
     <message>
         <source>Replace the token...</source>
-        <translation>更换令牌...</translation>
+        <translation>更换令牌…</translation>
     </message>
     <message>
         <source>Remove the user...</source>
-        <translation>移除用户...</translation>
+        <translation>移除用户…</translation>
     </message>
     <message>
         <source>Users and their permissions</source>
@@ -16475,7 +16475,7 @@
     </message>
     <message>
         <source>Preferences...</source>
-        <translation>首选项...</translation>
+        <translation>首选项…</translation>
     </message>
     <message>
         <source>Manual</source>
@@ -16499,7 +16499,7 @@
     </message>
     <message>
         <source>New payment...</source>
-        <translation>新建支付...</translation>
+        <translation>新建支付…</translation>
     </message>
     <message>
         <source>Import file...</source>
@@ -17062,7 +17062,7 @@
     </message>
     <message>
         <source>%1...</source>
-        <translation>%1...</translation>
+        <translation>%1…</translation>
     </message>
     <message>
         <source>%1 reserved</source>
@@ -17303,7 +17303,7 @@
     </message>
     <message>
         <source>Save as SVG, PNG, PDF or CSV...</source>
-        <translation>另存为 SVG、PNG、PDF 或 CSV……</translation>
+        <translation>另存为 SVG、PNG、PDF 或 CSV…</translation>
     </message>
     <message>
         <source>Zoom to fit</source>
@@ -17592,15 +17592,15 @@
     </message>
     <message>
         <source>Acknowledge...</source>
-        <translation>确认……</translation>
+        <translation>确认…</translation>
     </message>
     <message>
         <source>Add silence...</source>
-        <translation>添加静默……</translation>
+        <translation>添加静默…</translation>
     </message>
     <message>
         <source>End silence...</source>
-        <translation>结束静默……</translation>
+        <translation>结束静默…</translation>
     </message>
     <message>
         <source>none</source>
@@ -17687,7 +17687,7 @@
     </message>
     <message>
         <source>Loading...</source>
-        <translation>正在加载...</translation>
+        <translation>正在加载…</translation>
     </message>
     <message>
         <source>Open review queue</source>
@@ -18089,7 +18089,7 @@
     </message>
     <message>
         <source>Preparing the report...</source>
-        <translation>正在生成报告……</translation>
+        <translation>正在生成报告…</translation>
     </message>
     <message>
         <source>report</source>
@@ -18720,7 +18720,7 @@
     </message>
     <message>
         <source>Go to time...</source>
-        <translation>跳转到时间点...</translation>
+        <translation>跳转到时间点…</translation>
     </message>
     <message>
         <source>Copy table as CSV</source>
@@ -18728,11 +18728,11 @@
     </message>
     <message>
         <source>Export all matches...</source>
-        <translation>导出所有匹配项...</translation>
+        <translation>导出所有匹配项…</translation>
     </message>
     <message>
         <source>Pin this filter...</source>
-        <translation>固定此筛选……</translation>
+        <translation>固定此筛选…</translation>
     </message>
     <message>
         <source>Cannot list payments.</source>
@@ -19063,7 +19063,7 @@
     </message>
     <message>
         <source>Preparing the report...</source>
-        <translation>正在生成报告……</translation>
+        <translation>正在生成报告…</translation>
     </message>
     <message>
         <source>report</source>
@@ -19359,7 +19359,7 @@
     </message>
     <message>
         <source>Remove...</source>
-        <translation>移除……</translation>
+        <translation>移除…</translation>
     </message>
     <message>
         <source>Edit</source>
@@ -19401,7 +19401,7 @@
     </message>
     <message>
         <source>Loading...</source>
-        <translation>正在加载...</translation>
+        <translation>正在加载…</translation>
     </message>
     <message>
         <source>Cannot load the rules.</source>
@@ -19464,7 +19464,7 @@
     </message>
     <message>
         <source>New payment...</source>
-        <translation>新建支付...</translation>
+        <translation>新建支付…</translation>
     </message>
     <message>
         <source>Create a payment, or import a payment file</source>
@@ -19480,7 +19480,7 @@
     </message>
     <message>
         <source>Inject fault...</source>
-        <translation>注入故障...</translation>
+        <translation>注入故障…</translation>
     </message>
     <message>
         <source>Cluster overview</source>
@@ -19987,7 +19987,7 @@
     </message>
     <message>
         <source>Connecting...</source>
-        <translation>正在连接……</translation>
+        <translation>正在连接…</translation>
     </message>
     <message>
         <source>The server rejected the password: %1</source>
