@@ -404,8 +404,7 @@ class LogAuditTest : public QObject {
         for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
             console.window().resize(size);
             const auto time = table->model()->index(0, 0);
-            QVERIFY2(time.data().toString().contains(QLocale::c().toString(QDate::currentDate(), QStringLiteral("d MMM"))),
-                     qPrintable(time.data().toString()));
+            QVERIFY2(time.data().toString().contains(QDate::currentDate().toString(Qt::ISODate)), qPrintable(time.data().toString()));
             QTRY_VERIFY2(console::widgets::RowDelegate::wholeWidth(time) <= table->columnWidth(0), "and it is not cut off");
         }
     }
