@@ -41,15 +41,6 @@ std::vector<CauseTotal> other_faults(const std::vector<events::Event>& marks) {
     return faults;
 }
 
-// A clean stop is no incident by itself if it only restarts the daemon or hands the cluster over, or if no customer depends on the cluster.
-bool is_harmless(const Incident& incident, const Cluster& cluster) {
-    constexpr std::int64_t restart_ns = 30'000'000'000;
-    const bool sandbox = cluster.nodes.shape() && cluster.nodes.shape()->environment == "sandbox";
-    return incident.cause_count == incident.causes.size() && std::ranges::all_of(incident.causes, [sandbox](const CauseTotal& cause) {
-               return cause.kind == daemon_stopped && (sandbox || cause.until_hlc - cause.since_hlc < restart_ns);
-           });
-}
-
 }  // namespace
 
 RangeSummary list_incidents(const Cluster& cluster, Span span, const std::vector<CauseTotal>& alerts) {
@@ -69,7 +60,6 @@ RangeSummary list_incidents(const Cluster& cluster, Span span, const std::vector
     }
     std::erase_if(
         all, [&](const Incident& one) { return one.from_hlc > span.until_hlc || (one.until_hlc != 0 && one.until_hlc < span.from_hlc); });
-    std::erase_if(all, [&](const Incident& one) { return is_harmless(one, cluster); });
     RangeSummary result;
     result.incident_count = all.size();
     result.incidents.assign(all.end() - std::min(std::ssize(all), incidents_most), all.end());

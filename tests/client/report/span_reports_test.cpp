@@ -353,7 +353,7 @@ class SpanReportsTest : public QObject {
                          event_at("B", at(20), EventKind::restart),
                          fault("T", at(35), EventKind::fault_on),
                          fault("T", at(50), EventKind::fault_off),
-                         view::outage_event(base::NodeId::of("T"), {at(66), at(70), false}),
+                         view::outage_event(base::NodeId::of("T"), {at(66), at(70), true}),
                          event_at("C", at(300), EventKind::suspend)};
         const auto listed = [&](int from_s) {
             QStringList lines;
@@ -365,24 +365,11 @@ class SpanReportsTest : public QObject {
                              .arg(QString::fromStdString(report::causes_text(one)));
             return lines;
         };
-        const QStringList all{"10-50 Banque du Lac is down; fault: drop COMMIT always", "66-70 the daemon crashed or was killed",
+        const QStringList all{"10-50 Banque du Lac is down; fault: drop COMMIT always", "66-70 the daemon was stopped",
                               "300--1 Kestrel Pay is suspended"};
         QCOMPARE(listed(0), all);
         QCOMPARE(listed(45), all);
         QCOMPARE(listed(51), all.mid(1));
-    }
-
-    void a_clean_stop_is_an_incident_only_if_it_is_long_and_outside_a_sandbox() {
-        const auto incidents = [](const char* environment, int seconds) {
-            events::ClusterShape shape;
-            shape.environment = environment;
-            shape.members.emplace_back().node = shape.coordinator = base::NodeId::of("T");
-            const summary::Cluster cluster(shape, {view::outage_event(shape.coordinator, {noon, noon + seconds * at_second, true})});
-            return summary::list_incidents(cluster, {0, noon + 3600 * at_second}).incident_count;
-        };
-        QCOMPARE(incidents("production", 600), std::uint64_t{1});
-        QCOMPARE(incidents("production", 3), std::uint64_t{0});
-        QCOMPARE(incidents("sandbox", 600), std::uint64_t{0});
     }
 
     void the_counts_of_an_impact_have_separators() {

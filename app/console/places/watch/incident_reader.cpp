@@ -16,6 +16,11 @@ bool isFinal(const report::Figures& figures, summary::Span span) {
            figures.range.complete_until.exact();
 }
 
+bool isCleanStop(const summary::Incident& incident) {
+    return incident.cause_count == incident.causes.size() &&
+           std::ranges::all_of(incident.causes, [](const summary::CauseTotal& cause) { return cause.kind == summary::daemon_stopped; });
+}
+
 // Each incident takes a query, so one reading adds only a few.
 void readOthers(client::OperatorClient& client, IncidentReader::Reading& reading, std::int64_t nowHlc) {
     const std::int64_t chosenHlc = reading.incidents[reading.chosen].from_hlc;
@@ -33,10 +38,11 @@ void readOthers(client::OperatorClient& client, IncidentReader::Reading& reading
 }
 
 base::Result<IncidentReader::Reading> readIncidents(client::OperatorClient& client, std::int64_t chosenHlc, std::int64_t nowHlc,
-                                                    const IncidentReader::Reading& before, IncidentReader::Figures figures) {
+                                                    const IncidentReader::Reading& before, IncidentReader::Figures figures, bool sandbox) {
     const auto listed = client.summarise({{0, std::numeric_limits<std::int64_t>::max()}, true}, {});
     if (!listed) return listed.error();
     IncidentReader::Reading reading{{listed->incidents.rbegin(), listed->incidents.rend()}};
+    if (sandbox) std::erase_if(reading.incidents, isCleanStop);  // A sandbox stops whenever its console closes.
     if (reading.incidents.empty()) return reading;
     const auto chosen = std::ranges::find(reading.incidents, chosenHlc, &summary::Incident::from_hlc);
     if (chosen != reading.incidents.end()) reading.chosen = static_cast<std::size_t>(chosen - reading.incidents.begin());
@@ -59,8 +65,11 @@ void IncidentReader::choose(std::int64_t fromHlc) {
 
 void IncidentReader::ask() {
     if (!m_context.executor->hasClient() || !m_context.feed->connected()) return;
-    const auto query = [chosen = m_chosenHlc, now = m_context.feed->liveHlc(), before = m_reading.value_or(Reading()), figures = m_figures](
-                           client::OperatorClient& client) { return readIncidents(client, chosen, now, before, figures); };
+    const bool sandbox = m_context.session->environment() == theme::Environment::Sandbox;
+    const auto query = [sandbox, chosen = m_chosenHlc, now = m_context.feed->liveHlc(), before = m_reading.value_or(Reading()),
+                        figures = m_figures](client::OperatorClient& client) {
+        return readIncidents(client, chosen, now, before, figures, sandbox);
+    };
     m_context.executor->run(this, {}, query, m_poller.call([this](const base::Result<Reading>& reading) {
         m_problem = reading ? QString() : feed::errorText(reading.error());
         if (reading) m_reading = *reading;
