@@ -122,6 +122,16 @@ class ShellDialogsTest : public QObject {
         QTRY_VERIFY(!dialog);
     }
 
+    void a_double_click_acts_once() {
+        console::widgets::DialogFrame dialog({}, {}, "Open a loan", nullptr);
+        dialog.setActButton("Preview", false);
+        dialog.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog));
+        const QSignalSpy acted(&dialog, &console::widgets::DialogFrame::acted);
+        QTest::mouseDClick(dialog.windowHandle(), Qt::LeftButton, {}, dialog.actButton()->geometry().center());
+        QCOMPARE(acted.size(), 1);
+    }
+
     void an_export_starts_in_a_visible_folder_and_asks_before_it_replaces() {
         using console::widgets::ExportDialog;
         const tests::EmptyHome home;

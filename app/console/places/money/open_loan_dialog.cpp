@@ -65,8 +65,9 @@ void OpenLoanDialog::preview() {
         std::int64_t interest = 0;
         for (const events::Instalment& one : events::loan_schedule(loan.series().loan, loan.series().count)) interest += one.interest_minor;
         showRows(scheduleRows(loan, 0), tr("Pay out %1").arg(feed::amountText(payout->amount.minor, loan.currency())));
+        const QString borrower = feed::qs(loan.borrower().name) + u' ' + feed::accountText(loan.borrower().account, *context().session);
         showResult(tr("Payout to %1 on %2. Scheduled interest: %3.")
-                       .arg(feed::qs(loan.borrower().name), feed::qs(payout->execution_date), feed::amountText(interest, loan.currency())));
+                       .arg(borrower.trimmed(), feed::qs(payout->execution_date), feed::amountText(interest, loan.currency())));
     });
 }
 

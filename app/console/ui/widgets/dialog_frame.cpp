@@ -318,6 +318,8 @@ void DialogFrame::moveOn() {
 
 bool DialogFrame::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_act && (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)) highlight();
+    // The first click may have turned "Preview" into the action itself.
+    if (watched == m_act && event->type() == QEvent::MouseButtonDblClick) return true;
     if (watched == m_act && m_dangerous && (event->type() == QEvent::KeyPress || event->type() == QEvent::KeyRelease)) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Space || key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Select) {
