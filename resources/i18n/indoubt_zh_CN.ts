@@ -55,6 +55,10 @@
         <source>Postings of the correction</source>
         <translation>更正的分录</translation>
     </message>
+    <message>
+        <source>Payments that wait for this item: %1, totalling %2.</source>
+        <translation>等待此事项的支付：%1 笔，合计 %2。</translation>
+    </message>
 </context>
 <context>
     <name>ActivityLines</name>
@@ -4744,10 +4748,6 @@
         <translation>它没有待核对的强制结果</translation>
     </message>
     <message>
-        <source>the selected payment</source>
-        <translation>所选支付</translation>
-    </message>
-    <message>
         <source>Approve the request to force an outcome...</source>
         <translation>批准强制结果的审批请求…</translation>
     </message>
@@ -4762,6 +4762,10 @@
     <message>
         <source>Close as paid...</source>
         <translation>按已支付结案…</translation>
+    </message>
+    <message>
+        <source>what is selected on the Desk</source>
+        <translation>处置台上选中的支付</translation>
     </message>
 </context>
 <context>
@@ -5152,12 +5156,12 @@
         <translation>接管…</translation>
     </message>
     <message>
-        <source>the selected payment</source>
-        <translation>所选支付</translation>
-    </message>
-    <message>
         <source>Release claim...</source>
         <translation>取消认领…</translation>
+    </message>
+    <message>
+        <source>what is selected on the Desk</source>
+        <translation>处置台上选中的支付</translation>
     </message>
 </context>
 <context>
@@ -12944,6 +12948,10 @@
     <message>
         <source>correction</source>
         <translation>更正金额</translation>
+    </message>
+    <message>
+        <source>No item is selected.</source>
+        <translation>未选择事项。</translation>
     </message>
 </context>
 <context>

@@ -1712,6 +1712,10 @@
         <translation>用户已保存，但邀请未保存：%1；更换其令牌即可获得邀请</translation>
     </message>
     <message>
+        <source>the audit log is incomplete</source>
+        <translation>审计日志不完整</translation>
+    </message>
+    <message>
         <source>statements require a connection to one running cluster</source>
         <translation>对账单功能需要连接到一个运行中的集群</translation>
     </message>

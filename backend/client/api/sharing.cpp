@@ -120,6 +120,7 @@ Result<OpenInvitations> open_invitations(OperatorClient& client) {
     };
     const auto read = each_order(client, {R"("invite user" or "accept invitation" or "new token for" or "remove person")", 0}, visit);
     if (!read) return read.error();
+    if (!read->complete_until.exact()) return base::unavailable(msg("the audit log is incomplete"));
     return open;
 }
 

@@ -24,7 +24,7 @@ base::Result<TypePreview> preview_types(client::OperatorClient& client, const st
     if (!loaded) return base::invalid_argument(msg("%1: %2", path, loaded.error().message));
     // A cluster that has lost its own file cannot list its types, and loading one is the repair.
     const auto listed = client::list_types(client);
-    if (!listed && listed.error().code == base::ErrorCode::unavailable) return listed.error();
+    if (!listed && listed.error().code != base::ErrorCode::data_loss) return listed.error();
     const auto current = listed ? *listed : std::vector<client::PaymentType>();
     const types::Book book = types::with_built_in(*loaded);
     TypePreview preview{*text, {}};

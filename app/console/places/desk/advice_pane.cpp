@@ -656,7 +656,7 @@ void AdvicePane::addCommands() {
             refresh();
             run();
         };
-        m_context.commands->add(this, {QLatin1String(id), text, tr("the selected payment"), {}, glyph, here, whyNot});
+        m_context.commands->add(this, {QLatin1String(id), text, tr("what is selected on the Desk"), {}, glyph, here, whyNot});
     };
     add(
         "request.approve", tr("Approve the request to force an outcome..."), theme::Glyph::Check, [this] { m_request->answer(true); },

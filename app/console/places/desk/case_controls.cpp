@@ -123,8 +123,8 @@ void CaseControls::addCommands() {
             handOver();
         };
         const auto why = [whyNot, wanted] { return whyNot(wanted); };
-        m_context.commands->add(
-            this, {QLatin1String(id), text, tr("the selected payment"), QStringLiteral("Ctrl+Shift+K"), theme::Glyph::None, run, why});
+        m_context.commands->add(this, {QLatin1String(id), text, tr("what is selected on the Desk"), QStringLiteral("Ctrl+Shift+K"),
+                                       theme::Glyph::None, run, why});
     };
     add("payment.claim", tr("Claim"), Nobody);
     add("payment.release", tr("Release claim..."), Me);
@@ -138,7 +138,8 @@ void CaseControls::addCommands() {
         return feed::selectedRow(m_context) ? feed::insideSentence(whyNotAct()) : tr("no payment is selected");
     };
     m_context.commands->add(
-        this, {QStringLiteral("payment.note"), m_note->text(), tr("the selected payment"), {}, theme::Glyph::None, note, whyNoNote});
+        this,
+        {QStringLiteral("payment.note"), m_note->text(), tr("what is selected on the Desk"), {}, theme::Glyph::None, note, whyNoNote});
 }
 
 // Further keystrokes, or the return from a dialog, must not press a button whose meaning has changed.

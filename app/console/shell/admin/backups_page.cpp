@@ -31,6 +31,12 @@ QString evidenceText(const rpcs::RecoveryItem& item) {
            BackupsPage::tr("Before you accept it: %1.").arg(feed::localized(item.advice));
 }
 
+QString totalOf(const rpcs::RecoveryItem& item) {
+    QStringList sums;
+    for (const auto& [minor, currency] : item.sums) sums << feed::amountText(minor, currency);
+    return feed::listed(sums);
+}
+
 class AcceptRecoveryDialog : public feed::JobDialog {
     Q_DECLARE_TR_FUNCTIONS(AcceptRecoveryDialog)
   public:
@@ -38,6 +44,9 @@ class AcceptRecoveryDialog : public feed::JobDialog {
         : JobDialog(context, "recoveryDialog", isCorrection(item) ? tr("Book the correction") : tr("Accept %1").arg(feed::qs(item.id)),
                     Scope::OpenCluster, parent) {
         form()->addRow(addWords(evidenceText(item)));
+        if (item.payment_count > 0)
+            form()->addRow(addWords(
+                tr("Payments that wait for this item: %1, totalling %2.").arg(feed::countText(item.payment_count), totalOf(item))));
         if (isCorrection(item)) addCorrection(item);
         QLineEdit* reason = addField(tr("Reason"));
         reason->setObjectName("recoveryReason");
@@ -107,7 +116,7 @@ void BackupsPage::addRecovery() {
         dialog->open();
     };
     addButton(QStringLiteral("recovery.accept"), tr("Accept the item..."), accept,
-              [this] { return selected() ? whyNotAdminister() : tr("Nothing waits for a review."); });
+              [this] { return selected() ? whyNotAdminister() : tr("No item is selected."); });
     m_summary = addWords("recoverySummary");
     m_summary->setText(tr("Reading the open items..."));
     m_items = addList("recoveryItems", tr("What is unproved"),
@@ -162,12 +171,10 @@ void BackupsPage::readRecovery() {
 void BackupsPage::showItems() {
     QList<widgets::CellRow> rows;
     for (const rpcs::RecoveryItem& item : m_recovery.items) {
-        QStringList sums;
-        for (const auto& [minor, currency] : item.sums) sums << feed::amountText(minor, currency);
         rows << widgets::CellRow{{{isCorrection(item) ? tr("correction") : feed::qs(item.id)},
                                   {feed::localized(item.waits)},
                                   {item.payment_count == 0 ? QString() : feed::countText(item.payment_count)},
-                                  {feed::listed(sums)}},
+                                  {totalOf(item)}},
                                  {},
                                  feed::exact(item.id)};
     }
