@@ -17577,7 +17577,7 @@
     </message>
     <message>
         <source>A built-in alert fires when this share of a minute&apos;s requests fails, if there were at least %1. It is only a warning if a lack of funds causes it.</source>
-        <translation>一分钟内至少有 %1 个请求且失败比例达到此阈值时，触发内置告警。若由余额不足引起，则仅为警告。</translation>
+        <translation>一分钟内至少有 %1 个请求且失败比例达到此阈值时，触发内置告警。若由余额不足引起，则级别较低。</translation>
     </message>
     <message>
         <source>Change the threshold for failed requests</source>

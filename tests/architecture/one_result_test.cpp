@@ -50,7 +50,8 @@ QStringList protocol_code() {
             "backend/view/queries/payment_status.cpp", "backend/view/filter/filter_match.cpp", "backend/view/fold/tables/flow_series.cpp",
             "backend/view/summary/forced.cpp", "backend/view/summary/wait_reasons.cpp", "backend/client/report/own_decisions.cpp",
             "backend/client/report/payment.cpp", "app/cli/common/json.cpp", "app/console/places/lab/",
-            "app/console/places/timeline/lane_state.cpp", "app/console/places/watch/votes_cell.cpp", "app/console/shell/tour/first_run.cpp",
+            "app/console/places/timeline/lane_state.cpp", "app/console/places/timeline/timeline_panel.cpp",
+            "app/console/places/watch/votes_cell.cpp", "app/console/shell/tour/first_run.cpp",
             // Filters that are output. They keep the terms that released clients know wherever those select the same payments.
             "backend/client/report/day_sections.cpp", "backend/alerts/rules/rule.cpp"};
 }

@@ -124,10 +124,11 @@ class ShellTimeTest : public QObject {
         link.setRange(0);
         const QStringList spoilt = tests::spoiltTexts(bar);
         QVERIFY2(spoilt.isEmpty(), qPrintable(spoilt.join(u'\n')));
-        QString painted;  // The digits are painted separately.
-        for (const auto& text : tests::paintedTexts(bar)) painted += text.text;
-        QVERIFY2(painted.contains(QRegularExpression(QStringLiteral(R"(-01-\d\d.*-12-\d\d.*-11-\d\d)"))),
-                 qPrintable(painted));  // newest first
+        QStringList months;
+        for (const auto& [at, label] : bar.ticks()) months << label.mid(4, 4);
+        QCOMPARE(months, QStringList({"-11-", "-12-", "-01-", ""}));  // The last is "now".
+        QCOMPARE(std::ranges::count(tests::paintedTexts(bar), QStringLiteral("(a number)"), &tests::PaintedText::text),
+                 4);  // with the clock
         const std::int64_t first = s.log.front().hlc;
         for (std::uint64_t i = 1; i <= 8; ++i) {  // five days after each payment, with the next one five days away
             const double clicked = (static_cast<double>(i) - 0.5) / 9;

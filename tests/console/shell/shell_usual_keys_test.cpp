@@ -75,7 +75,8 @@ class ShellUsualKeysTest : public QObject {
         QVERIFY(!plain.empty());  // "Back to live"
         QStringList taken;
         int asked = 0;
-        for (int place = 1; place <= 6; ++place) {
+        m_console->context().selection->selectAccount(base::NodeId::of("A"), "DE37900000010000471108");  // for the account page
+        for (int place = 1; place <= 7; ++place) {
             m_console->go(place);
             for (auto* widget : m_console->window().findChildren<QWidget*>()) {
                 if (!widget->isVisible() || !(widget->focusPolicy() & Qt::TabFocus) || !steps_or_scrolls(widget)) continue;

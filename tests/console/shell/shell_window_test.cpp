@@ -92,7 +92,7 @@ class ShellWindowTest : public QObject {
         QTest::keyClick(&console.window(), Qt::Key_K, Qt::ControlModifier);
         auto* palette = console.window().findChild<console::widgets::CommandPalette*>();
         QTRY_VERIFY(palette->isVisible());
-        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("abort the selected"));
+        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("abort at the"));
         QTRY_VERIFY(palette->rows() > 0);
         const QSignalSpy sent(console.context().executor, &console::feed::Executor::started);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);

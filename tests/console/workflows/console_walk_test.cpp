@@ -111,6 +111,7 @@ class ConsoleWalkTest : public QObject {
     void checkPage(const QString& where, QWidget& page) {
         settle();
         ++m_pages;
+        if (auto* notice = m_console->find<QWidget>("notice")) notice->hide();  // It lies over the page for a few seconds.
         keepPicture(m_console->window(), where);
         note(where, tests::pageFaults(m_console->window()));
         const auto* room = m_console->find<QScrollArea>("placesRoom");

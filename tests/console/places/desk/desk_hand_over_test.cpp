@@ -365,7 +365,7 @@ class DeskHandOverTest : public QObject {
             if (chip->isVisible() && (qobject_cast<widgets::Chip*>(chip) || qobject_cast<widgets::StateChip*>(chip))) chips << chip;
         QVERIFY(chips.size() >= 3);
         const auto* claim = place.findChild<QWidget*>(QStringLiteral("claim"));
-        QVERIFY2(claim->width() >= claim->sizeHint().width(), "the reference takes the room of the buttons");
+        QTRY_VERIFY2(claim->width() >= claim->sizeHint().width(), "the reference takes the room of the buttons");
         for (const auto* chip : std::as_const(chips)) {
             QTRY_VERIFY2(chip->width() >= chip->sizeHint().width() && head->rect().contains(chip->geometry()),
                          qPrintable(chip->accessibleName()));

@@ -147,7 +147,7 @@ class MoneyAccountPageTest : public QObject {
         QTRY_COMPARE(label("customerBalance"), QString("Balance 1,670.00 EUR, on hold 0.00 EUR, available 1,670.00 EUR"));
         QTRY_COMPARE(rows("customerHolds", {"reference", "amount"}), (QStringList{"HOTEL|200.00 EUR", "CAR|50.00 EUR"}));
         const QStringList until = rows("customerHolds", {"until"});
-        QVERIFY2(until[0].startsWith("9 Mar") && until[0].endsWith("14:30"), qPrintable(until[0]));
+        QVERIFY2(until[0].contains("-03-09 ") && until[0].endsWith("14:30"), qPrintable(until[0]));
         QCOMPARE(until[1], QString("captured or released"));
         QVERIFY(label("accountReserved").startsWith("250.00 EUR is reserved"));
 
