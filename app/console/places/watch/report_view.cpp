@@ -82,7 +82,7 @@ void ReportView::showPayment(const base::Xid& xid) {
 void ReportView::showSpan(ReportOf of, report::Span span) {
     m_of = of;
     m_span = span;
-    emit spanShown(span.from_hlc, span.until_hlc);
+    if (isVisible()) emit spanShown(span.from_hlc, span.until_hlc);
     make();
 }
 

@@ -59,7 +59,8 @@ void LayoutKeeper::restoreDivider(QSplitter* splitter) {
 
 void LayoutKeeper::restore() {
     const QByteArray geometry = QSettings().value(key(QStringLiteral("geometry"))).toByteArray();
-    if (!geometry.isEmpty()) m_window->restoreGeometry(geometry);
+    // Restoring its present geometry would shrink a maximised window inside its frame.
+    if (!geometry.isEmpty() && geometry != m_window->saveGeometry()) m_window->restoreGeometry(geometry);
     // A program that begins without a title bar is taken for one that hangs: F11 fills the screen again.
     if (m_window->isFullScreen()) m_window->setWindowState(m_window->windowState() & ~Qt::WindowFullScreen);
     for (auto* splitter : std::as_const(m_splitters)) restoreDivider(splitter);

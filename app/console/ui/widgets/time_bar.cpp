@@ -283,6 +283,8 @@ void TimeBar::setMarks(const QList<TimeMark>& marks) {
     m_strip->update();
 }
 
+QList<TimeTick> TimeBar::ticks() const { return m_strip->ticks; }
+
 void TimeBar::setTicks(const QList<TimeTick>& ticks) {
     m_strip->ticks = ticks;
     m_strip->update();

@@ -35,7 +35,7 @@ class TimeBar : public QWidget {
     void setActivity(const QList<float>& heights);    // 0..1, spread over the range, bars 2 + 1
     void setMarks(const QList<TimeMark>& marks);
     void setTicks(const QList<TimeTick>& ticks);
-    const QList<TimeTick>& ticks() const { return m_ticks; }
+    QList<TimeTick> ticks() const;
     void setHead(double fraction);
     void setTime(const QString& time, const QString& zone);  // "12:04:30.118", "+01:00 local"
     void setRemark(const QString& text);                     // "+1,204 new events"
