@@ -9858,12 +9858,8 @@
         <translation>未选择账户</translation>
     </message>
     <message>
-        <source>the account is already frozen</source>
-        <translation>该账户已冻结</translation>
-    </message>
-    <message>
-        <source>Freeze the selected account...</source>
-        <translation>冻结所选账户…</translation>
+        <source>Freeze or unfreeze the selected account...</source>
+        <translation>冻结或解冻所选账户…</translation>
     </message>
 </context>
 <context>
@@ -11135,14 +11131,6 @@
         <translation>发放贷款</translation>
     </message>
     <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>a name never pays twice; for example CAR-7</source>
-        <translation>同一名称不会重复放款；例如 CAR-7</translation>
-    </message>
-    <message>
         <source>Account</source>
         <translation>账户</translation>
     </message>
@@ -11201,6 +11189,14 @@
     <message>
         <source>The loan %1 was accepted.</source>
         <translation>贷款 %1 已受理。</translation>
+    </message>
+    <message>
+        <source>Loan name</source>
+        <translation>贷款名称</translation>
+    </message>
+    <message>
+        <source>a new one, such as CAR-7</source>
+        <translation>新的名称，例如 CAR-7</translation>
     </message>
 </context>
 <context>

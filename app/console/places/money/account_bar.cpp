@@ -36,11 +36,10 @@ AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(
     m_close = addButton<CloseAccountDialog>("account.close", tr("Close account..."));
     const auto whyNot = [this] {
         if (m_row) show(m_context.feed->view().account(m_row->node, m_row->account));  // A hidden page is not kept up to date.
-        if (!m_row) return tr("no account is selected");
-        return m_row->state == events::AccountState::frozen ? tr("the account is already frozen") : feed::insideSentence(whyNotFreeze());
+        return m_row ? feed::insideSentence(whyNotFreeze()) : tr("no account is selected");
     };
     context.commands->add(this, {QStringLiteral("money.freeze"),
-                                 tr("Freeze the selected account..."),
+                                 tr("Freeze or unfreeze the selected account..."),
                                  {},
                                  {},
                                  theme::Glyph::Lock,

@@ -41,7 +41,7 @@ QList<widgets::CellRow> scheduleRows(const view::Loan& loan, std::optional<std::
 
 OpenLoanDialog::OpenLoanDialog(const feed::Context& context, QWidget* parent)
     : PreviewedDialog(context, "openLoan", tr("Open a loan"), Scope::OpenCluster, parent) {
-    auto* name = addLine("name", tr("Name"), tr("a name never pays twice; for example CAR-7"));
+    auto* name = addLine("name", tr("Loan name"), tr("a new one, such as CAR-7"));
     auto* account = addAccount("account", tr("Account"));
     auto* amount = addLine("amount", tr("Amount"), tr("in the currency of the account"));
     auto* rate = addLine("rate", tr("Annual rate in %"));

@@ -119,6 +119,7 @@ QWidget* RuleEditor::makeFoot() {
     m_try = widgets::namedButton("rule.try", tr("Test on history"), foot);
     m_keep = widgets::primaryButton(tr("Save rule"), foot);
     m_keep->setObjectName(QStringLiteral("rule.keep"));
+    m_keep->setShortcut(Qt::CTRL | Qt::Key_Return);
     auto* buttons = theme::tight<QHBoxLayout>(nullptr, 8);
     buttons->addWidget(m_cancel);
     buttons->addStretch(1);

@@ -137,7 +137,8 @@ class MoneyTabsTest : public QObject {
         QVERIFY(tests::appears(*m_console, "freezeAccountDialog") && m_console->press("dialog.safe"));
         QVERIFY(run("open.watch") && run("money.freeze") && tests::appears(*m_console, "freezeAccountDialog"));
         QVERIFY(m_console->type("account.reason", "court order") && m_console->press("account.confirm"));
-        QTRY_COMPARE(m_console->context().commands->find("money.freeze")->whyNot(), QString("the account is already frozen"));
+        QTRY_VERIFY(m_console->context().commands->find("money.freeze")->whyNot().isEmpty() &&
+                    m_console->window().findChild<QPushButton*>("account.freeze")->text() == "Unfreeze...");
     }
 
     void a_file_is_checked_again_when_a_node_returns() {
