@@ -28,7 +28,7 @@ widgets::DialogFrame* AlertDialogs::make(const char* name, const QString& title,
 }
 
 template <typename Prepare>
-void AlertDialogs::open(widgets::DialogFrame* dialog, bool needsReason, Prepare prepare) {
+void AlertDialogs::open(widgets::DialogFrame* dialog, bool needsReason, const Prepare& prepare) {
     const QLineEdit* reason = dialog->addField(tr("Reason (for the audit log)"), needsReason);
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, prepare] {
         const By by{m_context.session->actor(), reason->text().trimmed().toStdString(), feed::newKey()};

@@ -26,7 +26,7 @@ class AlertDialogs : public QObject {
     widgets::DialogFrame* make(const char* name, const QString& title, const QString& words, const QString& action);
     // Adds the reason and opens the dialog. When the user acts, `prepare` reads the fields and returns the call, which runs on a worker.
     template <typename Prepare>
-    void open(widgets::DialogFrame* dialog, bool needsReason, Prepare prepare);
+    void open(widgets::DialogFrame* dialog, bool needsReason, const Prepare& prepare);
 
     feed::Context m_context;
     QWidget* m_page;

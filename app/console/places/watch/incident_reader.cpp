@@ -17,7 +17,7 @@ bool isFinal(const report::Figures& figures, summary::Span span) {
 }
 
 bool isCleanStop(const summary::Incident& incident) {
-    return incident.cause_count == incident.causes.size() &&
+    return !incident.causes.empty() && incident.cause_count == incident.causes.size() &&
            std::ranges::all_of(incident.causes, [](const summary::CauseTotal& cause) { return cause.kind == summary::daemon_stopped; });
 }
 
