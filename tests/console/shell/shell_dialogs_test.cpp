@@ -5,6 +5,7 @@
 
 #include "console/support/desktop.h"
 #include "console/support/pictures.h"
+#include "console/support/usability.h"
 #include "places/xa/attach_dialog.h"
 #include "shell/clusters/connect_dialog.h"
 #include "shell/clusters/new_cluster_dialog.h"
@@ -48,6 +49,7 @@ class ShellDialogsTest : public QObject {
         QVERIFY(tests::appears(console, "closeDialog"));
         auto* dialog = console.find<DialogFrame>("closeDialog");
         tests::keepPicture(dialog->grab().toImage(), "closeDialog");
+        QTRY_COMPARE(tests::pageFaults(*dialog).join('\n'), QString());
         QCOMPARE(dialog->windowTitle(), QString("Keep the cluster running? (PRODUCTION Rhein)"));
         auto* keep = console.find<QPushButton>("close.keep");
         keep->disconnect(dialog);  // The test starts no daemon.
@@ -78,7 +80,7 @@ class ShellDialogsTest : public QObject {
             tests::keepPicture(dialog->grab().toImage(), name);
             QVERIFY2(highlighted(dialog) == QList{dialog->highlightedButton()}, name);
             QVERIFY2(dialog->height() <= 688, name + ' ' + QByteArray::number(dialog->height()));
-            QVERIFY2(tests::cutTexts(*dialog).isEmpty(), name + ": " + tests::cutTexts(*dialog).join("; ").toUtf8());
+            QVERIFY2(tests::pageFaults(*dialog).isEmpty(), name + ": " + tests::pageFaults(*dialog).join("; ").toUtf8());
             if (auto* day = dialog->findChild<QDateEdit*>()) QCOMPARE(day->text(), day->date().toString(Qt::ISODate));
             dialog->reject();
         }

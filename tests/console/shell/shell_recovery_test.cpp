@@ -6,6 +6,7 @@
 #include "client/api/recovery_calls.h"
 #include "console/support/desktop.h"
 #include "console/support/pictures.h"
+#include "console/support/usability.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -29,6 +30,7 @@ class ShellRecoveryTest : public QObject {
         QCOMPARE(console.find<QTableView>("recoveryItems")->model()->rowCount(), 1);
         tests::keepPicture(console.window().grab().toImage(), "recovery-page");
         QVERIFY(console.press("recovery.accept") && tests::appears(console, "recoveryDialog"));
+        QTRY_COMPARE(tests::pageFaults(*console.find<QWidget>("recoveryDialog")).join('\n'), QString());
         tests::keepPicture(console.find<QWidget>("recoveryDialog")->grab().toImage(), "recovery-dialog");
         QVERIFY(tests::cutTexts(*console.find<QWidget>("recoveryDialog")).isEmpty());
         QVERIFY(!console.find<QAbstractButton>("dialog.act")->isEnabled());

@@ -56,6 +56,18 @@ class ConsoleWalkTest : public QObject {
             if (!m_faults.contains(fault)) m_faults.insert(fault, where);
     }
 
+    // A layout may need several turns after a text has changed, so only a fault that lasts counts.
+    void check(const QString& where, QWidget* window) {
+        auto* dialog = qobject_cast<QDialog*>(window);
+        const auto look = [=] { return dialog ? tests::dialogFaults(*dialog) : tests::pageFaults(*window); };
+        QStringList faults = look();
+        for (int tries = 0; tries < 3 && !faults.isEmpty(); ++tries) {
+            settle();
+            faults = look();
+        }
+        note(where, faults);
+    }
+
     void keepPicture(QWidget& window, QString where) {
         if (qEnvironmentVariableIsSet("INDOUBT_WALK_SHOTS"))
             tests::keepPicture(window.grab().toImage(), QString(QTest::currentDataTag()) + ' ' + where.replace('/', ' '));
@@ -87,7 +99,7 @@ class ConsoleWalkTest : public QObject {
                     m_dialogs += dialog ? 1 : 0;
                     if (frame && changesCluster && frame->actButton()->isVisible() && !frame->windowTitle().contains(cluster))
                         note(where, {"'" + label + "' does not show the environment"});
-                    note(where, dialog ? tests::dialogFaults(*dialog) : tests::pageFaults(*window));
+                    check(where, window);
                     if (!dialog) pressButtons(where, *window);
                 }
                 if (window) window->close();
@@ -113,7 +125,7 @@ class ConsoleWalkTest : public QObject {
         ++m_pages;
         if (auto* notice = m_console->find<QWidget>("notice")) notice->hide();  // It lies over the page for a few seconds.
         keepPicture(m_console->window(), where);
-        note(where, tests::pageFaults(m_console->window()));
+        check(where, &m_console->window());
         const auto* room = m_console->find<QScrollArea>("placesRoom");
         if (room->verticalScrollBar()->maximum() + room->horizontalScrollBar()->maximum() > 0) note(where, {where + " scrolls as a whole"});
         pressButtons(where, page);
@@ -122,7 +134,7 @@ class ConsoleWalkTest : public QObject {
             if (m_selectsRows && table->isVisible() && table->model()->rowCount() > 0) {
                 table->selectRow(table->model()->rowCount() - 1);
                 settle();
-                note(where, tests::pageFaults(m_console->window()));
+                check(where, &m_console->window());
                 pressButtons(where, page);
                 break;
             }

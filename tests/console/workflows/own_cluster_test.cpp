@@ -9,6 +9,7 @@
 #include "bench/postgres_servers.h"
 #include "console/places/imports/pay_files.h"
 #include "console/support/desktop.h"
+#include "console/support/usability.h"
 #include "shell/tour/first_run.h"
 #include "support/paths.h"
 #include "support/test_main.h"
@@ -95,6 +96,7 @@ class OwnClusterTest : public QObject {
         console.shoot("admin-banks");
         for (const auto& [button, dialog] : {std::pair{"admin.node.store", "storeDialog"}, {"admin.node.postings", "postingsDialog"}}) {
             QVERIFY(console.press(button) && tests::appears(console, dialog));
+            QTRY_COMPARE(tests::pageFaults(*console.find<QWidget>(dialog)).join('\n'), QString());
             QVERIFY(console.find<QWidget>(dialog)->close());
         }
     }

@@ -9,6 +9,7 @@
 #include "client/api/payment_calls.h"
 #include "console/feed/feed_support.h"
 #include "console/support/pictures.h"
+#include "console/support/usability.h"
 #include "places/desk/many_pane.h"
 #include "places/desk/words.h"
 #include "places/timeline/scene_builder.h"
@@ -112,6 +113,7 @@ class DeskBulkForceTest : public QObject {
         QCOMPARE(desk.text("bulkStake"), QStringLiteral("Worst case, if every unknown decision is ABORT: heuristic damage of 110.00 EUR."));
         QCOMPARE(desk.find<widgets::DataTable>("bulkPayments")->model()->rowCount(), 12);
         checkPicture(*desk.find<QWidget>("bulkDialog"), "bulk-preview");
+        QTRY_COMPARE(tests::pageFaults(*desk.find<QWidget>("bulkDialog")).join('\n'), QString());
         desk.claim(1);  // It changes after the preview.
         desk.confirm(QStringLiteral("11"));
         QTRY_COMPARE(desk.text("manyResult"),
