@@ -48,6 +48,7 @@ constexpr Policy rpc_table[] = {
     {"PreviewClosing", Right::look, primary, safe},
     {"QuotePayoff", Right::look, primary, safe},
     {"GetRecovery", Right::look, primary, safe},
+    {"Examine", Right::look, primary, safe},
     {"GetRequestHealth", Right::look, primary, safe},
     {"ListRules", Right::look, primary, safe},
     {"ListTypes", Right::look, primary, safe},

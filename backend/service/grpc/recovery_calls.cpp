@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "rpcs/examination.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "service/settlement/stops.h"
@@ -31,6 +32,12 @@ Result<> get_recovery(Host& host, std::uint64_t limit, v1::Recovery& reply) {
     wire::to_generated(recovery, reply);
     (void)covered(host, reply);
     return base::Ok{};
+}
+
+void get_examination(Host& host, v1::Examination& reply) {
+    rpcs::Examination examination;
+    host.examine_files(examination.findings);
+    wire::to_generated(examination, reply);
 }
 
 Result<> accept_recovery(Host& host, RecoveryReview& review, SettlementScheduler& settlement, const v1::AcceptRecoveryRequest& request,

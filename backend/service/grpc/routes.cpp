@@ -45,6 +45,10 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
         const auto listed = get_recovery(c.host, request.limit(), reply);
         return listed ? grpc::Status::OK : to_status(listed.error());
     });
+    calls.add<v1::ExamineRequest, v1::Examination>(c.reports, [&c](const auto&, auto& reply, const Call&) {
+        get_examination(c.host, reply);
+        return covered(c.host, reply);
+    });
     calls.add_change<v1::AcceptRecoveryRequest, v1::Recovery>(c.orders, [&c](const auto& request, auto& reply, const Call&) {
         return accept_recovery(c.host, *c.recovery, *c.settlement, request, reply);
     });

@@ -23,6 +23,10 @@
 #include "service/hub/hub.h"
 #include "view/fold/facts.h"
 
+namespace indoubt::rpcs {
+struct Finding;
+}
+
 namespace indoubt::operators {
 
 using base::NodeId;
@@ -95,6 +99,9 @@ class Host {
     // Called before a request is answered. A host whose state other processes can change logs those changes here.
     virtual void import_changes() {}
     virtual std::string own_metrics() const { return {}; }                // in Prometheus' text format, added to the service's
+
+    // Adds what is wrong with the files of this process. It reads the logs of the nodes that are down, and changes nothing.
+    virtual void examine_files(std::vector<rpcs::Finding>& /*findings*/) {}
 
     // The path of a file in the data directory; empty if the host has none.
     std::string data_file(std::string_view name) const { return facts().data_directory.empty() ? "" : facts().data_directory + "/" + std::string(name); }

@@ -259,6 +259,7 @@ constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
     v.part(24, "disk", x.disk, [&] { return x.disk.size_bytes != 0; });
     v.plain(25, "vote_ns", x.vote_ns);
     v.plain(26, "sync_ns", x.sync_ns);
+    v.flag(27, "lacks_records", x.lacks_records);
 }
 
 template <class V>

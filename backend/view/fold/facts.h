@@ -35,6 +35,7 @@ struct NodeFacts {
     Text accounts_problem = {};             // why it cannot use its external accounts; the service takes this from its view
     DiskFacts disk = {};
     std::int64_t vote_ns = 0, sync_ns = 0;  // as in NodeRow, from which the service takes them; 0: unknown
+    bool lacks_records = false;             // It is down because its log is lost, damaged or outdated.
 };
 
 // A link between two nodes that its sender cannot establish.

@@ -19,7 +19,7 @@ METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
         ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions CompareStore ReadFeed ListSubscriptions
-        GetRecovery GetSharing PreviewClosing QuotePayoff ListEvents GetRequestHealth""",
+        GetRecovery Examine GetSharing PreviewClosing QuotePayoff ListEvents GetRequestHealth""",
     "act|resolve": "Order ResolvePayment ClosePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
     "act|accounts": "OpenAccounts SetAccount CloseAccount",

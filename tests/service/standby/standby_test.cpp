@@ -103,7 +103,7 @@ class StandbyTest : public QObject {
                 "CompareStore RepairStore Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts "
                 "SetAccount PreviewClosing CloseAccount QuotePayoff PayOffLoan DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
-                "GetRiskRules LoadRiskRules MarkPayment GetRecovery AcceptRecovery "
+                "GetRiskRules LoadRiskRules MarkPayment GetRecovery Examine AcceptRecovery "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
                 "Order ResolvePayment ClosePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople "
                 "Settle SetSharing InviteUser AcceptInvitation GetRequestHealth SetRequestThreshold")
