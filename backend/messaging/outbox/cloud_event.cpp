@@ -26,9 +26,8 @@ std::string rfc3339(std::int64_t time_ns) {
                        clock.hours().count(), clock.minutes().count(), clock.seconds().count(), clock.subseconds().count());
 }
 
-// Screens show short numbers almost in full, so this is stricter than events::mask_account. A bank's own accounts are not personal data.
-std::string masked_number(NodeId node, const std::string& number) {
-    if (events::is_own_name(number) && number.starts_with(node.name() + "/")) return number;
+// Screens show short numbers almost in full, so this is stricter than events::mask_account.
+std::string masked_digits(const std::string& number) {
     constexpr std::size_t shortest_iban = 15;
     const bool plain = std::ranges::all_of(number, [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'); });
     const std::size_t shown = plain ? std::min<std::size_t>(4, number.size() / 2) : 0;
@@ -36,14 +35,25 @@ std::string masked_number(NodeId node, const std::string& number) {
     return (number.size() >= shortest_iban ? number.substr(0, 4) + " .. " : ".. ") + number.substr(number.size() - shown);
 }
 
+// A bank's own accounts are not personal data.
+std::string masked_number(NodeId node, const std::string& number) {
+    return events::is_own_name(number) && number.starts_with(node.name() + "/") ? number : masked_digits(number);
+}
+
+std::string hash_text(const base::Hasher& hasher) { return fmt::format("{:08x}", hasher.value() >> 32); }
+
+std::string chain_of(const Fact& fact) {
+    if (fact.origin) return hash_text(base::Hasher().add(events::first_key_of_chain(*fact.origin->payment)));
+    if (fact.type != Type::request_refused) return {};
+    const std::string& first = fact.record->parking->chain_key;
+    return hash_text(base::Hasher().add(first.empty() ? key_of(fact) : first));
+}
+
 // It hashes the masked number, because the hidden digits could be recovered from a hash of the full one by trying them all.
-std::string partition_key(const Fact& fact, bool by_payment) {
+std::string partition_key(const Fact& fact) {
     base::Hasher hasher;
     if (fact.type == Type::request_refused) {
-        const std::string& chain = fact.record->parking->chain_key;
-        hasher.add(by_payment && !chain.empty() ? chain : fact.record->idempotency_key);
-    } else if (by_payment && fact.origin) {
-        hasher.add(events::first_key_of_chain(*fact.origin->payment));
+        hasher.add(key_of(fact));
     } else if (fact.type == Type::payment_committed || fact.type == Type::payment_aborted || fact.type == Type::payment_closed) {
         const auto legs = legs_of(fact);
         const auto payer = std::ranges::find(legs, events::LegKind::debit, &events::Leg::kind);
@@ -52,7 +62,12 @@ std::string partition_key(const Fact& fact, bool by_payment) {
     } else {
         return fact.node.name();
     }
-    return fmt::format("{:08x}", hasher.value() >> 32);
+    return hash_text(hasher);
+}
+
+// A key as the reader knows it. A key from outside an application's namespace is withheld.
+std::string_view shown_key(std::string_view key, const Encoding& encoding) {
+    return key.starts_with(encoding.application_prefix) ? key.substr(encoding.application_prefix.size()) : std::string_view();
 }
 
 class DataWriter {
@@ -111,8 +126,12 @@ class DataWriter {
     }
     void account(NodeId node, const std::string& name, const std::string& number, const std::string& bank) {
         m_json.text("node", node.name());
-        m_json.text("account", m_encoding.full ? number : masked_number(node, number));
-        m_json.text("account_id", m_encoding.account_id(node, name));
+        if (m_encoding.application_prefix.empty()) {
+            m_json.text("account", m_encoding.full ? number : masked_number(node, number));
+            m_json.text("account_id", m_encoding.account_id(node, name));
+        } else {
+            m_json.text("account", masked_digits(number));
+        }
         m_json.text("bic", bank);
     }
     void legs() {
@@ -132,7 +151,7 @@ class DataWriter {
         m_json.text("type", payment.type);
         money("amount", payment.amount.minor, payment.amount.currency);
         legs();
-        m_json.text("follows", payment.follows);
+        m_json.text("follows", shown_key(payment.follows, m_encoding));
         m_json.text("return_reason_code", payment.reason_code);
         m_json.text("uetr", payment.refs.uetr);
         personal("end_to_end_id", payment.refs.end_to_end_id);
@@ -201,7 +220,9 @@ std::string subject_of(std::string_view key) {
     return subject;
 }
 
-std::pair<std::span<const events::MetadataEntry>, std::string_view> caller_context(const Fact& fact) {
+std::pair<std::span<const events::MetadataEntry>, std::string_view> caller_context(const Fact& fact, const Encoding& encoding) {
+    // An application's own keys have no slash. A numbered follow-up may be an operator's, and the banks do not learn who made it.
+    if (!encoding.application_prefix.empty() && shown_key(key_of(fact), encoding).find('/') != std::string_view::npos) return {};
     if (fact.origin) return {fact.origin->payment->metadata, fact.origin->payment->traceparent};
     if (fact.type == Type::request_refused) return {fact.record->parking->metadata, fact.record->parking->traceparent};
     return {};
@@ -210,14 +231,18 @@ std::pair<std::span<const events::MetadataEntry>, std::string_view> caller_conte
 }  // namespace
 
 Event cloud_event(const Fact& fact, const Encoding& encoding) {
-    Event event{id_of(fact), full_name(fact.type), partition_key(fact, encoding.partition_by_payment), {}, fact.time_ns};
-    const auto [metadata, traceparent] = caller_context(fact);
+    const bool for_application = !encoding.application_prefix.empty();
+    INDOUBT_CHECK(!for_application || (!encoding.full && is_application_type(fact.type)), "an application's events are masked");
+    Event event{id_of(fact), full_name(fact.type), {}, {}, fact.time_ns, subject_of(shown_key(key_of(fact), encoding)), chain_of(fact)};
+    const bool by_chain = (encoding.partition_by_payment || for_application) && !event.chain.empty();
+    event.partition_key = by_chain ? event.chain : partition_key(fact);
+    const auto [metadata, traceparent] = caller_context(fact, encoding);
     JsonWriter json;
     json.text("specversion", "1.0");
     json.text("id", event.id);
     json.text("source", fmt::format("urn:indoubt:{:016x}", encoding.cluster_identity));
     json.text("type", event.type);
-    json.text("subject", subject_of(fact.origin ? fact.origin->payment->idempotency_key : fact.record->idempotency_key));
+    json.text("subject", event.subject);
     json.text("time", rfc3339(fact.time_ns));
     json.text("datacontenttype", "application/json");
     json.text("partitionkey", event.partition_key);

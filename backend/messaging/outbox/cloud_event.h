@@ -12,6 +12,8 @@ struct Encoding {
     std::function<std::string(NodeId, const std::string& name)> account_id;  // It must not reveal the name.
     bool full = false;  // Without it, an event has no names, no free text and no complete account number of a customer.
     bool partition_by_payment = false;
+    // Encodes for the application with this key prefix. Keys lose the prefix, no account has an id, and every number is masked.
+    std::string application_prefix = {};
 };
 
 Event cloud_event(const Fact& fact, const Encoding& encoding);

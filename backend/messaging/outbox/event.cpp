@@ -45,4 +45,17 @@ std::vector<std::string> short_names(const Types& types) {
     return names;
 }
 
+bool is_application_type(Type type) {
+    using enum Type;
+    return type == payment_committed || type == payment_aborted || type == payment_closed || type == request_refused || type == log_lost ||
+           type == log_restored;
+}
+
+base::Result<> check_application_types(const Types& types) {
+    for (const Type type : types)
+        if (!is_application_type(type))
+            return base::invalid_argument(msg("an application receives no events of type %1", std::string(short_name(type))));
+    return base::Ok{};
+}
+
 }  // namespace indoubt::outbox

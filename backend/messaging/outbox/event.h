@@ -31,6 +31,9 @@ using Types = std::set<Type>;  // An empty set selects all types.
 // Accepts short and full names.
 base::Result<Types> parse_types(const std::vector<std::string>& names);
 std::vector<std::string> short_names(const Types& types);
+// An application sees only the outcomes of its payments, and the announcements that can make them void.
+bool is_application_type(Type type);
+base::Result<> check_application_types(const Types& types);
 
 inline constexpr std::size_t batch_events_max = 500;
 inline constexpr std::string_view content_type = "application/cloudevents+json";
@@ -39,6 +42,8 @@ struct Event {
     std::string id, type, partition_key;  // as in `json`
     std::string json;                     // a CloudEvent on one line, without a line break
     std::int64_t time_ns = 0;
+    std::string subject = {};  // as in `json`
+    std::string chain = {};    // A payment shares it with its follow-ups. It is empty if the event concerns no payment.
 };
 
 // ReadFeedReply in feed.proto describes the fields.

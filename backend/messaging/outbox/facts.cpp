@@ -66,19 +66,21 @@ std::vector<Type> candidate_types(const events::Record& record) {
 
 }  // namespace
 
-Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& previous, const Types& selected, Logs& logs,
-                                   Origins& origins) {
+Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& previous, const Types& selected,
+                                   std::string_view application_prefix, Logs& logs, Origins& origins) {
     std::vector<Type> types = candidate_types(*next.record());
     if (previous.lsn != 0 && begins_copy(previous.incarnation, next.incarnation)) types.insert(types.begin(), Type::log_restored);
     std::vector<Fact> facts;
     for (const Type type : types) {
         if (!selected.empty() && !selected.contains(type)) continue;
+        if (!application_prefix.empty() && !is_application_type(type)) continue;
         Fact fact{type, next.node, record_id(next), next.hlc, std::get<events::RecordPtr>(next.payload)};
         if (type == Type::account_changed) {
             for (; fact.line < fact.record->accounts.size(); ++fact.line) facts.push_back(fact);
             continue;
         }
-        if (type == Type::log_lost || type == Type::log_restored) {
+        const bool is_announcement = type == Type::log_lost || type == Type::log_restored;
+        if (is_announcement) {
             auto kept = kept_before(logs, next.node, next.incarnation);
             if (!kept) return kept.error();
             fact.kept = std::move(*kept);
@@ -93,10 +95,12 @@ Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& pr
             const bool announced_by_lead = type == Type::payment_committed && fact.record->kind != RecordKind::forget;
             if (announced_by_lead && lead_branch(*fact.origin) != next.node) continue;
         }
-        facts.push_back(std::move(fact));
+        if (is_announcement || key_of(fact).starts_with(application_prefix)) facts.push_back(std::move(fact));
     }
     return facts;
 }
+
+const std::string& key_of(const Fact& fact) { return fact.origin ? fact.origin->payment->idempotency_key : fact.record->idempotency_key; }
 
 // Repairs and replicas write some records again in another place, so the ids of their events do not name a place.
 std::string id_of(const Fact& fact) {

@@ -2,6 +2,7 @@
 // The rules that derive business events from log records. A fact is such an event before it is encoded.
 #pragma once
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "messaging/outbox/event.h"
@@ -21,8 +22,11 @@ struct Fact {
 };
 
 // The selected facts of a log's next record. DATA_LOSS: the origin of a branch is missing.
-Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& previous, const Types& selected, Logs& logs,
-                                   Origins& origins);
+// If `application_prefix` is not empty, the result has only what the application with this key prefix may see.
+Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& previous, const Types& selected,
+                                   std::string_view application_prefix, Logs& logs, Origins& origins);
+// The stored idempotency key of the fact's payment, or else that of its record.
+const std::string& key_of(const Fact& fact);
 
 std::string id_of(const Fact& fact);
 // The legs that move money: all of them for payment.*, and those of the node for branch.*. They belong to the fact's origin.

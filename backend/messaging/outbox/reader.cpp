@@ -11,7 +11,8 @@ constexpr std::uint64_t page_records = 256;
 
 }  // namespace
 
-Reader::Reader(Logs& logs, const Position& position, Types types) : m_source(logs), m_types(std::move(types)), m_unchecked(position) {
+Reader::Reader(Logs& logs, const Position& position, Types types, std::string application_prefix)
+    : m_source(logs), m_types(std::move(types)), m_application_prefix(std::move(application_prefix)), m_unchecked(position) {
     for (const NodeId node : logs.nodes()) {
         const RecordId passed = position.contains(node) ? position.at(node) : RecordId();
         m_logs.push_back({node, passed, Origins(logs, node, passed.lsn)});
@@ -58,7 +59,7 @@ const std::vector<Fact>* Reader::peek() {
         for (Log& log : m_logs)
             if (fill(log) && (!m_peeked || log.page[log.next].hlc < m_peeked->page[m_peeked->next].hlc)) m_peeked = &log;
         if (!m_peeked) return nullptr;
-        auto facts = facts_of(m_peeked->page[m_peeked->next], m_peeked->passed, m_types, m_source, m_peeked->origins);
+        auto facts = facts_of(m_peeked->page[m_peeked->next], m_peeked->passed, m_types, m_application_prefix, m_source, m_peeked->origins);
         if (facts) {
             m_facts = std::move(*facts);
             return &m_facts;

@@ -2,6 +2,7 @@
 // Reads the feed from a position. It holds one page of each log and the undecided payments, however long the logs are. One thread.
 #pragma once
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "messaging/outbox/facts.h"
@@ -10,7 +11,8 @@ namespace indoubt::outbox {
 
 class Reader {
   public:
-    Reader(Logs& logs, const Position& position, Types types);
+    // With an application's key prefix, it reads only the facts that this application may see.
+    Reader(Logs& logs, const Position& position, Types types, std::string application_prefix = {});
 
     // Extends the reader to the records that are durable now, and retries the logs that have failed. Call it before the first peek().
     // OUT_OF_RANGE: the logs do not contain the position.
@@ -38,6 +40,7 @@ class Reader {
 
     Logs& m_source;
     const Types m_types;
+    const std::string m_application_prefix;
     std::vector<Log> m_logs;
     std::optional<Position> m_unchecked;
     Log* m_peeked = nullptr;

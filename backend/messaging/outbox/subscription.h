@@ -10,12 +10,23 @@
 namespace indoubt::outbox {
 
 enum class SubscriptionState : std::uint8_t { unknown, disconnected, connected, failing, paused, blocked };
-enum class SubscriptionAction : std::uint8_t { unknown, add, rewind, remove, pause, resume, set_webhook };
+enum class SubscriptionAction : std::uint8_t { unknown, add, rewind, remove, pause, resume, set_webhook, skip };
 
 struct Webhook {
-    std::string url, secret;  // Both are confidential. An empty URL means that there is no webhook.
+    std::string url, secret;        // Both are confidential. An empty URL means that there is no webhook.
+    std::uint32_t parallel = 0;     // In a change, 0 keeps the current value or selects the default.
+    std::string content_type = {};  // So does an empty text.
     bool operator==(const Webhook&) const = default;
 };
+
+struct BlockingEvent {
+    std::string id = {}, subject = {};  // An empty id means that there is none.
+    std::uint32_t http_status = 0, attempts = 0;
+    bool operator==(const BlockingEvent&) const = default;
+};
+
+// Why a subscription is blocked. Only the service knows it, and clients show `last_error`.
+enum class BlockedBy : std::uint8_t { position, gone_receiver, removed_application };
 
 struct Subscription {
     std::string name;
@@ -30,6 +41,11 @@ struct Subscription {
     std::vector<std::string> unread_nodes;
     bool partition_by_payment = false;
     std::string webhook = {};
+    std::string application = {};
+    std::uint32_t parallel = 0;
+    std::string content_type = {};
+    BlockingEvent blocking_event = {};
+    BlockedBy blocked_by = BlockedBy::position;
 };
 
 struct SubscriptionChange {
@@ -41,6 +57,8 @@ struct SubscriptionChange {
     std::int64_t from_ns = 0;
     bool partition_by_payment = false;
     Webhook webhook = {};
+    std::string application = {};  // With it, `add` is sent as ADD_FOR_APPLICATION.
+    std::string event_id = {};
 };
 
 struct Acknowledgement {
@@ -48,6 +66,7 @@ struct Acknowledgement {
     std::uint64_t reader = 0;
     std::string position = {};
     std::string error = {};
+    BlockingEvent blocking_event = {};
 };
 
 }  // namespace indoubt::outbox

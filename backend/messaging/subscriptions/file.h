@@ -28,6 +28,11 @@ struct Stored {
     // When the webhook was set or resumed: the highest incarnation of any node, and the identity of the data directory.
     base::Incarnation webhook_incarnation = 0;
     std::uint64_t webhook_directory = 0;
+    std::string application = {};
+    std::int64_t application_added_ns = 0;  // It tells the application from a later one with the same name.
+    bool gone = false;                      // An application's receiver has answered 410, so delivery waits for `resume`.
+    outbox::BlockingEvent blocking_event = {};
+    std::map<std::string, outbox::Position> skipped = {};  // by event id: its records, until the position has passed them
     friend bool operator==(const Stored&, const Stored&) = default;
 };
 using Table = std::map<std::string, Stored>;  // by name

@@ -31,11 +31,11 @@ outbox::Batch next_batch(outbox::Reader& reader, const outbox::Encoding& encodin
 }  // namespace
 
 Result<> read_feed(Host& host, const FeedLease& lease, const FeedReading& reading, const outbox::TakeBatch& take) {
-    const auto encoding = feed_encoding(host, lease.full, lease.partition_by_payment);
+    const auto encoding = feed_encoding(host, lease.full, lease.partition_by_payment, lease.application_prefix);
     if (!encoding) return encoding.error();
     HostLogs logs(host);
     if (!reading.follows) logs.synchronise();  // The client expects the events of the payments that it has just made.
-    outbox::Reader reader(logs, lease.position, lease.types);
+    outbox::Reader reader(logs, lease.position, lease.types, lease.application_prefix);
     auto batch_due = host.clock().now();
     for (bool first = true; !reading.cancelled(); first = false) {
         if (first || reading.follows)
@@ -58,11 +58,11 @@ Result<> read_feed(Host& host, const FeedLease& lease, const FeedReading& readin
 
 Result<outbox::Batch> read_feed_page(Host& host, const FeedLease& lease, const FeedReading& reading, std::chrono::milliseconds wait) {
     const auto deadline = host.clock().now() + wait;
-    const auto encoding = feed_encoding(host, lease.full, lease.partition_by_payment);
+    const auto encoding = feed_encoding(host, lease.full, lease.partition_by_payment, lease.application_prefix);
     if (!encoding) return encoding.error();
     HostLogs logs(host);
     logs.synchronise();
-    outbox::Reader reader(logs, lease.position, lease.types);
+    outbox::Reader reader(logs, lease.position, lease.types, lease.application_prefix);
     for (;;) {
         if (const auto refreshed = reader.refresh(); !refreshed) return refreshed.error();
         outbox::Batch batch = next_batch(reader, *encoding, reading.limit);

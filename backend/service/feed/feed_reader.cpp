@@ -35,7 +35,7 @@ Result<outbox::Position> feed_position_at(Host& host, std::int64_t time_ns) {
     return outbox::position_at(logs, time_ns);
 }
 
-Result<outbox::Encoding> feed_encoding(Host& host, bool full, bool partition_by_payment) {
+Result<outbox::Encoding> feed_encoding(Host& host, bool full, bool partition_by_payment, const std::string& application_prefix) {
     const std::string path = host.data_file(storage::feed_key_file);
     auto key = path.empty() ? Result<std::string>(std::string()) : security::read_token_file(path);
     if (!key) return base::data_loss(msg("the feed cannot compute account ids: %1; restore this file from a backup", key.error().message));
@@ -45,12 +45,13 @@ Result<outbox::Encoding> feed_encoding(Host& host, bool full, bool partition_by_
     auto account_id = [secret = std::move(*key)](NodeId node, const std::string& name) {
         return security::hash_of_token(secret + node.name() + "/" + name).substr(0, 32);
     };
-    return outbox::Encoding{host.facts().shape.identity, std::move(account_id), full, partition_by_payment};
+    return outbox::Encoding{host.facts().shape.identity, std::move(account_id), full, partition_by_payment, application_prefix};
 }
 
-Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, const outbox::Types& types) {
+Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, const outbox::Types& types,
+                                 const std::string& application_prefix) {
     HostLogs logs(host);
-    outbox::Reader reader(logs, position, types);
+    outbox::Reader reader(logs, position, types, application_prefix);
     if (const auto refreshed = reader.refresh(); !refreshed) return refreshed.error();
     const auto* facts = reader.peek();
     for (int records = 0; facts && facts->empty() && records < lag_search_records_max; ++records) {

@@ -2,6 +2,7 @@
 // What subscriptions need from the feed. The functions read the logs, so they run on workers.
 #pragma once
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,7 @@ Result<outbox::Position> resolve_feed_position(Host& host, std::string_view text
 Result<outbox::Position> feed_position_at(Host& host, std::int64_t time_ns);
 
 // How a reader's events are written. It fails if the cluster's feed key cannot be read, because other account ids would mislead readers.
-Result<outbox::Encoding> feed_encoding(Host& host, bool full, bool partition_by_payment);
+Result<outbox::Encoding> feed_encoding(Host& host, bool full, bool partition_by_payment, const std::string& application_prefix = {});
 
 struct FeedLag {
     std::int64_t oldest_ns = 0;  // the time of the first event after the position; 0: none was found
@@ -27,7 +28,8 @@ struct FeedLag {
     std::vector<std::string> unread_nodes;
 };
 // Fails as a reader at that position would: with OUT_OF_RANGE or DATA_LOSS.
-Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, const outbox::Types& types);
+Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, const outbox::Types& types,
+                                 const std::string& application_prefix = {});
 
 // A stream's exclusive use of a subscription.
 struct FeedLease {
@@ -38,6 +40,8 @@ struct FeedLease {
     std::uint64_t reader = 0;
     // Called before each reply, and its error ends the stream. It is destroyed when the stream ends, which releases what it has captured.
     std::function<Result<>()> check = {};
+    std::string application_prefix = {};  // If it is set, the events are filtered and encoded for the application with this key prefix.
+    std::set<std::string> skipped = {};   // the ids of events that are left out
 };
 using OpenSubscription = std::function<Result<FeedLease>(const std::string& name)>;
 

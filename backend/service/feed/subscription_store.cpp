@@ -270,7 +270,7 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
 }
 
 Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowledgement) {
-    const auto& [name, reader, position_text, error] = acknowledgement;
+    const auto& [name, reader, position_text, error, blocking] = acknowledgement;
     Result<outbox::Position> position = outbox::Position();
     if (!position_text.empty()) {
         if (reader == 0) return base::invalid_argument(msg("reader: the value from ReadFeed is required with a position"));

@@ -33,6 +33,8 @@ void fill_batch(const outbox::Batch& batch, Reply& reply) {
         message.set_partition_key(event.partition_key);
         message.set_json(event.json);
         message.set_time_ns(event.time_ns);
+        message.set_subject(event.subject);
+        message.set_chain(event.chain);
     }
     reply.set_position(batch.position);
     reply.set_caught_up(batch.caught_up);
