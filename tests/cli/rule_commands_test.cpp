@@ -202,6 +202,7 @@ class RuleCommandsTest : public QObject {
         QVERIFY(!get("Authorization: Bearer no").contains("indoubt_"));
         const QString right = "Authorization: Bearer " + QString::fromUtf8(token.readAll().trimmed());
         QTRY_VERIFY_WITH_TIMEOUT(get(right).contains("indoubt_payments_total{outcome=\"committed\"} 1\n"), 10'000);
+        QTRY_VERIFY(get(right).contains("\nindoubt_alerts "));  // It appears after the first evaluation.
         const QByteArray page = get(right);
         for (const char* line : {"# TYPE indoubt_payment_seconds histogram", "indoubt_payment_seconds_bucket{le=\"+Inf\"} 1\n",
                                  "indoubt_node_up{node=\"T\"} 1\n", "indoubt_alerts 0\n"})

@@ -75,6 +75,8 @@ class AlertEvaluator {
 
     rules::Totals totals() const;                         // since this process began
     rules::RequestWindow::Reading read_requests() const;  // never waits for a disk
+    // Unknown before the first evaluation, and if the evaluation has stalled. It does not depend on the rule file.
+    std::optional<std::set<std::string>> firing_built_in_rules() const;
 
   private:
     struct Kept {
@@ -156,6 +158,7 @@ class AlertEvaluator {
     ArrearsAlert m_arrears;
     SubscriptionAlerts m_subscription_alerts;
     rules::BuiltInAlerts m_built_in;
+    std::optional<base::Clock::Time> m_evaluated_at;  // of m_built_in
     rules::RequestAlerts m_request_alerts;
     rules::Flapping m_flapping;
     ApprovalAlert m_approvals;

@@ -61,6 +61,7 @@ void AlertEvaluator::judge_health() {
     std::ranges::move(m_request_alerts.update(requests), std::back_inserter(found));
     // A rule may have had such a name before it was reserved.
     std::erase_if(found, [this](const rules::Finding& one) { return m_gauges.contains(one.name()); });
+    m_evaluated_at = m_host.clock().now();
     using Kind = rules::BuiltInAlerts::Change::Kind;
     for (auto& [kind, alert] : m_built_in.update(found, view, m_host.clock().now(), now_hlc)) {
         if (kind == Kind::escalated) escalate(alert);
@@ -81,6 +82,16 @@ void AlertEvaluator::judge_health() {
         if (ending) alert.text = ending->text;
         m_turns.push_back({std::move(alert), configured_channels(), false, ending && ending->traffic_stopped});
     }
+}
+
+std::optional<std::set<std::string>> AlertEvaluator::firing_built_in_rules() const {
+    constexpr std::chrono::seconds evaluation_age_max{60};
+    const std::lock_guard lock(m_mutex);
+    if (!m_evaluated_at || m_host.clock().now() - *m_evaluated_at > evaluation_age_max) return std::nullopt;
+    std::set<std::string> names;
+    for (const rules::BuiltInRule& rule : rules::built_in_rules())
+        if (m_built_in.firing_since_ns(rule) != 0) names.insert(rule.name());
+    return names;
 }
 
 void AlertEvaluator::escalate(const events::Alert& alert) {

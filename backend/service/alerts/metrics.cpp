@@ -159,15 +159,6 @@ void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription
     for (const auto& one : list) page.value(label("subscription", one.name) + "," + label("state", outbox::state_name(one.state)), 1U);
 }
 
-std::set<std::string> firing_built_in_rules(AlertEvaluator* evaluator) {
-    std::set<std::string> names;
-    if (!evaluator) return names;
-    if (const auto list = evaluator->list())
-        for (const auto& one : list->built_in)
-            if (one.since_ns != 0) names.insert(one.rule.name);
-    return names;
-}
-
 }  // namespace
 
 std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag, AlertEvaluator* evaluator) {
@@ -178,7 +169,8 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     OpenPaymentFigures open;
     view::Counters counters;
     std::vector<view::NodeRow> rows;
-    std::set<std::string> alerts = firing_built_in_rules(evaluator);
+    const auto built_in = evaluator ? evaluator->firing_built_in_rules() : std::nullopt;
+    std::set<std::string> alerts = built_in.value_or(std::set<std::string>());
     hub.with_view([&](const view::View& view) {
         counters = view.counters(now);
         open = measure_open_payments(view, nodes, now);
@@ -216,7 +208,9 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     add_node_figures(page, rows, nodes);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
-    page.gauge("indoubt_alerts", "Number of alert rules that are firing.", alerts.size());
+    // A standby's NaN would make the sum over all gateways NaN, and so silence every threshold on it.
+    if (built_in)
+        page.gauge("indoubt_alerts", "Number of alert rules that are firing. Absent unless this daemon evaluates them.", alerts.size());
     if (const auto list = lag ? lag->latest() : std::nullopt; list && list->ok()) add_subscription_metrics(page, **list);
     return page.take() + host.own_metrics();
 }
