@@ -173,7 +173,7 @@ class BackupTest : public QObject {
             QVERIFY(copy.start(options).ok());
             QVERIFY2(said.trouble().find("restored copy of \"Local sandbox\"") != std::string::npos, said.trouble().c_str());
             if (round == 0)  // once, not once per node
-                QVERIFY2(QString::fromStdString(said.all()).count("New payments may be slower") == 1, said.all().c_str());
+                QVERIFY2(QString::fromStdString(said.all()).count("New payments wait until") == 1, said.all().c_str());
             QCOMPARE(paid_in(copy, "BEFORE"), before);  // it was paid, in both
             for (LiveCluster* one : {&live, &copy}) xids.insert(QString::fromStdString(paid_in(*one, "ROUND-" + std::to_string(round))));
             live.stop();

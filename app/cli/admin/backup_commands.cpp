@@ -57,11 +57,16 @@ void make_backup(Context& context, const std::string& directory) {
     const auto& [manifest, verdict] = *made;
     if (!verdict.whole()) context.fail_expectation();
     const std::vector<std::string> problems = maintenance::problems_of(verdict);
+    for (const base::NodeId node : made->without_snapshot())
+        context.message(fmt::format(
+            "the saved log of {} is long but has no snapshot, so a restored node would load all of it into memory; back up again later",
+            node.name()));
     if (context.json) {
         Json document{{"directory", directory}};
         document.update(manifest_json(manifest));
         document["whole"] = verdict.whole();
         document["problems"] = problems;
+        document["without_snapshot"] = names_of(made->without_snapshot());
         return context.print(document);
     }
     say("Backed up {} as of {} to {}\n", size_text(manifest), local_time(manifest.hlc), directory);

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "base/limits.h"
 #include "client/api/cut.h"
 #include "storage/backup/download.h"
 
@@ -28,10 +29,7 @@ base::Result<backup::Source> cut_running(const Targets& cluster) {
 }
 
 base::Result<backup::Manifest> copy_logs(const Targets& cluster, const std::filesystem::path& directory, const backup::Progress& copied) {
-    if (!has_hosts(cluster)) {
-        const auto source = cut_running(cluster);
-        return source ? backup::back_up(*source, directory, copied) : source.error();
-    }
+    if (!has_hosts(cluster)) return backup::back_up([&cluster] { return cut_running(cluster); }, directory, copied);
     return backup::download(directory, [&](const backup::TakePart& take) {
         return client::download_backup(cluster.front(), [&](const std::string& file, std::string_view content) -> base::Result<> {
             return copied(0) ? take(file, content) : cancelled();  // A download does not count records.
@@ -61,6 +59,13 @@ base::Result<Verification> verify_mirrors(const Targets& cluster, const backup::
 }
 
 }  // namespace
+
+std::vector<base::NodeId> Backup::without_snapshot() const {
+    std::vector<base::NodeId> nodes;
+    for (const auto& log : verdict.nodes)
+        if (log.snapshot_lsn == 0 && log.records > base::limits::snapshot_records) nodes.push_back(log.node);
+    return nodes;
+}
 
 base::Result<Backup> back_up(const Targets& cluster, const std::filesystem::path& directory, const backup::Progress& copied,
                              const backup::Progress& verified) {

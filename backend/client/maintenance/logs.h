@@ -14,6 +14,8 @@ using Targets = std::vector<client::Connection>;  // as for client::connect()
 struct Backup {
     backup::Manifest manifest;
     backup::Verdict verdict;  // of the files that were written
+    // The long logs that have no snapshot. After a restore, their nodes load every record into memory.
+    std::vector<base::NodeId> without_snapshot() const;
 };
 // `directory` must be new or empty, and is left empty by a failure or a cancellation.
 base::Result<Backup> back_up(const Targets& cluster, const std::filesystem::path& directory, const backup::Progress& copied,

@@ -108,8 +108,8 @@ void Opening::tell_searches(const std::vector<Node*>& started) const {
     for (Node* node : started)
         if (const auto life = node->life(); life && life->searches_log()) names += (names.empty() ? "" : ", ") + node->id().name();
     if (!names.empty())
-        m_log(Remark::progress, "indexing earlier payments for duplicate detection on these nodes: " + names +
-                                    ". New payments may be slower until this finishes");
+        m_log(Remark::progress,
+              "indexing earlier payments for duplicate detection on these nodes: " + names + ". New payments wait until this finishes");
 }
 
 // Determines the cluster's identity from the majority of the logs. A new log adopts the identity of the others, which is empty if they

@@ -45,15 +45,19 @@ Result<> send_backup_file(const std::filesystem::path& path, const BackupStream:
     return base::Ok{};
 }
 
-Result<> send_backup(Host& host, const std::filesystem::path& directory, const BackupStream::Send& send) {
+Result<backup::Source> cut_mirrors(Host& host) {
     const auto cut = host.cut_logs();
     if (!cut) return cut.error();
     host.journal().sync();
     const ClusterFacts& facts = host.facts();
     backup::Source source{facts.data_directory, {}, *cut, facts.shape.identity, facts.shape.name};
     for (const NodeFacts& node : host.nodes()) source.logs.push_back({node.node, host.data_file(node.node.name() + ".db")});
-    if (auto fits = check_backup_space(source); !fits) return fits;
-    if (const auto made = backup::back_up(source, directory, {}); !made) return made.error();
+    if (auto fits = check_backup_space(source); !fits) return fits.error();
+    return source;
+}
+
+Result<> send_backup(Host& host, const std::filesystem::path& directory, const BackupStream::Send& send) {
+    if (const auto made = backup::back_up([&host] { return cut_mirrors(host); }, directory, {}); !made) return made.error();
     std::error_code ignored;  // The client checks the files against the manifest.
     for (const auto& entry : std::filesystem::directory_iterator(directory, ignored))
         if (entry.path().filename() != storage::manifest_file)

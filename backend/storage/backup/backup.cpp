@@ -21,6 +21,7 @@ namespace indoubt::backup {
 namespace {
 
 constexpr std::size_t beside_bytes_max = 1u << 20;
+constexpr int backup_cuts_max = 10;  // A backup that lacks a snapshot is still better than none.
 
 // Copies a settings file, such as the users or the alert rules. Users' tokens remain valid in the copy. The contents are validated only
 // when a cluster starts with them. Returns nothing if the file does not exist.
@@ -69,9 +70,8 @@ base::Result<> put_journal(const Manifest& manifest, const std::filesystem::path
     return storage::JournalFile::copy((from / storage::journal_file).string(), (data / storage::journal_file).string(), manifest.hlc);
 }
 
-base::Result<Manifest> copy_all(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
+base::Result<Manifest> save_settings(const Source& source, const std::filesystem::path& directory) {
     Manifest manifest{source.hlc, source.identity, source.name, storage::first_line(source.data_directory / storage::protocol_file), {}};
-    // These come first, because they must match the digests in the logs at the time of the cut.
     for (const auto& [name, sum] :
          {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
           std::pair(std::string_view(storage::types_file), &manifest.types),
@@ -82,13 +82,39 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
         if (!copied) return copied.error();
         *sum = *copied;
     }
+    return manifest;
+}
+
+std::string snapshot_file_of(const LogFile& log, const std::filesystem::path& directory) {
+    return (directory / (log.node.name() + ".snapshot")).string();
+}
+
+base::Error error_at_log(const LogFile& log, const base::Error& error) {
+    return base::Error{error.code, "node " + log.node.name() + ": " + error.message, error.reason};
+}
+
+base::Result<storage::SnapshotState> set_snapshots_aside(const Source& source, const std::filesystem::path& directory) {
+    auto all = storage::SnapshotState::current;
+    for (const LogFile& log : source.logs) {
+        const auto state = storage::set_snapshot_aside(log.path, source.hlc, snapshot_file_of(log, directory));
+        if (!state) return error_at_log(log, state.error());
+        if (*state == storage::SnapshotState::replaced) all = *state;
+    }
+    return all;
+}
+
+base::Result<Manifest> save_logs(const Source& source, Manifest manifest, const std::filesystem::path& directory,
+                                 const Progress& progress) {
+    std::error_code ignored;
     std::uint64_t before = 0;
     for (const LogFile& log : source.logs) {
         SavedLog saved;
         saved.node = log.node;
         const auto on_progress = [&](std::uint64_t records) { return !progress || progress(before + records); };
-        const auto copy = storage::copy_log(log.path, source.hlc, (directory / saved.file()).string(), on_progress);
-        if (!copy) return base::Error{copy.error().code, "node " + log.node.name() + ": " + copy.error().message, copy.error().reason};
+        const std::string snapshot_file = snapshot_file_of(log, directory);
+        const auto copy = storage::copy_log(log.path, source.hlc, (directory / saved.file()).string(), on_progress, snapshot_file);
+        if (!copy) return error_at_log(log, copy.error());
+        std::filesystem::remove(snapshot_file, ignored);
         before += copy->last_lsn;
         saved.last_lsn = copy->last_lsn;
         saved.last_life = copy->last_life;
@@ -100,7 +126,6 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
             saved.bytes = sum->bytes;
             saved.checksum = sum->checksum;
         } else {
-            std::error_code ignored;
             std::filesystem::remove(directory / saved.file(), ignored);
         }
         manifest.logs.push_back(saved);
@@ -113,6 +138,22 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     if (auto saved = save_journal(source, directory, manifest); !saved) return saved.error();
     if (auto written = security::write_private_file(directory / storage::manifest_file, text(manifest)); !written) return written.error();
     return manifest;
+}
+
+base::Result<Manifest> copy_all(Source source, const Cut& cut, const std::filesystem::path& directory, const Progress& progress) {
+    for (int cuts = 1;; ++cuts) {
+        // The settings come first, because they must match the digests in the logs at the time of the cut.
+        auto manifest = save_settings(source, directory);
+        if (!manifest) return manifest;
+        const auto snapshots = set_snapshots_aside(source, directory);
+        if (!snapshots) return snapshots.error();
+        if (*snapshots == storage::SnapshotState::current || cuts == backup_cuts_max)
+            return save_logs(source, std::move(*manifest), directory, progress);
+        clear(directory);
+        auto later = cut();
+        if (!later) return later.error();
+        source = std::move(*later);
+    }
 }
 
 // Copies one saved log into the data directory, verifies the copy and prepares it for a start.
@@ -177,11 +218,17 @@ void clear(const std::filesystem::path& directory) {
         if (entry.path().filename() != security::lost_and_found) std::filesystem::remove_all(entry.path(), ignored);
 }
 
-base::Result<Manifest> back_up(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
+base::Result<Manifest> back_up(const Cut& cut, const std::filesystem::path& directory, const Progress& progress) {
+    auto source = cut();
+    if (!source) return source.error();
     if (auto made = make_empty(directory); !made) return made.error();
-    auto manifest = copy_all(source, directory, progress);
+    auto manifest = copy_all(std::move(*source), cut, directory, progress);
     if (!manifest) clear(directory);
     return manifest;
+}
+
+base::Result<Manifest> back_up(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
+    return back_up([&source]() -> base::Result<Source> { return source; }, directory, progress);
 }
 
 bool is_backup(const std::filesystem::path& directory) {

@@ -26,7 +26,10 @@ struct Source {
 using Progress = std::function<bool(std::uint64_t records)>;  // false cancels the work
 
 // `directory` must be new or empty, and a failed backup leaves nothing in it. Errors: FAILED_PRECONDITION if it is not empty, DATA_LOSS if
-// no log can be read.
+// no log can be read. `cut` is called again if a node replaces its snapshot before the backup has read it.
+using Cut = std::function<base::Result<Source>()>;
+base::Result<Manifest> back_up(const Cut& cut, const std::filesystem::path& directory, const Progress& progress);
+// For logs that are not being written.
 base::Result<Manifest> back_up(const Source& source, const std::filesystem::path& directory, const Progress& progress);
 
 // Checks that every file matches the manifest. An error names the file that does not.

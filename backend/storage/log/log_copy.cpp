@@ -2,6 +2,7 @@
 #include "storage/log/log_copy.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/limits.h"
 #include "base/text.h"
@@ -131,17 +132,20 @@ base::Result<> copy_past_damage(Source& from, Connection& to, const LogCopy& cop
 }
 
 // `damage` describes what the copy lacks.
-base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, const std::function<bool(std::uint64_t)>& progress) {
+base::Result<LogCopy> copy_source(Source& from, const std::string& snapshot_file, const std::string& to_path,
+                                  const std::function<bool(std::uint64_t)>& progress) {
     auto to = make_log(to_path);
     if (!to.ok()) return to.error();
     LogCopy copy;
-    const auto snapshot = copy_snapshot(from.log, *to, from.last_lsn);
-    if (!snapshot.ok()) return snapshot.error();
-    copy.snapshot_lsn = *snapshot;
     const auto copied = copy_records(
         from.log, *to, [&](const StoredRecord& record) { return record.lsn <= from.last_lsn; }, progress);
     if (!copied.ok()) return copied.error();
     copy.last_lsn = copied->last_lsn;
+    auto aside = Connection::open(snapshot_file, Connection::Mode::read_only, nullptr);
+    if (!aside.ok()) return aside.error();
+    const auto snapshot = copy_snapshot(*aside, *to, from.last_lsn);
+    if (!snapshot.ok()) return snapshot.error();
+    copy.snapshot_lsn = *snapshot;
     if (copy.last_lsn == from.last_lsn) return copy;
     copy.damage = !copied->problem.empty()
                       ? copied->problem
@@ -157,14 +161,26 @@ base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, cons
 
 }  // namespace
 
+base::Result<SnapshotState> set_snapshot_aside(const std::string& from_path, std::int64_t until_hlc, const std::string& to_path) {
+    auto to = make_log(to_path);
+    if (!to.ok()) return to.error();
+    auto from = open_source(from_path, until_hlc, 0);
+    if (!from.ok()) return SnapshotState::current;  // copy_log() reports the damage.
+    const auto kept = copy_snapshot(from->log, *to, from->last_lsn);
+    if (!kept.ok()) return kept.error();
+    if (*kept > 0) return SnapshotState::current;
+    const auto latest = from->log.number("SELECT max(lsn) FROM snapshot");
+    return latest && std::cmp_greater(*latest, from->last_lsn) ? SnapshotState::replaced : SnapshotState::current;
+}
+
 base::Result<LogCopy> copy_log(const std::string& from_path, std::int64_t until_hlc, const std::string& to_path,
-                               const std::function<bool(std::uint64_t)>& progress) {
+                               const std::function<bool(std::uint64_t)>& progress, const std::string& snapshot_file) {
     const FileLock remembered = FileLock::look(from_path);  // read first, because the node may keep writing
     LogCopy copy;
     if (auto source = open_source(from_path, until_hlc, remembered.durable_lsn()); !source.ok()) {
         copy.damage = source.error().message.english();
     } else {
-        auto copied = copy_source(*source, to_path, progress);
+        auto copied = copy_source(*source, snapshot_file.empty() ? from_path : snapshot_file, to_path, progress);
         if (!copied.ok()) return copied;
         copy = std::move(*copied);
     }

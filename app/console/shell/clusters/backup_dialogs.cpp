@@ -47,9 +47,12 @@ BackupDialog::BackupDialog(const feed::Context& context, const client::Connectio
         const auto work = [=](feed::Job& job) { return maintenance::back_up({cluster}, path, progressOf(job), progressOf(job)); };
         start(tr("Copying and verifying the logs..."), work, [=, this](const maintenance::Backup& made) {
             QSettings().setValue(key, QFileInfo(feed::exact(path)).absolutePath());
-            showResult(tr("The backup is in %1.").arg(feed::qs(path)) + u' ' + contentsText(made.manifest, context.session->zone()) +
-                           u'\n' + verdictText(made.verdict),
-                       !made.verdict.whole());
+            QString text = tr("The backup is in %1.").arg(feed::qs(path)) + u' ' + contentsText(made.manifest, context.session->zone());
+            for (const base::NodeId node : made.without_snapshot())
+                text +=
+                    u' ' + tr("The log of %1 has no snapshot, so a restored node would load all of it into memory. Back up again later.")
+                               .arg(feed::qs(node.name()));
+            showResult(text + u'\n' + verdictText(made.verdict), !made.verdict.whole());
             actButton()->hide();
             setSafeButton(tr("Close"));
             safeButton()->setFocus();
