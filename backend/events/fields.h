@@ -474,6 +474,7 @@ constexpr void visit_fields(V& v, In<V, Safeguard>& x) {
     v.name(11, "next_value", x.next_value);
     v.text(12, "evidence", x.evidence);
     v.ids(13, "evidence_ids", x.evidence);
+    v.flag(20, "unattended", x.unattended);
 }
 
 template <class V>

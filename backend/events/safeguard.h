@@ -15,12 +15,14 @@ namespace indoubt::events {
 struct Safeguard {
     enum class Kind : std::uint8_t {
         none,
-        copy,         // The node `name` has written record `lsn`, and the record's `accounts` copy its controls up to there.
-        loss,         // This log has lost records. A LOST record carries the first version.
-        restore,      // This log was restored from the backup made at `since_ns`.
-        setting,      // The setting `name` has the digest `value`, or is being changed to `next_value`.
-        takeover,     // This copy of a cluster has begun to publish its feed, when its highest incarnation was `incarnation`.
-        last_change,  // Only in snapshots: `lsn` is the last record that another log must know of.
+        copy,            // The node `name` has written record `lsn`, and the record's `accounts` copy its controls up to there.
+        loss,            // This log has lost records. A LOST record carries the first version.
+        restore,         // This log was restored from the backup made at `since_ns`.
+        setting,         // The setting `name` has the digest `value`, or is being changed to `next_value`.
+        takeover,        // This copy of a cluster has begun to publish its feed, when its highest incarnation was `incarnation`.
+        last_change,     // Only in snapshots: `lsn` is the last record that another log must know of.
+        openings = 10,   // A restored opening balance in this log contradicts the surviving records.
+        loss_seen = 11,  // An operator has acknowledged the unattended loss that was noticed at `found_ns`.
     };
     enum class State : std::uint8_t {
         settled,
@@ -39,6 +41,7 @@ struct Safeguard {
     std::uint64_t lsn = 0;
     std::string value = {}, next_value = {};
     Text evidence = {};
+    bool unattended = false;  // loss: The daemon's option accepted it, perhaps without anybody noticing.
     friend bool operator==(const Safeguard&, const Safeguard&) = default;
 };
 using SafeguardPtr = std::shared_ptr<const Safeguard>;

@@ -38,6 +38,11 @@ Safeguard::State Safeguards::loss_state() const {
     return loss ? loss->state : Safeguard::State::settled;
 }
 
+const Safeguard* Safeguards::unacknowledged_loss() const {
+    const Safeguard *loss = find(Safeguard::Kind::loss), *seen = find(Safeguard::Kind::loss_seen);
+    return loss && loss->unattended && (!seen || seen->found_ns != loss->found_ns) ? loss : nullptr;
+}
+
 std::int64_t Safeguards::accepted_ns() const {
     std::int64_t latest = 0;
     for (const auto& [key, safeguard] : m_newest) latest = std::max(latest, safeguard->accepted_ns);

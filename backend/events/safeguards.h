@@ -21,7 +21,8 @@ class Safeguards {
     const Safeguard* find(Safeguard::Kind kind, const std::string& name = {}) const;
     const std::map<Key, SafeguardPtr>& all() const { return m_newest; }
     Safeguard::State loss_state() const;
-    std::int64_t accepted_ns() const;  // of the latest acceptance
+    const Safeguard* unacknowledged_loss() const;  // null unless the latest loss is unattended, and no operator has seen it
+    std::int64_t accepted_ns() const;              // of the latest acceptance
     // The last record that changed an account or an unreplicated schedule. No payment shows its loss, so another log must know of it.
     std::uint64_t changed_lsn() const { return m_changed_lsn; }
     std::uint64_t version() const { return m_version; }  // changes with the value

@@ -44,8 +44,20 @@ constexpr void visit_fields(V& v, In<V, CorrectionPosting>& x) {
     v.part(2, "change", x.change, [] { return true; });
 }
 
+struct ReadmittedUser {
+    enum class Standing : std::uint8_t { unknown, unchanged, removed, replaced };
+    std::string name;
+    Standing standing = Standing::unknown;
+};
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, ReadmittedUser>& x) {
+    v.text(1, "name", x.name);
+    v.word(2, "standing", x.standing, 255);  // a newer version may add some
+}
+
 struct RecoveryItem {
-    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting, correction };
+    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting, correction, openings = 8 };
     std::string id;
     Kind kind = Kind::unknown;
     Text evidence = {}, waits = {}, advice = {};
@@ -53,6 +65,8 @@ struct RecoveryItem {
     std::vector<WaitingSum> sums = {};
     std::vector<WaitingPayment> payments = {};                    // the first of them
     std::vector<CorrectionPosting> if_paid = {}, if_unpaid = {};  // what a correction would book
+    Text consequence = {};
+    std::vector<ReadmittedUser> users = {};
 };
 
 template <class V>
@@ -70,15 +84,20 @@ constexpr void visit_fields(V& v, In<V, RecoveryItem>& x) {
     v.list(11, "payments", x.payments, rows_max);
     v.list(12, "if_paid", x.if_paid, rows_max);
     v.list(13, "if_unpaid", x.if_unpaid, rows_max);
+    v.text(20, "consequence", x.consequence);
+    v.ids(21, "consequence_ids", x.consequence);
+    v.list(22, "users", x.users, rows_max);
 }
 
 struct Recovery {
     std::vector<RecoveryItem> items;
+    std::vector<RecoveryItem> accepted = {};
 };
 
 template <class V>
 constexpr void visit_fields(V& v, In<V, Recovery>& x) {
     v.list(1, "items", x.items, rows_max);
+    v.list(3, "accepted", x.accepted, rows_max);
 }
 
 struct RecoveryQuery {

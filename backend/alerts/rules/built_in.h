@@ -20,6 +20,7 @@ inline constexpr std::string_view no_primary = "no-primary", host = "host", link
                                   notifications = "notifications", risk_history = "risk-history", flapping = "flapping",
                                   disk_stall = "disk-stall", recovery = "recovery", settlement = events::settlement_alert_word;
 inline constexpr std::string_view insufficient_funds = "insufficient-funds";
+inline constexpr std::string_view accepted_loss = "accepted-loss", history_unwritable = "history-unwritable";
 }  // namespace checks
 inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other
 

@@ -44,6 +44,11 @@ void Core::log_loss(std::uint64_t token, Outputs& outputs) {
         both.since_ns = std::min(both.since_ns, m_safeguards.find(Safeguard::Kind::loss)->since_ns);
         lost->safeguard = std::make_shared<const Safeguard>(std::move(both));
     }
+    if (lost->safeguard && m_safeguards.unacknowledged_loss()) {  // The new loss must not end the alert of the earlier one.
+        Safeguard both = *lost->safeguard;
+        both.unattended = true;
+        lost->safeguard = std::make_shared<const Safeguard>(std::move(both));
+    }
     (void)replay(lost, append(lost, {}, token, 0, outputs));
 }
 

@@ -78,7 +78,8 @@ events::RecordPtr record_of(const Loss& loss, const ports::Recovered& log) {
                                                                                       .since_ns = lost->at_ns,
                                                                                       .found_ns = found_ns,
                                                                                       .accepted_ns = loss.accepted ? found_ns : 0,
-                                                                                      .evidence = loss.what});
+                                                                                      .evidence = loss.what,
+                                                                                      .unattended = loss.unattended});
     for (const base::NodeId witness : loss.witnesses) lost->enrolled.push_back({witness, true, 0});
     auto newest = std::make_shared<events::Agreement>();
     newest->ballot = loss.term;

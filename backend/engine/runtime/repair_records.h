@@ -38,6 +38,7 @@ struct Loss {
     std::shared_ptr<const events::OperatorNote> order;
     std::int64_t found_ns = 0;  // 0: the LOST record has no safeguard, as in released versions
     bool accepted = false;      // by an operator
+    bool unattended = false;    // by the daemon's option
     events::Safeguard::State review = events::Safeguard::State::settled;
 };
 events::RecordPtr record_of(const Loss& loss, const ports::Recovered& log);

@@ -66,6 +66,7 @@ class Journal {
 
     // Not empty: events may be missing from this time range, because the file was damaged or cannot be written. The text says so.
     Text missing(std::int64_t from_hlc) const;
+    Text unwritable() const;  // why nothing is being saved; empty if it is. It never waits for the disk.
 
   private:
     enum class When : std::uint8_t { changed, changed_or_due, always, last };
@@ -81,6 +82,8 @@ class Journal {
     bool m_closed = false;
     TraceKeeper m_traces;
     Text m_open_error;  // set by open()
+    mutable std::mutex m_unwritable_mutex;
+    Text m_unwritable;
     base::PeriodicTask m_task;
 };
 

@@ -3,6 +3,7 @@
 // since the read model's watermark. The two are split by XID, so no payment is missed or counted twice. Any thread.
 #pragma once
 #include <chrono>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -105,6 +106,7 @@ class PaymentHistory {
     // These two are as in Follower, and quick.
     std::optional<std::int64_t> lag_ns() const;
     bool overloaded() const;
+    std::map<std::string, Text> unwritable() const;  // why each of its files cannot be written, by name; quick
 
     Keyframes& keyframes();  // only after start()
 

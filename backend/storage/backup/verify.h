@@ -36,9 +36,13 @@ struct SumVerdict {
     base::WideSum posted = 0;  // on all accounts
     CrossCheck::Money money;
     std::uint64_t unopened = 0;  // accounts whose opening balance is unknown
+    // Restored opening balances that contradict the surviving records: those that await a review, and those that were accepted in one.
+    std::uint64_t contradicted = 0, contradicted_accepted = 0;
     // If false, the sums cannot be checked.
     bool known() const { return unopened == 0 && money.unbooked == 0; }
-    bool agrees() const { return known() && posted + money.external + money.on_its_way == money.opened + money.forced; }
+    bool agrees() const {
+        return known() && contradicted == 0 && posted + money.external + money.on_its_way == money.opened + money.forced;
+    }
 };
 
 struct Verdict {
