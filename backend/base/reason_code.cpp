@@ -23,6 +23,13 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::data_in_use, "DATA_IN_USE"},
     {ReasonCode::port_in_use, "PORT_IN_USE"},
     {ReasonCode::token_unavailable, "TOKEN_UNAVAILABLE"},
+    {ReasonCode::held_for_review, "HELD_FOR_REVIEW"},
+    {ReasonCode::outside_grant, "OUTSIDE_GRANT"},
+    {ReasonCode::payment_limit_exceeded, "PAYMENT_LIMIT_EXCEEDED"},
+    {ReasonCode::daily_total_exceeded, "DAILY_TOTAL_EXCEEDED"},
+    {ReasonCode::rate_limited, "RATE_LIMITED"},
+    {ReasonCode::key_reserved, "KEY_RESERVED"},
+    {ReasonCode::adoption_required, "ADOPTION_REQUIRED"},
 };
 constexpr std::string_view key_reused_name = "KEY_REUSED";
 

@@ -35,7 +35,17 @@ enum class ReasonCode : unsigned char {
     token_unavailable,  // the client has no usable token
 
     // A cause: released clients know this error by its general reason, so the name is sent beside that.
-    key_reused  // the idempotency key belongs to a different request
+    key_reused,  // the idempotency key belongs to a different request
+
+    held_for_review,  // the original payment of a follow-up waits for a reviewer
+
+    // Applications.
+    outside_grant,           // its role or its accounts do not permit the payment
+    payment_limit_exceeded,  // the amount is above its limit for one payment
+    daily_total_exceeded,    // the payment would take it above its daily total
+    rate_limited,            // it has made too many calls, and this one had no effect
+    key_reserved,            // the idempotency key is in the namespace of an application
+    adoption_required,       // earlier payments have the prefix of the new application
 };
 
 // gRPC's name for a status code, such as "NOT_FOUND".

@@ -11,6 +11,11 @@ namespace {
 using enum Retry;
 using enum ServedBy;
 
+constexpr Policy also_for_applications(Policy policy) {
+    policy.for_applications = true;
+    return policy;
+}
+
 // For Order, ControlNode, ReadFeed, webhooks and loans, the permission also depends on the request (service/convert/attempts.cpp). Order
 // and ControlNode are audited under the name of their action.
 constexpr Policy rpc_table[] = {
@@ -22,8 +27,8 @@ constexpr Policy rpc_table[] = {
     {"ExportTransactions", Right::look, any_gateway, safe},
     {"ResolveReference", Right::look, any_gateway, safe},
     {"GetTransaction", Right::look, any_gateway, safe},
-    {"GetPayment", Right::look, any_gateway, safe},
-    {"ListEvents", Right::look, any_gateway, safe},
+    also_for_applications({"GetPayment", Right::look, any_gateway, safe}),
+    also_for_applications({"ListEvents", Right::look, any_gateway, safe}),
     {"GetTimeline", Right::look, any_gateway, safe},
     {"ReadRecords", Right::look, any_gateway, safe},
     {"CutLogs", Right::look, any_gateway, safe},
@@ -35,12 +40,13 @@ constexpr Policy rpc_table[] = {
     {"ListFaults", Right::look, any_gateway, safe},
     {"TryRule", Right::look, any_gateway, safe},
     {"TryRiskRules", Right::look, any_gateway, safe},
-    {"ListAccounts", Right::look, any_gateway, safe},
+    also_for_applications({"ListAccounts", Right::look, any_gateway, safe}),
     {"GetAccountHistory", Right::look, any_gateway, safe},
     {"GetStatement", Right::look, any_gateway, safe},
     {"ListDifferences", Right::look, any_gateway, safe},
     {"KeepTrace", Right::look, any_gateway, safe},
     {"ListPeople", Right::look, any_gateway, safe},
+    {"ListApplications", Right::look, any_gateway, safe},
     {"GetSharing", Right::look, any_gateway, safe},
     {"GetPositions", Right::look, any_gateway, safe},
 
@@ -56,7 +62,7 @@ constexpr Policy rpc_table[] = {
     {"GetRiskRules", Right::look, primary, safe},
     {"ListSubscriptions", Right::look, primary, safe},
 
-    {"Submit", Right::submit, primary, safe, translatable("pay")},
+    also_for_applications({"Submit", Right::submit, primary, safe, translatable("pay")}),
     {"Pay", Right::submit, primary, safe, translatable("pay")},
     {"Enqueue", Right::submit, primary, safe, translatable("pay")},
     {"WithdrawParked", Right::submit, primary, unsafe, translatable("withdraw parked"), "payment"},
@@ -87,6 +93,7 @@ constexpr Policy rpc_table[] = {
     {"AckFeed", Right::publish, primary, safe, translatable("read subscription")},
     {"SetSubscription", Right::act, primary, unsafe, translatable("change subscription")},
     {"ChangePeople", Right::administer, primary, unsafe, translatable("change people")},
+    {"ChangeApplication", Right::administer, primary, unsafe, translatable("change application")},
     {"SetSharing", Right::owner, primary, unsafe, translatable("share cluster"), "address"},
     {"InviteUser", Right::administer, primary, unsafe, translatable("invite user"), "name"},
     {"AcceptInvitation", Right::look, primary, safe, translatable("accept invitation")},  // with its secret instead of a token

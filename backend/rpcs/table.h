@@ -26,6 +26,7 @@ struct Policy {
     Retry retry;
     std::string_view audit_name = {};   // how the audit log names a rejected call
     std::string_view audit_field = {};  // a string field of the request, whose value follows that name
+    bool for_applications = false;      // an application may call it, within its grant
 };
 
 std::span<const Policy> policies();

@@ -67,10 +67,36 @@ std::optional<Caller> Users::with_token(std::string_view token) const {
     return std::nullopt;
 }
 
+std::optional<Caller> Users::application_with_token(std::string_view token) const {
+    const std::string hash = security::hash_of_token(token);
+    const std::shared_lock lock(m_mutex);
+    for (const KnownApplication& known : m_state.applications)
+        if (security::same_token(hash, known.token_hash))
+            return Caller{{known.application->name}, false, known.token_hash, known.application};
+    return std::nullopt;
+}
+
+ApplicationPtr Users::application(std::string_view name) const {
+    const std::shared_lock lock(m_mutex);
+    for (const KnownApplication& known : m_state.applications)
+        if (known.application->name == name) return known.application;
+    return nullptr;
+}
+
+std::vector<ApplicationPtr> Users::applications() const {
+    std::vector<ApplicationPtr> all;
+    const std::shared_lock lock(m_mutex);
+    all.reserve(m_state.applications.size());
+    for (const KnownApplication& known : m_state.applications) all.push_back(known.application);
+    return all;
+}
+
 Text Users::why_gone(const Caller& caller) const {
     if (caller.token_hash.empty()) return {};
     const std::shared_lock lock(m_mutex);
-    const auto same_token = [&](const Known& known) { return known.token_hash == caller.token_hash; };
+    const auto same_token = [&](const auto& known) { return known.token_hash == caller.token_hash; };
+    if (caller.application)
+        return std::ranges::any_of(m_state.applications, same_token) ? Text() : msg("the token of this application was revoked or rotated");
     if (std::ranges::any_of(m_state.people, same_token)) return {};
     const std::string& name = caller.person.name;
     const auto named = [&](const Known& known) { return same_person(known.person.name, name); };
@@ -111,6 +137,10 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
                 base::ErrorCode::already_exists,
                 msg("user %1 already exists; `indoubtctl user set` changes the permissions, and `user rotate-token` issues a new token",
                     known->person.name)};
+        for (const KnownApplication& other : state.applications)
+            if (same_person(other.application->name, name))
+                return base::Error{base::ErrorCode::already_exists,
+                                   msg("%1 is the name of an application; choose another name", other.application->name)};
         if (state.people.size() >= view::users_max)
             return base::Error{base::ErrorCode::resource_exhausted,
                                msg("the limit of %1 users is reached; remove a user first", view::users_max)};
@@ -129,14 +159,47 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     return state;
 }
 
+base::Result<Users::State> Users::changed(State state, const rpcs::ApplicationChange& order, const std::string& token) {
+    using Change = rpcs::ApplicationChange::Change;
+    const std::string& name = order.application.name;
+    auto& all = state.applications;
+    const auto known = std::ranges::lower_bound(all, name, {}, [](const KnownApplication& one) { return one.application->name; });
+    const bool exists = known != all.end() && known->application->name == name;
+    if (order.change == Change::add) {
+        if (exists)
+            return base::Error{base::ErrorCode::already_exists,
+                               msg("application %1 already exists; `indoubtctl application set` changes it", name)};
+        for (const Known& user : state.people)
+            if (same_person(user.person.name, name))
+                return base::Error{base::ErrorCode::already_exists, msg("%1 is the name of a user; choose another name", user.person.name)};
+        if (all.size() >= rpcs::applications_max)
+            return base::Error{base::ErrorCode::resource_exhausted,
+                               msg("the limit of %1 applications is reached; remove an application first", rpcs::applications_max)};
+        all.insert(known, {std::make_shared<const rpcs::Application>(order.application), security::hash_of_token(token)});
+        return state;
+    }
+    if (!exists) return base::not_found(msg("application %1 does not exist; `indoubtctl application list` shows all applications", name));
+    if (order.change == Change::set) known->application = std::make_shared<const rpcs::Application>(order.application);
+    if (order.change == Change::token) known->token_hash = security::hash_of_token(token);
+    if (order.change == Change::remove) all.erase(known);
+    return state;
+}
+
+base::Result<> Users::check(const rpcs::ApplicationChange& order) const {
+    const std::shared_lock lock(m_mutex);
+    if (auto next = changed(m_state, order, {}); !next) return next.error();
+    return base::Ok{};
+}
+
 base::Result<> Users::check(const view::UserChange& order) const {
     const std::shared_lock lock(m_mutex);
     if (auto next = changed(m_state, order, {}); !next) return next.error();
     return base::Ok{};
 }
 
-base::Result<std::string> Users::change(const view::UserChange& order) {
-    using Change = view::UserChange::Change;
+template <class Order>
+base::Result<std::string> Users::apply(const Order& order) {
+    using Change = typename Order::Change;
     std::string token;
     if (order.change == Change::add || order.change == Change::token) {
         auto made = security::make_token();
@@ -151,6 +214,10 @@ base::Result<std::string> Users::change(const view::UserChange& order) {
     m_state = std::move(*next);
     return token;
 }
+
+base::Result<std::string> Users::change(const view::UserChange& order) { return apply(order); }
+
+base::Result<std::string> Users::change(const rpcs::ApplicationChange& order) { return apply(order); }
 
 std::optional<Users::Known> Users::with_invitation(std::string_view secret) const {
     const std::string hash = security::hash_of_token(secret);

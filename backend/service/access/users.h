@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The users who have a token of their own, their permissions, and the amounts above which a forced outcome needs approval. Thread-safe.
+// The users who have a token of their own, their permissions, the applications, and the amounts above which a forced outcome needs
+// approval. Thread-safe.
 //
 // The cluster's own token is regenerated at each start and belongs to the owner. It has all permissions, and no name except the one that a
 // request gives. In a sandbox or a drill each such name counts as a separate user, so that one person can practise alone. Elsewhere the
 // owner is one user.
 #pragma once
 #include <functional>
+#include <memory>
 #include <optional>
 #include <shared_mutex>
 #include <string>
@@ -15,6 +17,7 @@
 
 #include "base/result.h"
 #include "base/text.h"
+#include "rpcs/applications.h"
 #include "rpcs/table.h"
 #include "view/fold/transaction.h"
 #include "view/fold/users.h"
@@ -27,10 +30,13 @@ bool has(const view::Person& person, unsigned any_of);
 Text words_of(unsigned rights);                     // "act or approve"
 Text permissions_text(const view::Person& person);  // "act, approve"
 
+using ApplicationPtr = std::shared_ptr<const rpcs::Application>;
+
 struct Caller {
     view::Person person;
     bool owner = false;
-    std::string token_hash = {};  // empty for the owner, and for a caller who presents an invitation
+    std::string token_hash = {};           // empty for the owner, and for a caller who presents an invitation
+    ApplicationPtr application = nullptr;  // set if the token is an application's; `person` then has only its name
 };
 
 class Users {
@@ -45,9 +51,14 @@ class Users {
         std::string token_hash;
         Invitation invitation = {};
     };
+    struct KnownApplication {
+        ApplicationPtr application;
+        std::string token_hash;
+    };
     struct State {
         std::vector<Known> people;  // by name
         std::vector<events::Amount> second_above;
+        std::vector<KnownApplication> applications = {};  // by name
     };
     // Makes a changed state durable before it takes effect (service/convert/users_file.h).
     using Save = std::function<base::Result<>(const State&)>;
@@ -56,7 +67,10 @@ class Users {
     void restore(State state);
 
     static Caller owner() { return {{{}, true, true, true}, true}; }
-    std::optional<Caller> with_token(std::string_view token) const;
+    std::optional<Caller> with_token(std::string_view token) const;  // never an application
+    std::optional<Caller> application_with_token(std::string_view token) const;
+    ApplicationPtr application(std::string_view name) const;  // null if there is none
+    std::vector<ApplicationPtr> applications() const;
     // Why the caller's token is no longer valid; empty if it still is.
     Text why_gone(const Caller& caller) const;
     view::Users seen_by(const Caller& caller) const;
@@ -65,6 +79,10 @@ class Users {
     base::Result<> check(const view::UserChange& order) const;
     // Returns the new token, if one is issued. On an error nothing has changed.
     base::Result<std::string> change(const view::UserChange& order);
+
+    // The same for an application, whose grant must be valid and have resolved accounts.
+    base::Result<> check(const rpcs::ApplicationChange& order) const;
+    base::Result<std::string> change(const rpcs::ApplicationChange& order);
 
     std::optional<Known> with_invitation(std::string_view secret) const;  // also if it is used or has expired
     // Saves a change to one user's credentials, unless `edit` refuses it. No other change can come between the two.
@@ -79,6 +97,9 @@ class Users {
 
   private:
     static base::Result<State> changed(State state, const view::UserChange& order, const std::string& token);
+    static base::Result<State> changed(State state, const rpcs::ApplicationChange& order, const std::string& token);
+    template <class Order>
+    base::Result<std::string> apply(const Order& order);
 
     const std::string m_environment;
     const Save m_save;

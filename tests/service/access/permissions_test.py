@@ -18,7 +18,7 @@ from support.connect import post
 METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
-        ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions CompareStore ReadFeed ListSubscriptions
+        ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople ListApplications GetPositions CompareStore ReadFeed ListSubscriptions
         GetRecovery Examine GetSharing PreviewClosing QuotePayoff ListEvents GetRequestHealth""",
     "act|resolve": "Order ResolvePayment ClosePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
@@ -28,7 +28,7 @@ METHODS = {
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
         ResolveDifferences RepairStore Settle SetSubscription SetRequestThreshold""",
     "approve": "DecideReview",
-    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery InviteUser",
+    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery InviteUser ChangeApplication",
     "owner": "SetSharing",
     "invitation": "AcceptInvitation",
 }

@@ -106,7 +106,7 @@ class StandbyTest : public QObject {
                 "GetRiskRules LoadRiskRules MarkPayment GetRecovery Examine AcceptRecovery "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
                 "Order ResolvePayment ClosePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople "
-                "Settle SetSharing InviteUser AcceptInvitation GetRequestHealth SetRequestThreshold")
+                "Settle SetSharing ChangeApplication InviteUser AcceptInvitation GetRequestHealth SetRequestThreshold")
                 .split(' ');
         GatewayPair pair;
         pair.second.follow({}, "etcd has no majority");
