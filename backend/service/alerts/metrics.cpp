@@ -159,6 +159,21 @@ void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription
     for (const auto& one : list) page.value(label("subscription", one.name) + "," + label("state", outbox::state_name(one.state)), 1U);
 }
 
+// Only the daemon that evaluates the alerts has these. A standby's NaN would make the sum over all gateways NaN, which exceeds no
+// threshold.
+void add_evaluated_alerts(Page& page, const std::set<std::string>& alerts, AlertEvaluator& evaluator) {
+    std::map<std::string, rules::Severity> severities;
+    for (const rules::BuiltInRule& rule : rules::built_in_rules()) severities[rule.name()] = rule.severity;
+    if (const auto list = evaluator.list())
+        for (const auto& one : list->rules) severities[one.rule.name] = one.rule.severity;
+    page.metric("indoubt_alert_info", "gauge", "1 for each alert rule that is firing, with its severity.");
+    for (const auto& name : alerts) {
+        const rules::Severity severity = severities.try_emplace(name, rules::Severity::warning).first->second;
+        page.value(label("rule", name) + "," + label("severity", rules::word(severity)), 1U);
+    }
+    page.gauge("indoubt_alerts", "Number of alert rules that are firing. Absent unless this daemon evaluates them.", alerts.size());
+}
+
 }  // namespace
 
 std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag, AlertEvaluator* evaluator) {
@@ -208,9 +223,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     add_node_figures(page, rows, nodes);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
-    // A standby's NaN would make the sum over all gateways NaN, and so silence every threshold on it.
-    if (built_in)
-        page.gauge("indoubt_alerts", "Number of alert rules that are firing. Absent unless this daemon evaluates them.", alerts.size());
+    if (evaluator && built_in) add_evaluated_alerts(page, alerts, *evaluator);
     if (const auto list = lag ? lag->latest() : std::nullopt; list && list->ok()) add_subscription_metrics(page, **list);
     return page.take() + host.own_metrics();
 }
