@@ -9,7 +9,14 @@
 namespace indoubt::operators {
 
 struct OpeningWarning {
-    enum class Kind : std::uint8_t { other_holder = 1, other_node, other_settings, zero_limit, contradicted };  // as in operator.proto
+    enum class Kind : std::uint8_t {
+        other_holder = 1,
+        other_node,
+        other_settings,
+        zero_limit,
+        contradicted,
+        unchecked
+    };  // as in operator.proto
     Kind kind = Kind::other_holder;
     std::string account;
     std::vector<std::string> fields;

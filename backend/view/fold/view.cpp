@@ -293,6 +293,7 @@ std::vector<events::InstanceVote> View::accepted(const Transaction& transaction,
     return replica ? replica->accepted(transaction.xid) : values;
 }
 
+bool View::is_repairing(NodeId node) const { return m_state->logs.is_repairing(node); }
 bool View::may_have_lost(NodeId node, const Xid& xid) const { return m_state->logs.may_have_lost(node, xid); }
 
 bool View::may_have_written(NodeId node, const Xid& xid) const {

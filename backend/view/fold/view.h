@@ -94,6 +94,7 @@ class View {
     std::vector<events::InstanceVote> accepted(const Transaction& transaction, NodeId node) const;
     // Its log has lost records, and may have known this payment: that it has nothing of it proves nothing.
     bool may_have_lost(NodeId node, const Xid& xid) const;
+    bool is_repairing(NodeId node) const;  // It has not yet read all the logs that may prove its lost records.
     // It went down while it wrote something of its own part of this payment: until it is back, nobody knows whether that is on its disk.
     bool may_have_written(NodeId node, const Xid& xid) const;
     std::int64_t flow_since() const;                          // the second from which on it has every payment, as this state was told; 0: nobody said

@@ -31,6 +31,7 @@ class NodeLogs {
 
     void add_loss(NodeId node, const events::Record& lost, std::int64_t hlc);
     bool has_losses(NodeId node) const { return find(node).losses != nullptr; }
+    bool is_repairing(NodeId node) const { return has_losses(node) && find(node).losses->open(); }
     bool may_have_lost(NodeId node, const Xid& xid) const;
     const std::vector<std::int64_t>& loss_times(NodeId node) const { return find(node).loss_hlcs; }  // When it found records missing.
 
