@@ -80,6 +80,7 @@ struct OpenedLog {
     ports::Recovered recovered;
     std::uint64_t last_incarnation = 0;  // that began here, also if it ended before its first record was durable; 0: unknown
     bool copied = false;                 // these files are a copy, made while a node had them open or after it had crashed
+    bool relocated = false;              // the database is not the file in which the last incarnation began, so ids must skip
     bool remembered = false;             // the file beside it knew the log; else it is new, or files were removed or exchanged
     std::optional<MissingRecords> missing;  // only where a loss is accepted
     std::uint64_t paid_unread = 0;  // so many records are still searched for payments of before, by a thread of its own; 0: all are known
