@@ -41,8 +41,8 @@ using Incarnation = std::uint32_t;  // forced at each start of a node; 0 = unkno
 
 // XID = format id + gtrid. Our gtrid is (coordinator, its durable incarnation, counter): unique in its cluster without any agreement;
 // `cluster` says in which one, for every fresh cluster begins with the same coordinator, incarnation and counter.
-// Text form: hexadecimal digits, a bijective scramble keyed by the cluster, so that head and tail tell two apart at a glance:
-// `7f3a..91c2`. 40 digits, the first 8 of them the cluster's; 32 in a cluster without an identity.
+// Text form: hexadecimal digits, a bijective scramble keyed by the cluster, so that head and tail tell two apart at a glance.
+// 40 digits: 8 of the cluster, 16 of the coordinator and 16 of the rest; 32 in a cluster without an identity.
 struct Xid {
     NodeId coordinator;
     Incarnation incarnation = 0;

@@ -21,6 +21,7 @@ struct Safeguard {
         setting,         // The setting `name` has the digest `value`, or is being changed to `next_value`.
         takeover,        // This copy of a cluster has begun to publish its feed, when its highest incarnation was `incarnation`.
         last_change,     // Only in snapshots: `lsn` is the last record that another log must know of.
+        clock,           // The machine's clock was last trusted at `since_ns`, and a gap was found at `found_ns` (events/clock_gap.h).
         openings = 10,   // A restored opening balance in this log contradicts the surviving records.
         loss_seen = 11,  // An operator has acknowledged the unattended loss that was noticed at `found_ns`.
     };

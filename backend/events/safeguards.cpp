@@ -45,7 +45,8 @@ const Safeguard* Safeguards::unacknowledged_loss() const {
 
 std::int64_t Safeguards::accepted_ns() const {
     std::int64_t latest = 0;
-    for (const auto& [key, safeguard] : m_newest) latest = std::max(latest, safeguard->accepted_ns);
+    for (const auto& [key, safeguard] : m_newest)
+        if (key.first != Safeguard::Kind::clock) latest = std::max(latest, safeguard->accepted_ns);
     return latest;
 }
 

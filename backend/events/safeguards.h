@@ -22,7 +22,7 @@ class Safeguards {
     const std::map<Key, SafeguardPtr>& all() const { return m_newest; }
     Safeguard::State loss_state() const;
     const Safeguard* unacknowledged_loss() const;  // null unless the latest loss is unattended, and no operator has seen it
-    std::int64_t accepted_ns() const;              // of the latest acceptance
+    std::int64_t accepted_ns() const;              // of the latest acceptance, except that of the clock
     // The last record that changed an account or an unreplicated schedule. No payment shows its loss, so another log must know of it.
     std::uint64_t changed_lsn() const { return m_changed_lsn; }
     std::uint64_t version() const { return m_version; }  // changes with the value
@@ -35,7 +35,8 @@ class Safeguards {
 };
 
 // Why a scheduled payment waits for the review. `store`: external accounts may have booked it after the backup.
-enum class Hold : std::uint8_t { none, loss, restore, store };
+// Only the core reports `clock`.
+enum class Hold : std::uint8_t { none, loss, restore, store, clock };
 
 // `loss` is that of the node which stores the payment. Both may be null.
 //

@@ -57,7 +57,7 @@ constexpr void visit_fields(V& v, In<V, ReadmittedUser>& x) {
 }
 
 struct RecoveryItem {
-    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting, correction, openings = 8 };
+    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting, correction, clock, openings = 8 };
     std::string id;
     Kind kind = Kind::unknown;
     Text evidence = {}, waits = {}, advice = {};

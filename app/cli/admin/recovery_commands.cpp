@@ -17,7 +17,7 @@ struct RecoveryOptions {
 };
 
 Json recovery_json(const rpcs::Recovery& recovery) {
-    constexpr std::array kinds{"unknown", "bank", "schedule", "restore", "payment", "setting", "correction"};
+    constexpr std::array kinds{"unknown", "bank", "schedule", "restore", "payment", "setting", "correction", "clock"};
     const auto postings_json = [](const std::vector<rpcs::CorrectionPosting>& postings) {
         Json all = Json::array();
         for (const auto& [account, change] : postings)

@@ -40,6 +40,7 @@ class ServiceHost : public operators::Host {
     operators::PaymentHistory& history() override { return m_history; }
     operators::Journal& journal() override { return m_journal; }
     std::int64_t now_ns() const override { return m_clock.host_ns(); }
+    std::int64_t machine_ns() const override { return m_clock.now_ns(); }
     events::Day today() const override { return m_clock.today(); }
     base::Clock& clock() const override { return *m_options.service_clock; }
     base::Result<> check_settings() override;

@@ -181,6 +181,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;
     if (submit.scheduled && hold_of(*m_scheduled.find(digest)->scheduled) != events::Hold::none) {  // It came only to look up its key.
         m_scheduled.set_step(digest, ScheduledPayments::Step::held);
+        m_held_for_clock = m_held_for_clock || doubts_clock();
         m_due.forget(digest);
         return begin_scheduled(token, outputs);
     }

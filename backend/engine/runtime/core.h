@@ -223,6 +223,10 @@ class Core {
     void log_loss(std::uint64_t token, Outputs& outputs);
     void store_again_after_loss(std::uint64_t token, Outputs& outputs);
     void log_restore(std::uint64_t token, Outputs& outputs);
+    void log_first_clock(std::int64_t last_hlc, std::uint64_t token, Outputs& outputs);
+    bool doubts_clock() const;
+    bool waits_for_date(const events::Payment& payment) const;
+    bool release_held_for_clock();
     bool defers_account_change(const CoreInput& input, std::uint64_t token);
     void take_safeguard(const events::RecordPtr& record, std::vector<ledger::Granted>& granted, std::uint64_t token, Outputs& outputs);
     void restore_controls(const std::vector<events::AccountLine>& copies, std::vector<ledger::Granted>& granted, std::uint64_t token, Outputs& outputs);
@@ -259,6 +263,7 @@ class Core {
     static OutAnswer stored_answer(const events::Record& scheduled, std::uint64_t request);
     base::Result<> decide_review(const WithdrawParked& decision, std::uint64_t token, Outputs& outputs);
     bool answer_stored(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
+    bool is_overdue(const ScheduledPayments::Entry& entry) const;
     bool is_unpayable(const ScheduledPayments::Entry& entry) const;
     bool hold_for_review(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs);
     bool end_unpayable(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs);
@@ -332,6 +337,7 @@ class Core {
     ScheduledPayments m_scheduled;
     events::Day m_today = 0;                          // 0: nobody has told. No part of the value, as all that follows
     int m_scheduled_tries = 0;
+    bool m_held_for_clock = false;                    // some payments are in Step::held because of Hold::clock
     bool m_scheduled_armed = false;
     bool m_awaits_peers = true;                       // until the first retry: participants may still be connecting
     DuePayments m_due;

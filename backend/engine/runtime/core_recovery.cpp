@@ -72,6 +72,7 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
     shape->shape = core.m_config.shape;
     core.append(std::move(shape), {}, token, 0, outputs);
     if (core.m_config.lost) core.log_loss(token, outputs);
+    core.log_first_clock(log.last_hlc, token, outputs);
     core.store_again_after_loss(token, outputs);
     core.log_restore(token, outputs);
     auto start = std::make_shared<events::Record>();

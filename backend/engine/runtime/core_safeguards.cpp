@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
+#include "events/clock_gap.h"
 #include "events/series.h"
 
 namespace indoubt::runtime {
@@ -32,9 +33,41 @@ static events::SafeguardPtr restore_mark(const Safeguard* restore, Safeguard::St
 
 static events::SafeguardPtr loss_mark() { return std::make_shared<const Safeguard>(Safeguard{.kind = Safeguard::Kind::loss}); }
 
+// New requests from a queue, trades and released payments are stored too. A gap of the clock only keeps them from expiring.
 Hold Core::hold_of(const events::Record& scheduled) const {
-    return events::hold_of(scheduled, m_safeguards.find(Safeguard::Kind::loss), m_safeguards.find(Safeguard::Kind::restore),
-                           *m_config.shape, m_today);
+    const Hold hold = events::hold_of(scheduled, m_safeguards.find(Safeguard::Kind::loss), m_safeguards.find(Safeguard::Kind::restore),
+                                      *m_config.shape, m_today);
+    if (hold != Hold::none || !doubts_clock()) return hold;
+    const auto* entry = m_scheduled.find(key_digest(scheduled.idempotency_key));
+    return events::was_due_at_once(scheduled) && !(entry && is_overdue(*entry)) ? Hold::none : Hold::clock;
+}
+
+// The date is checked too, because the core learns of a corrected clock's time some seconds before it learns of its date.
+bool Core::doubts_clock() const {
+    const Safeguard* clock = m_safeguards.find(Safeguard::Kind::clock);
+    if (!clock || clock->since_ns == 0) return false;
+    return events::has_clock_gap(clock, m_now_ns) || m_today > events::day_of_ns(clock->since_ns + events::clock_gap_max_ns);
+}
+
+// A date within a gap may really be in the future. A client that names the machine's own date agrees with its clock.
+bool Core::waits_for_date(const events::Payment& payment) const {
+    const auto due = events::day_of(payment.execution_date);
+    if (!due || *due >= m_today) return due > m_today;
+    return doubts_clock() && *due > events::day_of_ns(m_safeguards.find(Safeguard::Kind::clock)->since_ns);
+}
+
+bool Core::release_held_for_clock() {
+    if (!m_held_for_clock || doubts_clock()) return false;
+    m_held_for_clock = false;
+    m_scheduled.release_held();
+    return true;
+}
+
+// The time of the last record is saved before this start adds records that may be dated by a wrong clock.
+void Core::log_first_clock(std::int64_t last_hlc, std::uint64_t token, Outputs& outputs) {
+    if (!m_config.manages() || !events::guards_clock(*m_config.shape)) return;
+    if (const Safeguard* known = m_safeguards.find(Safeguard::Kind::clock); known && known->since_ns != 0) return;
+    append(events::safeguard_record(events::first_clock_safeguard(last_hlc)), {}, token, 0, outputs);
 }
 
 void Core::log_loss(std::uint64_t token, Outputs& outputs) {
@@ -86,7 +119,10 @@ void Core::take_safeguard(const events::RecordPtr& record, std::vector<ledger::G
     append(record, {}, token, 0, outputs);
     if (is_copy) return;
     for (const Deferred& deferred : std::exchange(m_deferred, {})) step(deferred.input, deferred.token, outputs);
-    if (m_scheduled.waiting() == 0 || record->safeguard->accepted_ns == 0) return;
+    // Every later version of the clock's safeguard repeats its last acceptance.
+    const bool ends_review =
+        record->safeguard->kind == Safeguard::Kind::clock ? release_held_for_clock() : record->safeguard->accepted_ns != 0;
+    if (m_scheduled.waiting() == 0 || !ends_review) return;
     m_scheduled_tries = 0;  // The pause between attempts has grown during the review.
     m_scheduled.release_held();
     try_scheduled_again(token, outputs);
@@ -167,7 +203,7 @@ void Core::release_if_resubmitted(const Submit& submit, const base::Digest128& k
 base::Result<> Core::release_accepted(const WithdrawParked& accepted, std::uint64_t token, Outputs& outputs) {
     const auto key = key_digest(accepted.idempotency_key);
     const auto* entry = m_scheduled.find(key);
-    if (!entry || !entry->waits() || hold_of(*entry->scheduled) == Hold::none)
+    if (const Hold hold = entry && entry->waits() ? hold_of(*entry->scheduled) : Hold::none; hold == Hold::none || hold == Hold::clock)
         return base::failed_precondition(msg("this payment does not wait for the review of a recovery"));
     if (entry->step == ScheduledPayments::Step::ends)
         return base::unavailable(msg("another decision on this payment is being logged; try again"));
@@ -189,7 +225,8 @@ events::SafeguardPtr Core::hold_for_next(const events::Record& scheduled, const 
     if (scheduled.at_ns > restore->since_ns && (!mark || mark->since_ns != restore->since_ns)) return nullptr;
     events::Record next = *events::split_series_step(over).next;
     next.safeguard = restore_mark(restore, Safeguard::State::open);
-    return hold_of(next) == Hold::none ? nullptr : next.safeguard;
+    const Hold hold = hold_of(next);
+    return hold == Hold::none || hold == Hold::clock ? nullptr : next.safeguard;
 }
 
 }  // namespace indoubt::runtime

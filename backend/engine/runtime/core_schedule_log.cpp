@@ -33,7 +33,7 @@ bool Core::needs_schedule(const Submit& submit, const base::Digest128& key) cons
     if (!m_replicates_schedule) return false;
     const auto* entry = m_scheduled.find(key);
     if (entry && entry->holds_key()) return m_uses_store || entry->local();  // With raft-2pc, every payment needs the leader anyway.
-    return m_uses_store && (events::is_stored_first(*submit.payment) || events::day_of(submit.payment->execution_date) > m_today);
+    return m_uses_store && (events::is_stored_first(*submit.payment) || waits_for_date(*submit.payment));
 }
 
 base::Result<> Core::may_serve_schedule(const base::Digest128& key) const {

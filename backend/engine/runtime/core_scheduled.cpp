@@ -92,7 +92,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
         return true;
     }
     const auto reason = parking_reason(*submit.payment);
-    const bool dated = due && *due > m_today && reason != events::ParkingReason::risk && (!queued || queued->rejection.empty());
+    const bool dated = waits_for_date(*submit.payment) && reason != events::ParkingReason::risk && (!queued || queued->rejection.empty());
     if (!dated && !events::is_stored_first(*submit.payment)) return false;
     auto record = std::make_shared<events::Record>();
     record->kind = RecordKind::scheduled;
@@ -110,7 +110,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
                                                                 reason == events::ParkingReason::review ? m_now_ns : 0});
     OutAnswer kept = stored_answer(*record, submit.request);
     write_scheduled(std::move(record), std::move(kept), token, outputs);
-    if (!dated || reason == events::ParkingReason::review) begin_scheduled(token, outputs);
+    if (!dated || *due < m_today || reason == events::ParkingReason::review) begin_scheduled(token, outputs);
     return true;
 }
 
@@ -119,6 +119,7 @@ void Core::on_day(events::Day day, std::uint64_t token, Outputs& outputs) {
     m_today = day;
     m_books.begin_day(day);
     m_scheduled_tries = 0;
+    release_held_for_clock();
     m_due.retry_all();  // the last attempt for those whose day has ended
     if (m_scheduled.waiting() > 0 || m_scheduled.has_local()) try_scheduled_again(token, outputs);
 }

@@ -70,15 +70,23 @@ bool Core::answer_stored(const Submit& submit, const base::Digest128& key, std::
                    msg("%1 queued requests are waiting; try again when some have finished", m_scheduled.queued_waiting())});
 }
 
+// Waiting for a review is no delay. A gap of the clock is one, so a payment that it has made too late expires when it is accepted.
+bool Core::is_overdue(const ScheduledPayments::Entry& entry) const {
+    const events::Payment& payment = *entry.scheduled->payment;
+    if (entry.in_review()) return entry.due <= m_today;
+    if (payment.queued && payment.queued->expires_at_ns != 0) return payment.queued->expires_at_ns <= m_now_ns;
+    const int late_days = payment.queued ? 1 : events::scheduled_late_days;
+    if ((!payment.queued && events::is_instalment(payment)) || entry.due + late_days >= m_today) return false;
+    std::int64_t accepted_ns = m_safeguards.accepted_ns();
+    if (const events::Safeguard* clock = m_safeguards.find(events::Safeguard::Kind::clock); clock && clock->accepted_ns != 0)
+        if (clock->accepted_ns < clock->found_ns || entry.due + late_days >= events::day_of_ns(clock->found_ns))
+            accepted_ns = std::max(accepted_ns, clock->accepted_ns);
+    return accepted_ns == 0 || events::day_of_ns(accepted_ns) + late_days < m_today;
+}
+
 // Whether the entry, which is due, was rejected at admission or has expired.
 bool Core::is_unpayable(const ScheduledPayments::Entry& entry) const {
-    if (entry.stopped_by_rules()) return true;
-    const std::int64_t accepted_ns = entry.due < m_today ? m_safeguards.accepted_ns() : 0;  // Waiting for a review is no delay.
-    const Day due = accepted_ns == 0 ? entry.due : std::max(entry.due, events::day_of_ns(accepted_ns));
-    if (const events::Payment& payment = *entry.scheduled->payment; !payment.queued)
-        return !events::is_instalment(payment) && due + events::scheduled_late_days < m_today;
-    const events::QueuedRequest& request = *entry.scheduled->payment->queued;
-    return !request.rejection.empty() || (request.expires_at_ns != 0 ? request.expires_at_ns <= m_now_ns : due + 1 < m_today);
+    return entry.stopped_by_rules() || (entry.queued() && !entry.scheduled->payment->queued->rejection.empty()) || is_overdue(entry);
 }
 
 // Call it only if the key is unused: an attempt from before a crash or a change of leader may have committed, or may still commit.
@@ -172,7 +180,8 @@ base::Result<> Core::decide_review(const WithdrawParked& decision, std::uint64_t
         return base::Error{base::ErrorCode::permission_denied, msg("a payment cannot be reviewed by its submitter")};
     const std::int64_t expiry_ns = entry->queued() ? held->payment->queued->expires_at_ns : 0;
     if (entry->due <= m_today || (expiry_ns != 0 && expiry_ns <= m_now_ns))
-        return base::failed_precondition(msg("the payment was not released in time"));
+        return base::failed_precondition(doubts_clock() ? msg("review the clock first; `indoubtctl recovery show` says why")
+                                                        : msg("the payment was not released in time"));
     if (entry->step != ScheduledPayments::Step::rests)
         return base::unavailable(msg("another decision on this payment is being logged; try again"));
 
@@ -189,7 +198,8 @@ base::Result<> Core::decide_review(const WithdrawParked& decision, std::uint64_t
     auto parking = std::make_shared<events::Parking>(*held->parking);
     parking->reason = entry->queued() ? events::ParkingReason::queued : events::ParkingReason::dated;
     parking->why = events::word(parking->reason);
-    parking->due = std::max(parking->due, events::date_text(m_today));
+    // The day on which it was held is not used, because a wrong clock may have given it.
+    parking->due = waits_for_date(*held->payment) ? held->payment->execution_date : events::date_text(m_today);
     auto released = std::make_shared<events::Record>(*held);
     released->forced = true;
     released->low_water = released->proof_lsn = 0;

@@ -93,6 +93,7 @@ class Host {
     virtual PaymentHistory& history() = 0;
     virtual Journal& journal() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
+    virtual std::int64_t machine_ns() const { return now_ns(); }          // quick; UTC, by the computer's clock, which may go back
     virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; by the computer's clock, in the cluster's time zone
     virtual base::Clock& clock() const { return base::real_clock(); }     // quick; for deadlines, pauses and periodic tasks
 

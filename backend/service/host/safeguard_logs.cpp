@@ -12,7 +12,7 @@ namespace indoubt::operators {
 static std::vector<NodeId> keepers_of(const Host& host, events::Safeguard::Kind kind) {
     using enum events::Safeguard::Kind;
     const events::ClusterShape& shape = host.facts().shape;
-    if (kind == restore) return shape.managers();
+    if (kind == restore || kind == events::Safeguard::Kind::clock) return shape.managers();
     std::vector<NodeId> nodes;
     for (const auto& member : shape.members)
         if (kind == setting || kind == takeover) nodes.push_back(member.node);
