@@ -17,6 +17,7 @@ class DataDirectory {
   public:
     // Creates it if need be. Errors: FAILED_PRECONDITION names the process that holds it; PERMISSION_DENIED; RESOURCE_EXHAUSTED.
     static base::Result<DataDirectory> lock(const std::filesystem::path& path);
+    static DataDirectory look(std::filesystem::path path) { return {std::move(path), -1}; }  // without the lock, only to read it
     DataDirectory(DataDirectory&& other) noexcept;
     ~DataDirectory();
 

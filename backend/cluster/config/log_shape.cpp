@@ -31,6 +31,14 @@ LogShape LogShape::of(const events::Event* first, const ports::Recovered& recove
     return shape;
 }
 
+base::Result<> LogShape::is_of(base::NodeId node, const std::string& database) const {
+    if (writer.empty() || writer == node) return base::Ok{};
+    return base::failed_precondition(
+        msg("the database %1 contains the log of node %2, not of %3, so its balances and votes would be counted twice; restore the "
+            "original file",
+            database, writer.name(), node.name()));
+}
+
 base::Error of_another_cluster(const std::string& database) {
     return base::failed_precondition(msg(
         "the database %1 belongs to a different cluster than the other databases in its directory; restore the original file", database));

@@ -18,6 +18,7 @@ struct LogShape {
 
     // `first`: the first record of the whole log, which a snapshot may have replaced in `recovered`.
     static LogShape of(const events::Event* first, const ports::Recovered& recovered);
+    base::Result<> is_of(base::NodeId node, const std::string& database) const;  // FAILED_PRECONDITION if another node has written it
     // Checks that a cluster of shape `wanted` may use this log. Errors: FAILED_PRECONDITION, naming the correct option.
     // `moved`: it was restored for a move to several hosts, which may add coordinators and etcd. The restore has rebuilt its index of keys.
     base::Result<> fits(const events::ClusterShape& wanted, const std::string& database, bool moved = false) const;

@@ -4,7 +4,6 @@
 // of this program would fix affects the cluster, and so does a directory in which no log identifies its owner.
 #include <algorithm>
 #include <future>
-#include <map>
 
 #include "base/text.h"
 #include "cluster/control/opening.h"
@@ -30,6 +29,12 @@ std::vector<base::Result<>> each(const std::vector<Node*>& nodes, const Step& st
 const base::Result<>* first_failure(const std::vector<base::Result<>>& results) {
     const auto failed = std::find_if(results.begin(), results.end(), [](const auto& result) { return !result.ok(); });
     return failed == results.end() ? nullptr : &*failed;
+}
+
+FoundLogs found_in(const std::vector<Node*>& opened) {
+    FoundLogs logs;
+    for (Node* node : opened) logs.push_back(node->opening().found());
+    return logs;
 }
 
 // Participants for which no address is given keep the one of the most recent start.
@@ -73,7 +78,8 @@ base::Result<> Opening::open() {
     if (auto named = identify(); !named) return named;
     for (Node* node : opened())
         if (auto fits = node->opening().log_shape().fits(m_members.shape(), node->facts().database); !fits) return fits;
-    for (const auto& [node, hlc] : foreign_after(opened(), m_members)) (void)node->open(false, hlc);  // After a failure, it stays down.
+    for (const auto& [node, hlc] : foreign_after(found_in(opened())))
+        (void)m_members.find(node)->open(false, hlc);  // After a failure, it stays down.
     for (Node* node : opened()) m_lost_records.hear(*node);
     m_lost_records.tell_copies(opened());
     for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr);
@@ -115,20 +121,12 @@ void Opening::tell_searches(const std::vector<Node*>& started) const {
 // Determines the cluster's identity from the majority of the logs. A new log adopts the identity of the others, which is empty if they
 // predate cluster identities. If all logs are new, the cluster is new.
 base::Result<> Opening::identify() {
-    std::map<std::uint64_t, std::vector<Node*>> reported;
+    const auto common = common_identity(found_in(opened()));
+    if (!common) return common.error();
     for (Node* node : opened())
-        if (const auto own = node->opening().identity()) reported[*own].push_back(node);
-    const auto fewer = [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); };
-    const auto most = std::max_element(reported.begin(), reported.end(), fewer);
-    for (const auto& [other, nodes] : reported) {
-        if (other == most->first) continue;
-        const base::Error foreign = of_another_cluster(nodes.front()->facts().database);
-        if (nodes.size() == most->second.size())
-            return base::Error{foreign.code, msg("node %1: %2", nodes.front()->id().name(), foreign.message)};
-        for (Node* node : nodes) node->put_away(foreign);
-    }
+        if (const auto own = node->opening().identity(); own && own != *common) node->put_away(of_another_cluster(node->facts().database));
     auto shape = m_members.shape();
-    const auto identity = reported.empty() ? security::make_identity() : most->first;
+    const auto identity = *common ? **common : security::make_identity();
     if (!identity) return identity.error();
     shape.identity = *identity;
     keep_addresses(shape, opened(), m_options);

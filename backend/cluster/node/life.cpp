@@ -61,10 +61,12 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     life->begin_after(life->last_begun());
     const auto first = life->m_log->read(1, 1);
     life->m_shape = LogShape::of(first && !first->empty() ? &first->front() : nullptr, life->m_opened.recovered);
-    if (const auto writer = life->m_shape.writer; !writer.empty() && writer != life->m_settings.core.self)
-        return base::failed_precondition(msg("the database %1 contains the log of node %2, not of %3, so its balances and votes would "
-                                             "be counted twice; restore the original file", life->m_settings.database, writer.name(), life->m_name));
+    if (auto own = life->m_shape.is_of(life->m_settings.core.self, life->m_settings.database); !own) return own.error();
     return self;
+}
+
+LogRecords Life::records() const {
+    return {m_log->stats().synced_lsn, [this](std::uint64_t from_lsn, std::size_t most) { return read(from_lsn, most); }};
 }
 
 base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {

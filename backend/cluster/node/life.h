@@ -21,7 +21,7 @@
 #include "base/text.h"
 #include "base/turn.h"
 #include "cluster/node/clock.h"
-#include "cluster/config/log_shape.h"
+#include "cluster/config/found_log.h"
 #include "cluster/node/local_network.h"
 #include "cluster/node/member.h"
 #include "cluster/node/requests.h"
@@ -78,6 +78,8 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     static base::Result<std::shared_ptr<Life>> open(LifeSettings settings, Sampler& sampler);
     ~Life() override;
     const LogShape& log_shape() const { return m_shape; }
+    FoundLog found() const { return {m_settings.core.self, m_settings.database, m_opened, m_shape, records()}; }  // before go() only
+    LogRecords records() const;
     // Of the cluster that this log belongs to; nothing: it is new.
     std::optional<std::uint64_t> identity() const { return m_shape.cluster ? std::optional(m_shape.cluster->identity) : std::nullopt; }
     void begin_after(base::Incarnation incarnation);

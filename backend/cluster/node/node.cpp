@@ -49,6 +49,7 @@ base::Result<> Node::begin(std::shared_ptr<const events::ClusterShape> shape) {
     std::lock_guard lock(m_mutex);
     m_life = std::move(life);
     m_problem.clear();
+    m_lacks_records = false;
     m_broken.reset();
     m_new = !m_life->core().books().external() && m_life->core().books().accounts() == 0 && !m_life->core().losses().any() && m_settings.core.participates();
     return base::Ok{};
@@ -65,6 +66,7 @@ base::Error Node::failed(const base::Error& error) {
     if (error.code == base::ErrorCode::failed_precondition) m_foreign_log = error;
     std::lock_guard lock(m_mutex);
     m_problem = error.message;
+    m_lacks_records = error.code == base::ErrorCode::data_loss;
     return {error.code, msg("node %1: %2", id().name(), error.message), error.reason};
 }
 
@@ -112,6 +114,13 @@ base::Result<operators::Host::Records> Node::read_log(std::uint64_t from_lsn, st
     auto events = m_reader->read(from_lsn, most);
     if (!events) return events.error();
     return Records{std::move(*events), *last};
+}
+
+bool Node::while_closed(const std::function<void()>& read) {
+    const std::lock_guard log_lock(m_log_mutex);
+    if (m_opening || life()) return false;
+    read();
+    return true;
 }
 
 bool Node::want_trace(const base::Xid& xid) {
@@ -184,6 +193,7 @@ operators::NodeFacts Node::facts() const {
     facts.address = m_settings.remote ? m_settings.listen : "in-process";
     facts.database = m_settings.database;
     facts.problem = m_problem;
+    facts.lacks_records = m_lacks_records || (m_broken && m_broken->code == base::ErrorCode::data_loss);
     // Its alert cannot be logged. On several hosts, the host's own problem names the disk.
     if (m_life && !m_settings.remote && !storage::disk_stall().empty()) facts.problem = rules::built_in_name("disk-stall.cluster").rule->condition();
     facts.disk = m_disk.measure(m_settings.database);

@@ -49,6 +49,9 @@ class Node final : public Member {
     // Reads the durable log in any state of the node. It waits for open(), begin() and end().
     base::Result<operators::Host::Records> read_log(std::uint64_t from_lsn, std::size_t most) override;
 
+    // Runs `read` while no incarnation has the log open. Returns false, without running it, if one has.
+    bool while_closed(const std::function<void()>& read);
+
   private:
     base::Error failed(const base::Error& error);                      // remembered as its problem
 
@@ -67,7 +70,7 @@ class Node final : public Member {
     std::optional<base::Error> m_broken;                               // what ended the last life
     // Wanted since nobody runs, and the last ones told to the Life at hand: one that has crashed reads its mailbox no more.
     std::deque<base::Xid> m_wanted;
-    bool m_new = false;
+    bool m_new = false, m_lacks_records = false;
     mutable DiskGauge m_disk;
     LifeFigures m_last;                                                // of the last Life, once it is over
 };

@@ -8,32 +8,35 @@
 
 namespace indoubt::cluster {
 
-void LostRecords::hear(Node& opened) {
-    m_witnesses.hear(opened.id(), opened.opening().recovered());
-    m_last_hlc = std::max(m_last_hlc, opened.opening().recovered().last_hlc);
-    if (const auto shape = opened.opening().log_shape().latest)
+void LossEvidence::hear(const FoundLog& log) {
+    m_witnesses.hear(log.node, log.recovered());
+    m_last_hlc = std::max(m_last_hlc, log.recovered().last_hlc);
+    if (const auto shape = log.shape.latest)
         for (const auto& member : shape->members) m_earlier_nodes.insert(member.node);
 }
 
-Text LostRecords::what_is_missing(Node& node) const {
-    const Life& life = node.opening();
-    if (life.missing()) return life.missing()->what;
-    const auto& log = life.recovered();
+Text LossEvidence::what_is_missing(const FoundLog& found, std::uint64_t written_lsn, bool another_has_lock_file) const {
+    if (found.files.missing) return found.files.missing->what;
+    const auto& log = found.recovered();
+    const bool remembered = found.files.remembered;
     if (log.last_lsn == 0) {
-        const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it ended before its first record was on disk
-        const bool added = !m_earlier_nodes.empty() && !m_earlier_nodes.contains(node.id());
-        const bool has_run = node.last_figures().log.synced_lsn > 0;  // The witnesses know only what was before this process.
+        const bool never_wrote = remembered && found.last_begun() > 0;  // it ended before its first record was on disk
+        const bool added = !m_earlier_nodes.empty() && !m_earlier_nodes.contains(found.node);
+        const bool has_run = written_lsn > 0;  // The witnesses know only what was before this process.
         return !has_run && (never_wrote || added || !m_witnesses.lived())
                    ? Text()
                    : msg("its log is empty, but the other logs refer to payments, accounts or operator actions");
     }
-    if (const auto before = node.last_figures().log.synced_lsn; before > log.last_lsn)
-        return msg("its log ends at record %1, but it had written record %2", log.last_lsn, before);
-    if (Text missed = m_witnesses.missed(node.id(), log, life.remembered() ? life.last_begun() : 0); !missed.empty()) return missed;
-    for (const auto& other : m_members)
-        if (!life.remembered() && other.get() != &node && (other->life() || (other->is_open() && other->opening().remembered())))
-            return msg("the lock file of its log is missing, so the log may be incomplete");
-    return {};
+    if (written_lsn > log.last_lsn) return msg("its log ends at record %1, but it had written record %2", log.last_lsn, written_lsn);
+    if (Text missed = m_witnesses.missed(found.node, log, remembered ? found.last_begun() : 0); !missed.empty()) return missed;
+    return !remembered && another_has_lock_file ? msg("the lock file of its log is missing, so the log may be incomplete") : Text();
+}
+
+Text LostRecords::what_is_missing(const FoundLog& found) const {
+    const bool another_has_lock_file = !found.files.remembered && std::ranges::any_of(m_members, [&found](const auto& other) {
+        return other->id() != found.node && (other->life() || (other->is_open() && other->opening().remembered()));
+    });
+    return m_evidence.what_is_missing(found, m_members.find(found.node)->last_figures().log.synced_lsn, another_has_lock_file);
 }
 
 // The newest XID of this manager that `for_whom` may have seen before it went down. Later XIDs are unaffected by the loss, whether a
@@ -41,11 +44,11 @@ Text LostRecords::what_is_missing(Node& node) const {
 base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
     Node* node = m_members.find(manager);
     const auto life = node ? node->life() : nullptr;
-    base::Xid newest = m_witnesses.newest(manager);
+    base::Xid newest = witnesses().newest(manager);
     if (!life || manager == for_whom.id()) {
         newest.coordinator = manager;
         newest.cluster = m_members.shape().tag();
-        newest.incarnation = std::max({newest.incarnation, m_witnesses.last_life(manager), node ? node->last_figures().incarnation : 0,
+        newest.incarnation = std::max({newest.incarnation, witnesses().last_life(manager), node ? node->last_figures().incarnation : 0,
                                        node && node->is_open() ? runtime::last_life_in(node->opening().recovered()) : 0});
         newest.counter = base::xid_counter_max;
         return newest;
@@ -65,9 +68,9 @@ base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
 // therefore starts with an incarnation that no other node has seen.
 void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
     Life& life = node.opening();
-    const base::Incarnation reported = std::max(m_witnesses.last_life(node.id()), life.last_begun());
+    const base::Incarnation reported = std::max(witnesses().last_life(node.id()), life.last_begun());
     life.begin_after(reported);
-    const Text what = what_is_missing(node);
+    const Text what = what_is_missing(life.found());
     if (what.empty()) return;
     runtime::Loss loss;
     loss.what = what;
@@ -77,14 +80,14 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
         if (const base::Xid newest = newest_of(manager, node); !newest.empty()) loss.newest.push_back(newest);
     loss.others_decide = m_members.shape().managers().size() > 1;
     if (m_members.replicated(m_members.shape().protocol.name)) {
-        std::uint64_t led = m_witnesses.term();
+        std::uint64_t led = witnesses().term();
         m_hub.with_view([&](const view::View& view) {
             for (const auto& row : view.nodes()) led = std::max(led, row.leads_term);
         });
         loss.term = led + 1;  // it may have voted in the next term
     }
     loss.witnesses = m_members.witnesses_of(node.id());
-    loss.found_ns = std::max(m_clock.host_ns(), m_last_hlc + 1);
+    loss.found_ns = std::max(m_clock.host_ns(), m_evidence.last_hlc() + 1);
     loss.accepted = accepted != nullptr;
     loss.review = m_members.review_after_loss(node.id());
     auto order = std::make_shared<events::OperatorNote>();
@@ -104,7 +107,7 @@ void LostRecords::tell_copies(const std::vector<Node*>& opened) const {
     bool fit = true;
     for (Node* node : opened) {
         if (node->opening().copied()) names += (names.empty() ? "" : ", ") + node->id().name();
-        fit = fit && what_is_missing(*node).empty();
+        fit = fit && what_is_missing(node->opening().found()).empty();
     }
     if (names.empty()) return;
     const std::string what = "the database files of " + names + " were copied while their cluster was running, or after it had crashed";

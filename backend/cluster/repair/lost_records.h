@@ -17,30 +17,42 @@
 
 namespace indoubt::cluster {
 
+// What the logs of a directory prove about each other. `indoubtctl doctor` asks it too.
+class LossEvidence {
+  public:
+    void hear(const FoundLog& log);  // call first, for every log
+    const Witnesses& witnesses() const { return m_witnesses; }
+    std::int64_t last_hlc() const { return m_last_hlc; }
+    // Describes what the log lacks, and is empty if no loss is detectable. `written_lsn` is its last record in this process, or 0.
+    Text what_is_missing(const FoundLog& found, std::uint64_t written_lsn, bool another_has_lock_file) const;
+
+  private:
+    Witnesses m_witnesses;
+    std::int64_t m_last_hlc = 0;             // of their records, because the clock may have been set back
+    std::set<base::NodeId> m_earlier_nodes;  // those of the previous start
+};
+
 class LostRecords {
   public:
     LostRecords(const Members& members, operators::Hub& hub, const HostClock& clock, ProgramLog log)
         : m_members(members), m_hub(hub), m_clock(clock), m_log(std::move(log)) {}
 
-    void hear(Node& opened);  // call first, for every node
-    const Witnesses& witnesses() const { return m_witnesses; }
+    void hear(Node& opened) { m_evidence.hear(opened.opening().found()); }  // call first, for every node
+    const Witnesses& witnesses() const { return m_evidence.witnesses(); }
+    Text what_is_missing(const FoundLog& found) const;  // as in LossEvidence, for a node of this cluster
     // Reports in the program's log which files are copies, and whether they are consistent.
     void tell_copies(const std::vector<Node*>& opened) const;
     // Passes any loss to the node's next incarnation. `accepted` is the operator action that accepted the loss, or null.
     void tell(Node& node, const events::OperatorNote* accepted);
 
   private:
-    // Describes what an opened node's log lacks. Empty if no loss is detectable.
-    Text what_is_missing(Node& node) const;
     base::Xid newest_of(base::NodeId manager, const Node& for_whom);
 
     const Members& m_members;
     operators::Hub& m_hub;
     const HostClock& m_clock;
     const ProgramLog m_log;
-    Witnesses m_witnesses;                   // as of the cluster's start
-    std::int64_t m_last_hlc = 0;             // of their records, because the clock may have been set back
-    std::set<base::NodeId> m_earlier_nodes;  // those of its previous start
+    LossEvidence m_evidence;  // as of the cluster's start
 };
 
 }  // namespace indoubt::cluster

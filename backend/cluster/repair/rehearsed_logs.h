@@ -17,7 +17,7 @@ namespace indoubt::cluster {
 
 // For a node that is restarted while the others run. Returns the time of its last valid record, or nothing if all are valid.
 std::optional<std::int64_t> foreign_after(Node& opened, const Witnesses& others, const Members& members);
-// The same for the nodes of a cluster that is starting.
-std::map<Node*, std::int64_t> foreign_after(const std::vector<Node*>& opened, const Members& members);
+// The same for all logs of a cluster that does not run.
+std::map<base::NodeId, std::int64_t> foreign_after(const FoundLogs& logs);
 
 }  // namespace indoubt::cluster

@@ -11,6 +11,7 @@
 #include "base/bounded_read.h"
 #include "base/disk_limits.h"
 #include "base/text.h"
+#include "net/security/directory_check.h"
 
 namespace indoubt::security {
 namespace {
@@ -42,6 +43,11 @@ base::Error system_error(const Text& what, int code) {
         case EROFS: return {base::ErrorCode::permission_denied, message};
         default: return {base::ErrorCode::internal, message};
     }
+}
+
+base::Error open_to_others(const std::filesystem::path& path) {
+    return base::Error{base::ErrorCode::permission_denied, msg("the directory %1 is accessible to other users and contains other files; "
+                                                               "specify a new directory, or run chmod 700 on it if only you use it", path.string())};
 }
 
 }  // namespace
@@ -109,16 +115,23 @@ base::Result<> make_private_directory(const std::filesystem::path& path, std::st
     std::error_code code;
     if (path.has_parent_path()) std::filesystem::create_directories(path.parent_path(), code);
     if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return system_error(msg("cannot create the directory %1", path.string()), errno);
+    const auto is_open = check_private_directory(path, mark);
+    if (!is_open) return is_open.error();
+    if (*is_open && ::chmod(path.c_str(), 0700) != 0) return open_to_others(path);
+    return base::Ok{};
+}
+
+base::Result<bool> check_private_directory(const std::filesystem::path& path, std::string_view mark) {
+    std::error_code code;
     struct stat info {};
     if (::stat(path.c_str(), &info) != 0) return system_error(msg("cannot use %1", path.string()), errno);
     if (!S_ISDIR(info.st_mode)) return base::failed_precondition(msg("%1 is not a directory", path.string()));
     if (info.st_uid != ::geteuid()) return base::Error{base::ErrorCode::permission_denied, msg("%1 belongs to another user", path.string())};
-    if ((info.st_mode & 077) == 0) return base::Ok{};
+    if ((info.st_mode & 077) == 0) return false;
     const bool marked = !mark.empty() && std::filesystem::exists(path / mark, code);
     const bool ours = (info.st_mode & S_ISVTX) == 0 && (marked || is_unused_directory(path));
-    if (ours && !code && ::chmod(path.c_str(), 0700) == 0) return base::Ok{};
-    return base::Error{base::ErrorCode::permission_denied, msg("the directory %1 is accessible to other users and contains other files; "
-                                                               "specify a new directory, or run chmod 700 on it if only you use it", path.string())};
+    if (ours && !code) return true;
+    return open_to_others(path);
 }
 
 }  // namespace indoubt::security

@@ -1,54 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/host/settings_guard.h"
 
-#include <array>
-#include <filesystem>
+#include <algorithm>
+#include <vector>
 
-#include "alerts/rules/book.h"
 #include "base/reason_code.h"
-#include "messaging/subscriptions/file.h"
-#include "net/security/files.h"
-#include "net/security/token.h"
 #include "service/host/safeguard_logs.h"
+#include "service/host/setting_check.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
-namespace {
 
 using events::Safeguard;
-
-constexpr std::array<std::string_view, 6> guarded_files{storage::users_file,    storage::risk_file, storage::types_file,
-                                                        storage::feed_key_file, rules::book_file,   subscriptions::file_name};
-
-// A restore disables the channels and pauses the subscriptions, and positions change all the time, so the digest omits those.
-std::string setting_digest(std::string_view name, std::string content) {
-    constexpr std::size_t digits = 16;  // too few to be of use against the secrets in some of the files
-    if (name == rules::book_file) content = rules::with_channels_off(content);
-    if (auto table = name == subscriptions::file_name ? subscriptions::parse_file(content)
-                                                      : base::Result<subscriptions::Table>(base::data_loss({}))) {
-        for (auto& [subscription, stored] : *table)
-            stored = {
-                .types = stored.types, .full = stored.full, .partition_by_payment = stored.partition_by_payment, .webhook = stored.webhook};
-        content = subscriptions::file_text(*table);
-    }
-    return security::hash_of_token("setting " + content).substr(0, digits);
-}
-
-bool matches_log(const std::string& value, const Safeguard& logged) {
-    return value == logged.value || (!value.empty() && value == logged.next_value);
-}
-
-}  // namespace
 
 std::optional<Safeguard> SettingsGuard::logged(const std::string& name) const {
     return newest_safeguard(m_host, Safeguard::Kind::setting, name);
 }
 
-std::string SettingsGuard::digest_of_file(const std::string& name) const {
-    constexpr std::size_t bytes_max = 64 << 20;
-    auto content = security::read_private_file(m_host.data_file(name), bytes_max, security::Holds::settings);
-    return content ? setting_digest(name, std::move(*content)) : std::string();
-}
+std::string SettingsGuard::digest_of_file(const std::string& name) const { return setting_file_digest(name, m_host.data_file(name)); }
 
 Safeguard SettingsGuard::next_version(const std::string& name, const std::string& value) {
     Safeguard next = logged(name).value_or(Safeguard{.kind = Safeguard::Kind::setting, .name = name});
@@ -87,14 +56,7 @@ void SettingsGuard::judge() {
         if (!known) continue;
         if (setting.is_file && setting.value == known->value && known->state == Safeguard::State::settled) setting.is_newer = false;
         if (m_follows_primary ? known->state != Safeguard::State::open : setting.is_newer || matches_log(setting.value, *known)) continue;
-        if (!setting.is_file)
-            found[name] = msg("%1 is \"%2\", but was \"%3\" at the last start", name, setting.value, known->value);
-        else if (!setting.value.empty())
-            found[name] = msg("%1 is not the version that was saved last", name);
-        else if (std::error_code code; std::filesystem::exists(m_host.data_file(name), code))
-            found[name] = msg("%1 cannot be read; it must belong to the cluster's user and have mode 600", name);
-        else
-            found[name] = msg("%1 is missing", name);
+        found[name] = difference_text(setting.value, *known, setting.is_file ? m_host.data_file(name) : "");
     }
     const std::lock_guard lock(m_differences_mutex);
     m_differences = std::move(found);

@@ -14,6 +14,7 @@
 #include "base/turn.h"
 #include "events/fetch_ahead.h"
 #include "storage/tables/examine.h"
+#include "storage/log/log_check.h"
 #include "storage/log/log_copy.h"
 #include "storage/tables/recovery.h"
 #include "storage/tables/schema.h"
@@ -22,8 +23,6 @@
 namespace indoubt::storage {
 
 namespace {
-
-base::Error records_lost(const Text& what, const std::string& path) { return base::data_loss(msg("%1; %2", what, put_back(path))); }
 
 // SQLite makes files as the umask says, and its write-ahead log with the rights of the database: so the database is made here
 // first, for its owner only, and one of an earlier version is closed to others. What cannot be done shows when SQLite opens it.
@@ -42,12 +41,9 @@ SqliteLog::Writer::Writer(std::string path, LogOptions options, LogCallbacks cal
     : m_path(std::move(path)), m_options(std::move(options)), m_callbacks(std::move(callbacks)), m_vfs(m_options.vfs ? m_options.vfs : std::make_shared<VfsShim>()),
       m_reader(m_path, m_vfs->name()) {}
 
-// A copy has this place until an incarnation begins on it, because its start can still be refused. Real places are odd.
-constexpr std::uint64_t unstarted_copy = 2;
-
 base::Result<> SqliteLog::Writer::begin_incarnation(std::uint64_t number) {
     auto begun = m_lock.begin_incarnation(number);
-    if (begun && m_lock.place() == unstarted_copy) m_lock.remember_place(FileLock::place_of(m_path));
+    if (begun && m_lock.place() == FileLock::unstarted_copy) m_lock.remember_place(FileLock::place_of(m_path));
     return begun;
 }
 
@@ -56,22 +52,10 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     auto lock = FileLock::take(path);
     if (!lock.ok()) return lock.error();
     OpenedLog opened;
-    opened.remembered = lock->database_was_made();
-    const std::uint64_t durable = lock->durable_lsn();
-    // True: somebody has decided that the node goes on without them.
-    const auto goes_on = [&](const Text& what) {
-        if (!what.empty() && writer->m_options.accept_loss && !opened.missing) opened.missing = MissingRecords{what, durable};
-        return what.empty() || writer->m_options.accept_loss;
-    };
-    if (const Text what = what_is_lost(path, lock->database_was_made()); !goes_on(what)) return records_lost(what, path);
+    const bool accept_loss = writer->m_options.accept_loss;
     // Nothing is changed before it is known that the files belong together, and that no record is gone.
-    auto examined = examine(path, lock->database_was_made());
+    auto examined = check_log(path, *lock, accept_loss, path + ".trial", opened);
     if (!examined.ok()) return examined.error();
-    opened.copied = lock->place() == unstarted_copy || (examined->logged && lock->place() != 0 && lock->place() != FileLock::place_of(path));
-    if (opened.copied && examined->read)
-        if (const Text what = what_is_copied(path, examined->recovered.last_lsn, durable); !goes_on(what)) return base::data_loss(msg("%1; nothing was changed", what));
-    if (examined->read)
-        if (const Text what = what_is_older(path, examined->recovered.last_lsn, durable); !goes_on(what)) return records_lost(what, path);
     if (auto signed_in = lock->sign(); !signed_in.ok()) return signed_in.error();
     writer->m_lock = std::move(*lock);
     keep_private(path);
@@ -84,11 +68,12 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     opened.remarks = std::move(schema->remarks);
     if (auto prepared = writer->prepare(); !prepared.ok()) return prepared.error();
     if (auto kept = writer->m_lock.remember_database(); !kept.ok()) return kept.error();
-    writer->m_lock.remember_place(opened.copied ? unstarted_copy : FileLock::place_of(path));
+    writer->m_lock.remember_place(opened.copied ? FileLock::unstarted_copy : FileLock::place_of(path));
 
     if (auto folded = writer->fold_all(); !folded.ok()) return folded.error();
     if (auto whole = writer->read_folded(*examined); !whole.ok()) return whole.error();
-    if (const Text what = what_is_older(path, examined->recovered.last_lsn, durable); !goes_on(what)) return records_lost(what, path);
+    const Text older = what_is_older(path, examined->recovered.last_lsn, writer->m_lock.durable_lsn());
+    if (auto complete = check_no_loss(older, path, writer->m_lock, accept_loss, opened); !complete.ok()) return complete.error();
     opened.remarks.insert(opened.remarks.end(), examined->remarks.begin(), examined->remarks.end());
     opened.recovered = std::move(examined->recovered);
     opened.last_incarnation = writer->m_lock.incarnation();

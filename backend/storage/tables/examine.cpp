@@ -91,9 +91,9 @@ base::Result<> fold(const std::string& path) {
     log->close(false);
     return base::Ok{};
 }
-base::Result<> check_folding(const std::string& path, bool remembered) {
+base::Result<> check_folding(const std::string& path, bool remembered, const std::string& trial) {
     namespace fs = std::filesystem;
-    const std::string trial = path + ".trial";
+    if (trial.empty()) return base::Ok{};
     const auto remove_trial = [&trial] {
         std::error_code ignored;
         for (const char* end : {"", "-wal", "-shm"}) fs::remove(trial + end, ignored);
@@ -143,7 +143,7 @@ Text what_is_copied(const std::string& path, std::uint64_t last, std::uint64_t d
         path, last, durable);
 }
 
-base::Result<Examined> examine(const std::string& path, bool remembered) {
+base::Result<Examined> examine(const std::string& path, bool remembered, const std::string& trial) {
     Examined found;
     const bool logged = found.logged = holds_something(path + "-wal");
     if (!holds_something(path)) {
@@ -163,7 +163,7 @@ base::Result<Examined> examine(const std::string& path, bool remembered) {
     auto recovered = recover(*connection, found.remarks);
     if (!recovered.ok()) return recovered.error();
     if (logged && (!remembered || size_of(path) + size_of(path + "-wal") <= small_enough_to_try))
-        if (auto whole = check_folding(path, remembered); !whole.ok()) return whole.error();
+        if (auto whole = check_folding(path, remembered, trial); !whole.ok()) return whole.error();
     found.recovered = std::move(*recovered);
     found.read = true;
     return found;

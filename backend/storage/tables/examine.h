@@ -19,8 +19,8 @@ struct Examined {
     std::vector<std::string> remarks;
 };
 // `remembered`: the file beside the log records that the database was created, and its length. Otherwise, and if both files are small, the
-// checkpoint is tried on a copy.
-base::Result<Examined> examine(const std::string& path, bool remembered);
+// checkpoint is tried on a copy, whose path is `trial`, unless that is empty.
+base::Result<Examined> examine(const std::string& path, bool remembered, const std::string& trial);
 
 // Describes what the file beside a log records but the log lacks; empty if nothing is wrong. A log that was created here and is now missing
 // or empty must not be treated as a new node, which would forget its promises.

@@ -90,7 +90,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
             if (node.opening().identity().value_or(shape.identity) != shape.identity) return of_another_cluster(settings.database);
             if (auto fits = node.opening().log_shape().fits(shape, settings.database, settings.moved); !fits) return fits;
         }
-        auto gate = opened ? StartGate::of(node.opening(), settings.core, accepts_loss) : opened.error();
+        auto gate = opened ? StartGate::of(node.opening().found(), settings.core, accepts_loss) : opened.error();
         if (gate) {
             m_feed.opened(id, gate->summary().last_lsn);
             m_held[id] = gate->waiting_text();
@@ -202,6 +202,7 @@ void HostedNodes::hear(const std::string& gateway, Node& node, LogVerdict verdic
     if (!verdict.diverged || !node.life() || m_held.contains(node.id())) return;
     m_worker.run([this, &node, problem = m_held[node.id()] = with_remedy(node.id(), verdict.missing)] {
         m_control.replace(node, problem);
+        if (!node.life()) node.put_away(base::data_loss(problem));
         publish_refusal(node);
     });
 }

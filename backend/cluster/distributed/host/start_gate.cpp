@@ -7,21 +7,21 @@
 
 namespace indoubt::cluster {
 
-base::Result<StartGate> StartGate::of(const Life& opened, const runtime::CoreConfig& config, bool accepts_loss) {
-    const ports::Recovered& log = opened.recovered();
+base::Result<StartGate> StartGate::of(const FoundLog& found, const runtime::CoreConfig& config, bool accepts_loss) {
+    const ports::Recovered& log = found.recovered();
     const auto core = runtime::Core::replay_log(config, log);
     if (!core) return core.error();
     StartGate gate;
-    gate.m_summary = {log.last_lsn, log.last_hlc, std::max(core->incarnation(), opened.remembered() ? opened.last_begun() : 0)};
+    gate.m_summary = {log.last_lsn, log.last_hlc, std::max(core->incarnation(), found.files.remembered ? found.last_begun() : 0)};
     for (const auto& record : core->snapshot().records())
         if (!record->xid.empty() || record->kind == events::RecordKind::finished ||
             (record->kind == events::RecordKind::lost && record->accounts.empty()))
             wire::add_record_to_batch(gate.m_summary.records, *record);
-    gate.m_missing = opened.missing();
+    gate.m_missing = found.files.missing;
     // A mirror has a lock file too, but that does not name the incarnations in the log. Unlike copied(), this still shows after a
     // start that was refused.
-    const bool from_mirror = (accepts_loss || opened.last_begun() == 0) && opened.last_begun() < core->incarnation();
-    gate.m_replaced = log.last_lsn == 0 || opened.copied() || !opened.remembered() || from_mirror;
+    const bool from_mirror = (accepts_loss || found.last_begun() == 0) && found.last_begun() < core->incarnation();
+    gate.m_replaced = log.last_lsn == 0 || found.files.copied || !found.files.remembered || from_mirror;
     gate.m_doubtful = gate.m_replaced || accepts_loss;
     gate.m_accepts_loss = accepts_loss;
     return gate;

@@ -13,7 +13,7 @@ namespace indoubt::cluster {
 
 class StartGate {
   public:
-    static base::Result<StartGate> of(const Life& opened, const runtime::CoreConfig& config, bool accepts_loss);
+    static base::Result<StartGate> of(const FoundLog& found, const runtime::CoreConfig& config, bool accepts_loss);
 
     const LogSummary& summary() const { return m_summary; }
     void hear(const std::string& gateway, LogVerdict verdict) { m_verdicts[gateway] = std::move(verdict); }
