@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/money.h"
+#include "cli/admin/amount_given.h"
 #include "cli/common/context.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -122,14 +123,7 @@ void change_person(Context& context, client::OperatorClient& client, const Perso
 }
 
 void approval_threshold(Context& context, const PersonOptions& options) {
-    // "1000EUR", "1000 EUR"; with --off the currency alone
-    const auto letters =
-        std::find_if(options.above.begin(), options.above.end(), [](char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); });
-    std::string number(options.above.begin(), letters), code(letters, options.above.end());
-    std::erase(number, ' ');
-    std::transform(code.begin(), code.end(), code.begin(),
-                   [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
-    const auto currency = base::Currency::parse(code);
+    const auto [number, currency] = split_amount(options.above);
     if (!currency || options.off != number.empty())
         return context.fail(
             base::invalid_argument("expected an amount with its currency, such as 1000EUR, or only the currency with --off"));
