@@ -200,10 +200,13 @@ indoubt_script(model.day_report_raft_test model/day_report_test.py ${bin} --prot
 indoubt_script(bench.history_bench_test bench/history/history_bench_test.py ${bin} LABELS bench)
 
 # Damaged files, restores and sick hosts.
+indoubt_script(cli.short_xids_in_lists cli/short_xids_in_lists_test.py ${bin})
 indoubt_script(recovery.known_faults recovery/every_file_test.py ${bin} --known --seed 1)
 indoubt_script(recovery.sample recovery/every_file_test.py ${bin} --sample 12)
 indoubt_script(recovery.every_file recovery/every_file_test.py ${bin} --jobs 2 SHORTER --sample 40 LABELS nightly)
 indoubt_script(recovery.steps recovery/steps_test.py ${bin})
+indoubt_script(recovery.clock recovery/clock_test.py ${bin})
+indoubt_script(recovery.clock.raft-2pc recovery/clock_test.py ${bin} --protocol raft-2pc --faults 1 --only a_start_far_ahead_harms_no_future_payment)
 indoubt_script(recovery.opening recovery/opening_benchmark.py ${bin} LABELS bench)
 indoubt_script(recovery.hosts recovery/hosts_test.py ${bin} LABELS nightly HOSTS)
 indoubt_script(recovery.sick_host.daemon recovery/sick_host_test.py ${bin} daemon)

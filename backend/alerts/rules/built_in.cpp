@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "events/clock_gap.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/causes/majority.h"
 
@@ -35,6 +36,7 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::host, warning, 10s, none, translatable("a host is unreachable or cannot run its nodes")},
         {checks::link, critical, 10s, interrupts, translatable("two running nodes cannot connect")},
         {checks::clock, warning, 10s, none, translatable("a host's clock differs by more than 1 s")},
+        {checks::logs_ahead, warning, 0s, none, translatable("the logs are over a day ahead of the machine's clock")},
         {checks::certificate, warning, 0s, none, translatable("a certificate expires within 30 days")},
         {checks::mirror_lag, warning, 30s, none, translatable("the gateway lacks over 10,000 records of a host")},
         {checks::disk_full, critical, 0s, interrupts, translatable("less than the reserve is free on a disk")},
@@ -109,6 +111,7 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::settlement) return msg("open the positions, or run `indoubtctl settle positions`");
     if (rule == checks::certificate) return msg("run `indoubtctl cluster renew`");
     if (rule == checks::clock) return msg("synchronize the clocks");
+    if (rule == checks::logs_ahead) return events::ClockCheck::lead_advice();
     if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");
     if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
     if (rule == checks::risk_history) return msg("restore the missing host or log, or review the held payments");

@@ -15,6 +15,7 @@
 #include "service/history/forced_attempts.h"
 #include "service/history/past.h"
 #include "service/host/barrier.h"
+#include "service/host/clock_review.h"
 #include "view/filter/lookups.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/outcomes/damage.h"
@@ -130,7 +131,7 @@ Result<> may_continue(Host& host, const types::Type& type, const view::Transacti
     if (!why.empty())
         return base::failed_precondition(
             msg("%1 cannot undo payment %2, because %3; make a separate payment instead", type.name, before.xid.short_text(), why));
-    if (continued.expires_at_ns != 0 && continued.expires_at_ns <= host.now_ns() && !type.releases())
+    if (continued.expires_at_ns != 0 && continued.expires_at_ns <= expiry_time_ns(host) && !type.releases())
         return base::failed_precondition(msg("the authorisation has expired and can only be released"));
     return base::Ok{};
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/commit/declared.h"
+#include "service/host/clock_review.h"
 #include "service/host/safeguard_logs.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/written_time.h"
@@ -108,6 +109,16 @@ void add_restore_items(const Host& host, const Safeguard& restore, WaitingRows& 
     std::ranges::move(single, std::back_inserter(items));
 }
 
+// It lists what an acceptance would start or expire today.
+OpenItem clock_item(const events::ClockCheck& clock, events::Day today, WaitingRows& rows) {
+    OpenItem item{{"clock", ItemKind::clock, clock.gap_problem(), msg("expiries, scheduled payments, standing orders and instalments"),
+                   clock.gap_advice()}};
+    item.shown.consequence =
+        msg("today counts as %1: payments that are due by then are made, and what is overdue expires", events::date_text(today));
+    rows.add_if([&rows](const auto& row) { return rows.is_due(row); }, item.shown);
+    return item;
+}
+
 OpenItem setting_item(const std::string& name, const Text& evidence, WaitingRows& rows) {
     OpenItem item{{name, ItemKind::setting, evidence, msg("nothing"), msg("put the right file back, or repeat the changes that it lacks")}};
     rpcs::RecoveryItem& shown = item.shown;
@@ -149,6 +160,8 @@ std::vector<OpenItem> recovery_items(Host& host, std::size_t payments_max) {
     }
     for (const auto& [name, evidence] : host.settings().differences()) items.push_back(setting_item(name, evidence, rows));
     if (const auto restore = newest_safeguard(host, Safeguard::Kind::restore)) add_restore_items(host, *restore, rows, items);
+    // It comes last, so that accepting all items starts no payment before the others are settled.
+    if (const events::ClockCheck clock = check_clock(host); clock.needs_review) items.push_back(clock_item(clock, host.today(), rows));
     return items;
 }
 

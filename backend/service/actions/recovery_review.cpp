@@ -6,6 +6,7 @@
 
 #include "alerts/rules/book.h"
 #include "net/security/files.h"
+#include "service/host/clock_review.h"
 #include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
 
@@ -42,6 +43,8 @@ void RecoveryReview::run() {
     spread_safeguards(m_host);
     copy_controls();
     follow_restored_file();
+    const std::lock_guard lock(m_mutex);
+    log_clock(m_host);
 }
 
 void RecoveryReview::copy_controls() {
@@ -80,7 +83,8 @@ Result<> RecoveryReview::accept(const std::vector<std::string>& ids, const Reque
 
 Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note) {
     using Kind = rpcs::RecoveryItem::Kind;
-    const auto keepers = item.shown.kind == Kind::restore ? m_host.facts().shape.managers() : std::vector{item.node};
+    const bool is_of_managers = item.shown.kind == Kind::restore || item.shown.kind == Kind::clock;
+    const auto keepers = is_of_managers ? m_host.facts().shape.managers() : std::vector{item.node};
     const auto can_log = [&keepers](const NodeFacts& node) { return node.state == "up" && std::ranges::count(keepers, node.node) > 0; };
     if (item.shown.kind != Kind::payment && item.shown.kind != Kind::setting && std::ranges::none_of(m_host.nodes(), can_log))
         return base::unavailable(msg("node %1 is down; start it first", keepers.front().name()));
@@ -96,6 +100,8 @@ Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note)
     Result<> done = base::Ok{};
     if (item.shown.kind == Kind::setting) {
         done = m_host.settings().accept(item.shown.id);
+    } else if (item.shown.kind == Kind::clock) {
+        done = accept_clock(m_host);
     } else if (item.shown.kind == Kind::payment) {
         auto first = first_answer();
         done = m_host.withdraw_scheduled(item.shown.id.substr(item.shown.id.find(':') + 1), note, std::move(first.callback));
@@ -110,7 +116,8 @@ Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note)
 Result<> RecoveryReview::settle(events::Safeguard::Kind kind, NodeId node) {
     events::Safeguard settled =
         node.empty() ? newest_safeguard(m_host, kind).value_or(events::Safeguard{}) : *m_host.safeguards(node)->find(kind);
-    settled.at_ns = settled.accepted_ns = std::max(m_host.now_ns(), settled.at_ns + 1);
+    settled.at_ns = std::max(m_host.now_ns(), settled.at_ns + 1);
+    settled.accepted_ns = m_host.machine_ns();
     settled.state = events::Safeguard::State::settled;
     return node.empty() ? write_everywhere(m_host, settled) : write_safeguards(m_host, {node}, {settled}, 1);
 }

@@ -7,6 +7,7 @@
 #include "service/actions/recovery_items.h"
 #include "service/alerts/alert_evaluator.h"
 #include "service/history/payment_history.h"
+#include "service/host/clock_review.h"
 #include "service/payments/risk_control.h"
 #include "service/settlement/settlement_scheduler.h"
 
@@ -33,6 +34,8 @@ rules::Findings AlertEvaluator::find_problems() {
     }
     if (Text summary = recovery_summary(m_host); !summary.empty())
         found.push_back({rules::checks::recovery, rules::whole_cluster, std::move(summary)});
+    if (Text lead = check_clock(m_host).lead_problem(); !lead.empty())
+        found.push_back({rules::checks::logs_ahead, rules::whole_cluster, std::move(lead)});
     for (auto& [currency, why] : m_settlement ? m_settlement->stops() : SettlementScheduler::Stops())
         found.push_back({rules::checks::settlement, currency, std::move(why)});
     if (const auto lag_ns = m_host.history().lag_ns(); lag_ns && *lag_ns > history_lag_max_ns)

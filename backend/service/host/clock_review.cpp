@@ -18,6 +18,12 @@ std::int64_t expiry_time_ns(const Host& host) {
     return check.needs_review ? std::min(check.trusted_ns, check.machine_ns) : check.machine_ns;
 }
 
+bool trusts_clock(const Host& host) {
+    const auto clock = newest_safeguard(host, events::Safeguard::Kind::clock);
+    if (!clock) return !events::guards_clock(host.facts().shape) || !keeps_safeguards(host);
+    return !events::has_clock_gap(&*clock, host.machine_ns());
+}
+
 // The trusted time does not follow a clock that goes back, so a machine that boots with an old date causes no review once it is set.
 void log_clock(Host& host) {
     constexpr std::int64_t interval_ns = 3'600'000'000'000;
@@ -32,6 +38,17 @@ void log_clock(Host& host) {
     }
     clock->at_ns = std::max(host.now_ns(), clock->at_ns + 1);
     (void)write_everywhere(host, *clock);  // The next run repeats it.
+}
+
+Result<> accept_clock(Host& host) {
+    const events::ClockCheck check = check_clock(host);
+    auto clock = newest_safeguard(host, events::Safeguard::Kind::clock);
+    if (!clock || !check.needs_review) return base::Ok{};
+    clock->state = events::Safeguard::State::settled;
+    clock->found_ns = check.found_ns;
+    clock->since_ns = clock->accepted_ns = check.machine_ns;
+    clock->at_ns = std::max(host.now_ns(), clock->at_ns + 1);
+    return write_everywhere(host, *clock);
 }
 
 }  // namespace indoubt::operators

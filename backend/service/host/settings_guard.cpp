@@ -103,7 +103,7 @@ void SettingsGuard::log_findings() {
         if (!known || setting.is_newer || matches_log(setting.value, *known)) {
             if (!known || known->value != setting.value || known->state != Safeguard::State::settled)
                 changes.push_back(next_version(name, setting.value));
-            if (known && known->state == Safeguard::State::open) changes.back().accepted_ns = changes.back().at_ns;  // It was put right.
+            if (known && known->state == Safeguard::State::open) changes.back().accepted_ns = m_host.machine_ns();  // It was put right.
         } else if (known->state != Safeguard::State::open) {
             changes.push_back(*known);
             ++changes.back().at_ns;  // A later version in the log of an unreachable node must still win.
@@ -135,7 +135,7 @@ base::Result<> SettingsGuard::save(const std::string& name, const std::string& c
     judge();
     if (!is_valid) return base::Ok{};
     Safeguard saved = next_version(name, digest);
-    if (ends_review) saved.accepted_ns = saved.at_ns;
+    if (ends_review) saved.accepted_ns = m_host.machine_ns();
     (void)write_everywhere(m_host, saved);  // log_findings() repeats it if it fails.
     return base::Ok{};
 }
@@ -144,7 +144,7 @@ base::Result<> SettingsGuard::accept(const std::string& name) {
     const std::lock_guard lock(m_mutex);
     Setting& setting = m_settings.at(name);
     Safeguard accepted = next_version(name, setting.value);
-    accepted.accepted_ns = accepted.at_ns;
+    accepted.accepted_ns = m_host.machine_ns();
     setting.is_newer = true;  // first, because the record makes the coordinator try its payments again
     judge();
     auto written = write_everywhere(m_host, accepted);

@@ -10,6 +10,7 @@
 #include "payments/types/bank_books.h"
 #include "service/history/past.h"
 #include "service/host/barrier.h"
+#include "service/host/clock_review.h"
 #include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
@@ -58,13 +59,13 @@ void AuthorisationExpiry::run() {
         m_next_load_ns = m_host.now_ns() + expiry_backoff_ns(++m_load_attempts);
     }
     std::unique_lock lock(m_mutex);
-    while (!m_task.stopping() && !m_schedule.empty() && m_schedule.begin()->due_ns <= m_host.now_ns()) {
+    while (!m_task.stopping() && !m_schedule.empty() && m_schedule.begin()->due_ns <= m_host.machine_ns() && trusts_clock(m_host)) {
         Entry entry = std::move(m_schedule.extract(m_schedule.begin()).value());
         lock.unlock();
         const bool done = expire(entry);
         lock.lock();
         if (done) continue;
-        entry.due_ns = m_host.now_ns() + expiry_backoff_ns(++entry.attempts);
+        entry.due_ns = std::max(entry.due_ns, expiry_time_ns(m_host) + expiry_backoff_ns(++entry.attempts));
         m_schedule.insert(std::move(entry));
     }
 }
@@ -99,7 +100,8 @@ bool AuthorisationExpiry::expire(const Entry& entry) {
     if (!*found) return entry.attempts >= unknown_key_attempts;
     const view::Transaction& authorisation = **found;
     // The key may belong to a later attempt with another expiry, which has its own entry.
-    if (authorisation.payment->expires_at_ns == 0 || authorisation.payment->expires_at_ns > m_host.now_ns()) return true;
+    if (authorisation.payment->expires_at_ns == 0 || authorisation.payment->expires_at_ns > entry.due_ns) return true;
+    if (authorisation.payment->expires_at_ns > expiry_time_ns(m_host)) return false;  // The clock has just jumped.
     const auto open = still_open(m_host, {*found}, m_started_ns);
     if (!open) return false;
     if (open->empty()) return true;

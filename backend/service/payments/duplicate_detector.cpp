@@ -55,8 +55,8 @@ base::Result<> add_partly_booked(Host& host, base::NodeId payer, const std::func
         if (!*holder || !view::may_have_paid(**holder)) continue;
         const view::Transaction& attempt = **holder;
         if (payer_of(*attempt.payment) == payer && std::ranges::count(found, attempt.xid, &EarlierPayment::xid) == 0)
-            found.push_back(
-                {attempt.xid, events::likeness_of(*attempt.payment), attempt.payment->refs.file, events::day_of_ns(attempt.begun_hlc)});
+            found.push_back({attempt.xid, events::likeness_of(*attempt.payment), attempt.payment->refs.file,
+                             std::min(events::day_of_ns(attempt.begun_hlc), host.today())});
     }
     return base::Ok{};
 }

@@ -21,6 +21,7 @@
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
+#include "service/host/clock_review.h"
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/accounts/account_identity.h"
@@ -304,7 +305,7 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
         }
         return runtime::key_used_by(payment.idempotency_key, (*known)->xid);
     }
-    if (payment.expires_at_ns != 0 && payment.expires_at_ns <= m_host.now_ns())
+    if (payment.expires_at_ns != 0 && payment.expires_at_ns <= expiry_time_ns(m_host))
         return base::invalid_argument(msg("payment.expires_at_ns: the expiry is in the past"));
     types::Asked asked;
     const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {

@@ -368,7 +368,7 @@ SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission
     : m_host(host),
       m_admission(admission),
       m_payment_timeout(payment_timeout),
-      m_minute(minute_of_day(host.now_ns())),
+      m_minute(minute_of_day(host.machine_ns())),
       m_again_at_ns(host.now_ns() + again_after_ns),
       m_task(host.clock(), "settlement", looks_for_due_every, [this] { by_itself(); }) {
     m_task.start();
@@ -377,7 +377,7 @@ SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission
 // A window whose closing time passed while this program was stopped is closed with the next one.
 void SettlementScheduler::by_itself() {
     const std::int64_t now = m_host.now_ns();
-    const int minute = minute_of_day(now), before = static_cast<int>(std::exchange(m_minute, minute));
+    const int minute = minute_of_day(m_host.machine_ns()), before = static_cast<int>(std::exchange(m_minute, minute));
     if (m_host.hub().with_view(clearing::agent_of).empty()) return;
     open_missing();
     find_stops();

@@ -41,10 +41,11 @@ std::string mapping_term(const Likeness& like) {
 
 bool asks_for_table(const Likeness& row) { return row.money.empty() && row.source.table != 0; }
 
-// A lost record that was logged again is dated by the evidence from which it was recovered.
+// A lost record that was logged again is dated by the evidence from which it was recovered. The hybrid clock is not used, because it
+// may be far ahead of the date with which the window is searched.
 Day day_paid(const events::Event& event) {
     const events::Record& record = *event.record();
-    return events::day_of_ns(record.kind == events::RecordKind::decision && record.at_ns != 0 ? record.at_ns : event.hlc);
+    return events::day_of_ns(record.kind == events::RecordKind::decision && record.at_ns != 0 ? record.at_ns : event.at_ns);
 }
 
 std::string window_query(const std::string& money, Day day) {
