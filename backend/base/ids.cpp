@@ -58,9 +58,12 @@ std::string Xid::text() const {
     return text;
 }
 
+// Coordinators count alike, so the head reaches into the coordinator's digits. The tail has 40 bits of the incarnation and the counter.
 std::string Xid::short_text() const {
+    constexpr std::size_t tail_digits = 10;
+    const std::size_t head_digits = cluster == 0 ? 4 : cluster_digits + 3;
     const std::string full = text();
-    return full.substr(0, 4) + ".." + full.substr(full.size() - 4);
+    return full.substr(0, head_digits) + ".." + full.substr(full.size() - tail_digits);
 }
 
 Result<Xid> Xid::parse(std::string_view text) {

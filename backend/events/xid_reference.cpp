@@ -35,4 +35,12 @@ std::optional<Xid> xid_named(std::string_view text, const ClusterShape& shape) {
     return std::nullopt;
 }
 
+bool is_short_form(std::string_view text, const Xid& xid) {
+    constexpr std::size_t digits_min = 4;
+    const std::size_t at = text.find(dots);
+    if (at == text.npos || at < digits_min || text.size() < at + dots.size() + digits_min) return false;
+    const std::string whole = xid.text();
+    return whole.starts_with(text.substr(0, at)) && whole.ends_with(text.substr(at + dots.size()));
+}
+
 }  // namespace indoubt::events

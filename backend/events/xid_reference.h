@@ -13,5 +13,7 @@ namespace indoubt::events {
 std::string xid_reference(const Xid& xid);
 // Parses a full XID or such a reference of this cluster, whether or not the payment exists. Returns nothing for any other text.
 std::optional<Xid> xid_named(std::string_view text, const ClusterShape& shape);
+// Whether the text is HEAD..TAIL of this XID in lower case, with at least the four digits on each side that released versions printed.
+bool is_short_form(std::string_view text, const Xid& xid);
 
 }  // namespace indoubt::events

@@ -56,7 +56,14 @@ class IdsTest : public QObject {
         const Xid first{NodeId::of("T"), 1, 1};
         const Xid second{NodeId::of("T"), 1, 2};
         QVERIFY(first.short_text() != second.short_text());
-        QCOMPARE(first.short_text().size(), std::size_t{10});
+        QCOMPARE(first.short_text().size(), std::size_t{16});
+    }
+    void short_forms_differ_across_coordinators_and_incarnations() {
+        std::set<std::string> seen;
+        for (const char* coordinator : {"T", "T2", "T3", "T4", "T5"})
+            for (const Incarnation incarnation : {1U, 2U, 1U << 20})
+                for (std::uint64_t counter = 1; counter <= 2000; ++counter)
+                    QVERIFY(seen.insert(Xid{NodeId::of(coordinator), incarnation, counter, cluster_tag(17)}.short_text()).second);
     }
     void text_that_no_coordinator_issued_is_refused() {
         for (const char* text : {"", "7f3a", "zz3a000000000000000000000000000000", "00000000000000000000000000000000", "0123456789abcdef0123456789abcdef0"})

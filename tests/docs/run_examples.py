@@ -37,7 +37,7 @@ VOLATILE = [
     (r"\d{4}-\d\d-\d\d(T[\d:.]+Z?)?", "DATE"),
     (r"\d\d:\d\d(:\d\d(\.\d+)?)?( ?[+-]\d\d:\d\d| UTC)?", "TIME"),
     (r"\b[\d.,]+ ?(ns|µs|us|ms|s|min|h)\b( \d+ s\b)?", "DURATION"),
-    (r"\b[0-9a-f]{4}\.\.[0-9a-f]{4}\b|\b[0-9a-f]{10,}\b", "ID"),
+    (r"\b[0-9a-f]{4,}\.\.[0-9a-f]{4,}\b|\b[0-9a-f]{10,}\b", "ID"),
     (r"\brecord \d+", "record N"),
     (r"\b\d+(?= records of \d+ nodes| +- +intact)", "N"),  # Some safeguards are logged in the background.
     (r"\s+", " "),

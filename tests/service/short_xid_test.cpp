@@ -45,12 +45,13 @@ class ShortXidTest : public QObject {
         for (std::size_t i = 0; i < logged; ++i) keep(host, m_alike[i]);
         const tests::FollowedHistory history(host);
         for (std::size_t i = logged; i < 2; ++i) host.feed(tests::committed(m_alike[i], "NEW"));
-        const auto named = resolve(host, xid(m_alike[0]).short_text());
+        const auto named = resolve(host, tests::released_short_text(xid(m_alike[0])));
         QVERIFY(!named.ok());
         QCOMPARE(named.error().code, base::ErrorCode::failed_precondition);
         for (const std::uint64_t counter : m_alike)
             QVERIFY2(named.error().message.find(xid(counter).text() + " (begun 20") != std::string::npos, named.error().message.c_str());
         for (const std::uint64_t counter : m_alike) QCOMPARE(resolve(host, xid(counter).text()).value(), xid(counter));
+        for (const std::uint64_t counter : m_alike) QCOMPARE(resolve(host, xid(counter).short_text()).value(), xid(counter));
     }
 
     void a_reference_that_an_evicted_payment_shares_is_ambiguous() {
@@ -70,9 +71,9 @@ class ShortXidTest : public QObject {
         keep(host, m_alike[0] + 1);
         const tests::FollowedHistory history(host);
         host.feed(tests::committed(m_alike[0], "NEW"));
-        QCOMPARE(resolve(host, xid(m_alike[0]).short_text()).value(), xid(m_alike[0]));
-        QCOMPARE(resolve(host, xid(m_alike[0] + 1).short_text()).value(), xid(m_alike[0] + 1));
-        QCOMPARE(resolve(host, xid(m_alike[0] + 2).short_text()).error().code, base::ErrorCode::not_found);
+        QCOMPARE(resolve(host, tests::released_short_text(xid(m_alike[0]))).value(), xid(m_alike[0]));
+        QCOMPARE(resolve(host, tests::released_short_text(xid(m_alike[0] + 1))).value(), xid(m_alike[0] + 1));
+        QCOMPARE(resolve(host, tests::released_short_text(xid(m_alike[0] + 2))).error().code, base::ErrorCode::not_found);
     }
 
     void while_the_history_is_incomplete_the_one_that_is_known_is_taken() {
@@ -80,9 +81,9 @@ class ShortXidTest : public QObject {
         limits.payments = 1;
         FakeHost host(limits);  // Nothing follows its logs, so what leaves the hub is unknown.
         for (const std::uint64_t counter : {m_alike[0] + 1, m_alike[0] + 2}) host.feed(tests::committed(counter, "OTHER"));
-        QCOMPARE(resolve(host, xid(m_alike[0]).short_text()).error().code, base::ErrorCode::unavailable);
+        QCOMPARE(resolve(host, tests::released_short_text(xid(m_alike[0]))).error().code, base::ErrorCode::unavailable);
         host.feed(tests::committed(m_alike[0], "NEW"));
-        QCOMPARE(resolve(host, xid(m_alike[0]).short_text()).value(), xid(m_alike[0]));
+        QCOMPARE(resolve(host, tests::released_short_text(xid(m_alike[0]))).value(), xid(m_alike[0]));
     }
 
     // Commands that act on a payment ask for exact matches.

@@ -122,7 +122,7 @@ void list_audit(Context& context, client::OperatorClient& client, const AuditOpt
     Table table({{"TIME"},
                  {"USER", Align::left, 20},
                  {"ACTION", Align::left, 40},
-                 {"PAYMENT", Align::left, 40},
+                 {"PAYMENT", Align::left, 60},
                  {"REASON", Align::left, 40},
                  {"TICKET", Align::left, 16},
                  {"NODE"},

@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t looked_at_most = 1000, named_most = 5;
 
-// "7f3a..91c2": every payment of a cluster begins alike, and among many thousands some end alike.
+// HEAD..TAIL, with any number of digits. Among many thousands of payments, some share the "7f3a..91c2" of released versions.
 bool is_short_xid(const std::string& reference, std::size_t digits_min) {
     const std::size_t dots = reference.find("..");
     const auto digits = [&](std::string_view text) {

@@ -175,7 +175,7 @@ std::string missing_coverage(const std::vector<client::Coverage>& coverage) {
 }
 
 std::string event_line(const events::Event& event) {
-    return fmt::format("{}  {:<4} {:>4}.{:<7} {:<10}  {}", local_time(event.at_ns), event.node.name(), event.incarnation, event.seq,
+    return fmt::format("{}  {:<4} {:>4}.{:<7} {:<23}  {}", local_time(event.at_ns), event.node.name(), event.incarnation, event.seq,
                        event.xid.empty() ? "" : event.xid.short_text(), events::title(event));
 }
 

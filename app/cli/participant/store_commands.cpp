@@ -8,6 +8,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "client/api/store_calls.h"
+#include "events/xid_reference.h"
 
 namespace indoubt::cli {
 namespace {
@@ -112,7 +113,7 @@ base::Result<> choose(client::StoreRepair& repair, const std::string& name, bool
     std::set<base::Xid> named;
     for (const events::StoreEntry& entry : repair.preview.entries) {
         const events::Payment& payment = *entry.payment;
-        if (name != entry.id && name != entry.xid.text() && name != entry.xid.short_text() && name != payment.idempotency_key &&
+        if (name != entry.id && name != entry.xid.text() && !events::is_short_form(name, entry.xid) && name != payment.idempotency_key &&
             name != events::best_reference(payment))
             continue;
         named.insert(entry.xid);

@@ -140,8 +140,8 @@ void print_line(const workload::PaymentOrder& order, const workload::OrderResult
     if (paid_before && result.earlier) why = paid_then(*result.earlier) + (why.empty() ? "" : "; " + why);
     if (result.outcome == workload::OrderOutcome::scheduled && !result.reason.empty() && !result.remark.empty()) why += "; " + events::display_text(result.remark);
     if (!result.code.empty()) why = result.code + " " + why;
-    say("{:>6}  {:<19}  {:>18}  {:<35}  {}  {}\n", order.position, outcome, money(order.amount.minor, order.amount.currency),
-               known_as(order), result.xid.empty() ? "          " : result.xid.short_text(), why);
+    say("{:>6}  {:<19}  {:>18}  {:<35}  {:<23}  {}\n", order.position, outcome, money(order.amount.minor, order.amount.currency),
+               known_as(order), result.xid.empty() ? "" : result.xid.short_text(), why);
 }
 
 // Lists the columns by position, with their first values.

@@ -25,8 +25,9 @@ std::string transaction_id_of(const base::Xid& xid) {
 }
 
 bool is_short_xid(const std::string& typed) {
-    constexpr std::size_t shown = 4, between = 2;
-    return typed.size() == shown + between + shown && typed.find("..") == shown &&
+    constexpr std::size_t digits_min = 4, between = 2;
+    const std::size_t dots = typed.find("..");
+    return dots != std::string::npos && dots >= digits_min && typed.size() >= dots + between + digits_min &&
            typed.find_first_not_of("0123456789abcdefABCDEF.") == std::string::npos;
 }
 

@@ -77,8 +77,8 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     m_settings.core.restored_ns = storage::restored_ns(std::filesystem::path(m_settings.database).parent_path());
     if (auto distinct = avoid_xids_of_original(); !distinct) return distinct;
     if (auto connected = connect_accounts(); !connected) return connected;
-    // A short XID does not show its coordinator. Active coordinators therefore take turns with incarnation numbers, or their payments
-    // with equal counters would look alike.
+    // A short XID of four and four digits does not show its coordinator. Active coordinators therefore take turns with incarnation
+    // numbers, or their payments with equal counters would look alike.
     if (m_settings.remote && m_settings.remote->open_store && m_settings.core.manages()) {
         const auto managers = m_settings.core.shape->managers();
         begin_after(runtime::last_life_in(m_opened.recovered));

@@ -177,7 +177,7 @@ Result<> add_partial_matches(Host& host, const std::string& text, const GivenUp&
     });
 }
 
-// A short XID as lists print it has four digits on each side.
+// Released versions printed four digits on each side.
 bool is_whole_short_xid(const XidEnds& ends) { return ends.head.size() >= 4 && ends.tail.size() >= 4; }
 
 }  // namespace

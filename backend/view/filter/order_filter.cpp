@@ -9,6 +9,7 @@
 #include "events/notes.h"
 #include "events/order_record.h"
 #include "events/reconciliation.h"
+#include "events/xid_reference.h"
 #include "view/filter/filter_node.h"
 #include "view/fold/accounts/account_line.h"
 
@@ -18,6 +19,7 @@ namespace {
 
 bool order_says(const FilterNode& term, const GivenOrder& order) {
     return std::ranges::any_of(term.values, [&](const FilterValue& value) {
+        if (!order.xid.empty() && events::is_short_form(value.needle.text(), order.xid)) return true;
         const std::string xid = order.xid.empty() ? std::string() : order.xid.short_text();
         for (const std::string* text : {&order.actor, &order.ticket, &order.payment, &order.account, &xid})
             if (value.needle.within(*text)) return true;

@@ -115,7 +115,7 @@ class ShellPaletteTest : public QObject {
         console::shell::Parts parts;
         parts.executor.setClient(service);
         PaymentProvider payments(parts.context);
-        QTRY_COMPARE(found(payments, QString::fromStdString(older.short_text())), (QStringList{"NEW", "OLD"}));
+        QTRY_COMPARE(found(payments, QString::fromStdString(tests::released_short_text(older))), (QStringList{"NEW", "OLD"}));
         parts.executor.setClient(nullptr);
     }
 

@@ -221,7 +221,7 @@ LogModel::Columns LogModel::describe() {
             {"event", tr("event"), 206, left, Tone::Text, false, true},
             {"on_disk", tr("on disk"), 143, left, Tone::Muted},
             {"reference", tr("reference"), 132, left, Tone::Reference},
-            {"xid", tr("XID"), 104, left, Tone::MonoMuted},
+            {"xid", tr("XID"), 184, left, Tone::MonoMuted},
             {"detail", tr("detail"), -1, left, Tone::Muted},
             {"bytes", tr("bytes"), 64, right, Tone::Muted}};
 }

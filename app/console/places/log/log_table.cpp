@@ -148,7 +148,7 @@ bool LogTable::nextOfPayment(int direction) {
 bool LogTable::event(QEvent* event) {
     if (event->type() == QEvent::Resize) {
         // A narrow table leaves out two columns that the detail pane shows as well.
-        for (const int column : {LogModel::Transaction, LogModel::Bytes}) setColumnHidden(column, width() < 1060);
+        for (const int column : {LogModel::Transaction, LogModel::Bytes}) setColumnHidden(column, width() < 1140);
     } else if (event->type() == QEvent::FocusIn && !currentIndex().isValid() && m_model->rowCount() > 0) {
         // Without a current row the table would select its first one, scroll there and stop following.
         setCurrentQuietly(follows() ? m_model->rowCount() - 1 : std::max(0, topRow()), QItemSelectionModel::NoUpdate);
