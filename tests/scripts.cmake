@@ -130,6 +130,8 @@ indoubt_script(caller_context.hosts service/http/caller_context_test.py ${bin} h
 indoubt_script(cli.account_list cli/account_list_test.py ${bin} daemon)
 
 # Subscriptions, alerts, permissions and metrics.
+indoubt_script(access.applications.daemon service/access/applications_test.py ${bin} daemon LABELS long)
+indoubt_script(access.applications.hosts service/access/applications_test.py ${bin} hosts LABELS nightly HOSTS)
 indoubt_script(access.sharing service/access/sharing_test.py ${bin} daemon)
 foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "notifications;alerts/notifications/end_to_end_test.py;slow"
               "on_call;alerts/on_call_test.py;restarts" "access.metrics;service/access/metrics_test.py;prometheus"

@@ -62,7 +62,7 @@ Response error_response(const base::Error& error, int status = 0) {
     const nlohmann::ordered_json body{
         {"code", code.name}, {"message", error.message.english()}, {"details", nlohmann::ordered_json::array({detail})}};
     return {status == 0 ? code.status : status, std::string(json_type),
-            body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"};
+            body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n", error.reason == base::ReasonCode::rate_limited};
 }
 
 base::Result<> parse_body(std::string_view body, bool json, Message& request) {

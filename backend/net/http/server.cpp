@@ -103,6 +103,7 @@ class Connection final : public httplib::Stream {
 
     const std::string& peer() const { return m_peer; }
     std::optional<Refusal>& refusal() { return m_refusal; }
+    std::optional<Response>& last_response() { return m_last_response; }
 
     bool flush() {
         m_deadline = Clock::now() + reply_time_max;
@@ -213,6 +214,7 @@ class Connection final : public httplib::Stream {
     std::size_t m_budget = 0, m_line_bytes = 0;
     bool m_in_body = false;
     std::optional<Refusal> m_refusal;
+    std::optional<Response> m_last_response;
 };
 
 class BoundedServer final : public http::Server, private httplib::Server {
@@ -271,6 +273,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
                                     ? m_handlers.refuse(too_large.status, too_large.why)
                                     : m_handlers.serve({request.method, request.path, request.body, header,
                                                         [] { return m_serving->abandoned(); }, m_serving->peer()});
+        if (answer.closes) m_serving->last_response() = answer;
         response.status = answer.status;
         for (const auto& [name, value] : m_options.headers) response.headers.emplace(name, value);
         response.set_content(answer.body, answer.content_type.c_str());
@@ -301,6 +304,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
                 connection.begin_body(request);
             });
             if (const auto& refusal = connection.refusal()) return connection.send_last(m_handlers.refuse(refusal->status, refusal->why));
+            if (const auto& last = connection.last_response()) return connection.send_last(*last);
             if (!connection.flush() || !answered || closed || !body_is_read) return;
         }
     }

@@ -26,6 +26,7 @@ struct Request {
 struct Response {
     int status = 200;
     std::string content_type = {}, body = {};
+    bool closes = false;  // The connection is closed after it.
 };
 
 struct Handlers {

@@ -8,6 +8,7 @@
 
 #include "base/hash.h"
 #include "base/limits.h"
+#include "events/application_key.h"
 #include "events/clearing_leg.h"
 #include "payments/types/type.h"
 
@@ -20,13 +21,14 @@ constexpr std::size_t number_bytes_max = 10;
 
 }  // namespace
 
-// A key that is too long for the suffix is replaced by its hash.
+// A key that is too long for the suffix is replaced by its hash. An application's prefix stays, because it shows the owner.
 std::string follow_up_beginning(const std::string& continued) {
     if (continued.size() + behind.size() + number_bytes_max <= base::limits::text_bytes_max) return continued + std::string(behind);
     char text[36];
     const std::uint64_t one = base::Hasher().add(continued).value(), other = base::Hasher().add("more").add(continued).value();
     std::snprintf(text, sizeof text, "%016llx%016llx", static_cast<unsigned long long>(one), static_cast<unsigned long long>(other));
-    return text + std::string(behind);
+    const std::string_view application = events::application_of_key(continued);
+    return (application.empty() ? std::string() : events::application_prefix(application)) + text + std::string(behind);
 }
 
 std::string follow_up_key(const std::string& continued, std::uint32_t number) {

@@ -92,6 +92,7 @@ Attempt attempt_of(const Message& request) {
     const auto* type = request.GetDescriptor();
     const rpcs::Policy* policy = rpcs::policy_of_request(type->name());
     if (!policy) return {base::verbatim(type->name())};
+    if (policy->audit_name.empty()) return {base::verbatim(std::string(policy->method))};  // Only an application is denied a query.
     const Text name = base::term(policy->audit_name);
     const auto* field = type->FindFieldByName(std::string(policy->audit_field));
     const std::string object = field ? request.GetReflection()->GetString(request, field) : std::string();

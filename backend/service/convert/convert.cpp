@@ -94,4 +94,15 @@ RequestedAccount from_message(const v1::AccountLine& message) {
     return {std::move(line), message.currency(), v1::AccountKind_IsValid(message.kind()), message.instrument()};
 }
 
+void to_message(const rpcs::Application& application, v1::Application& out) { wire::to_generated(application, out); }
+
+Result<rpcs::Application> from_message(const v1::Application& message) {
+    const std::string bytes = message.SerializeAsString();
+    rpcs::Application application;
+    wire::Failure failure;
+    if (wire::Decoder(bytes, failure, false).body(application)) return application;
+    failure.inside("application");
+    return in_field(failure.path, base::invalid_argument(failure.what));
+}
+
 }  // namespace indoubt::operators

@@ -7,6 +7,7 @@
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
 #include "net/transport/status.h"
+#include "rpcs/applications.h"
 #include "service/actions/account_actions.h"
 #include "service/host/act_parts.h"
 #include "service/host/host.h"
@@ -59,6 +60,8 @@ void to_message(const view::GivenOrder& order, v1::GivenOrder& out);
 void to_message(const view::Users& people, v1::ListPeopleReply& out);
 void to_message(const view::Person& person, v1::Person& out);
 view::Person from_message(const v1::Person& message);
+void to_message(const rpcs::Application& application, v1::Application& out);
+Result<rpcs::Application> from_message(const v1::Application& message);
 RequestedAccount from_message(const v1::AccountLine& message);
 
 }  // namespace indoubt::operators

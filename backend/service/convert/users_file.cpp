@@ -3,17 +3,22 @@
 
 #include <google/protobuf/util/json_util.h>
 
+#include <algorithm>
+#include <memory>
+
 #include "base/reason_code.h"
 #include "base/text.h"
 #include "indoubt/v1/people.pb.h"
 #include "net/security/files.h"
+#include "service/access/application_check.h"
 #include "service/convert/convert.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
 namespace {
 
-constexpr std::uint32_t file_version = 1;
+// Earlier programs refuse the second version. They would drop the applications, and let users pay with their keys.
+constexpr std::uint32_t version_of_users = 1, version_with_applications = 2;
 constexpr std::size_t file_bytes_max = 1u << 20, hash_digits = 64;
 
 base::Error damaged(const std::filesystem::path& file, const Text& why) {
@@ -46,7 +51,7 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
     options.ignore_unknown_fields = true;  // so that a newer file is reported as newer, not as damaged
     const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
     if (!parsed.ok()) return damaged(path, base::verbatim(std::string(parsed.message())));
-    if (file.version() > file_version)
+    if (file.version() > version_with_applications)
         return base::failed_precondition(msg("%1 was written by a newer version; start the cluster with that version", path.string()),
                                          base::ReasonCode::data_too_new);
     if (file.version() == 0) return damaged(path, msg("the version is missing"));
@@ -58,12 +63,20 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
                                 {known.invitation_hash(), known.invitation_expires_ns(), known.invitation_used()}});
     for (const auto& amount : file.second_above())
         state.second_above.push_back({amount.minor(), *base::Currency::parse_any(amount.currency())});
+    for (const auto& known : file.applications()) {
+        auto application = from_message(known.application());
+        const auto valid = application ? check_application(*application) : application.error();
+        if (!valid) return damaged(path, valid.error().message);
+        if (known.token_hash().size() != hash_digits) return damaged(path, msg("%1 has no token", application->name));
+        state.applications.push_back({std::make_shared<const rpcs::Application>(std::move(application).value()), known.token_hash()});
+    }
+    std::ranges::sort(state.applications, {}, [](const Users::KnownApplication& known) { return known.application->name; });
     return state;
 }
 
 base::Result<> write_users_file(Host& host, const Users::State& state) {
     v1::PeopleFile file;
-    file.set_version(file_version);
+    file.set_version(state.applications.empty() ? version_of_users : version_with_applications);
     for (const auto& known : state.people) {
         auto* out = file.add_people();
         out->set_token_hash(known.token_hash);
@@ -73,6 +86,11 @@ base::Result<> write_users_file(Host& host, const Users::State& state) {
         to_message(known.person, *out->mutable_person());
     }
     for (const events::Amount& amount : state.second_above) to_message(amount, *file.add_second_above());
+    for (const auto& known : state.applications) {
+        auto* out = file.add_applications();
+        out->set_token_hash(known.token_hash);
+        to_message(*known.application, *out->mutable_application());
+    }
     std::string text;
     google::protobuf::util::JsonPrintOptions options;
     options.add_whitespace = true;

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "indoubt/v1/people.pb.h"
 #include "service/actions/invitations.h"
+#include "service/convert/application_fields.h"
 #include "service/convert/attempts.h"
 #include "service/convert/convert.h"
 #include "net/security/token.h"
@@ -18,7 +19,7 @@ std::string traceparent_of(const grpc::ServerContextBase& context) {
     return std::distance(first, end) == 1 ? events::parse_traceparent({first->second.data(), first->second.size()}) : std::string();
 }
 
-Admission Gate::admit(const grpc::ServerContextBase& context) const {
+Admission Gate::identify(const grpc::ServerContextBase& context) const {
     const auto& metadata = context.client_metadata();
     const auto found = metadata.find(grpc::string_ref(security::token_header.data(), security::token_header.size()));
     const auto turn_away = [](const Text& why) { return Admission{to_status({base::ErrorCode::unauthenticated, why}), {}}; };
@@ -33,19 +34,42 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
     if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid)
         return turn_away(msg("only the owner token is valid now, because %1", valid.error().message));
     if (auto person = m_users.with_token(token)) return {grpc::Status::OK, std::move(*person)};
+    if (auto application = m_users.application_with_token(token)) return {grpc::Status::OK, std::move(*application)};
     if (m_hashed || metadata.contains(forwarded_header)) return turn_away(msg("the token is not valid for this cluster; it may have been revoked or rotated"));
     return turn_away(msg("the token is not valid for this cluster. The owner token changes at each start, so read the token file again. "
                          "A user's token may have been revoked or rotated"));
 }
 
+static base::Error not_for_applications() { return error_for_application({base::ErrorCode::permission_denied, {}}); }
+
+Admission Gate::admit(const grpc::ServerContextBase& context) const {
+    Admission admission = identify(context);
+    if (admission.caller.application) admission.status = to_status(not_for_applications());
+    return admission;
+}
+
+// The limits come first, so that denied calls count too.
+Admission Gate::admit_application(Admission admission, const google::protobuf::Message& request) const {
+    const rpcs::Policy* policy = rpcs::policy_of_request(request.GetDescriptor()->name());
+    auto slot = m_limits.enter(*admission.caller.application, policy && policy->method == "ListEvents");
+    if (!slot) return {to_status(slot.error()), std::move(admission.caller)};
+    if (const auto allowed = policy && policy->for_applications ? check_application_fields(request) : not_for_applications(); !allowed) {
+        m_refusals.write(attempt_of(request), admission.caller.person.name, false, allowed.error().message);
+        return {to_status(allowed.error()), std::move(admission.caller)};
+    }
+    admission.slot = std::move(slot).value();
+    return admission;
+}
+
 Admission Gate::admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const {
+    Admission admission = identify(context);
+    if (admission.caller.application) return admit_application(std::move(admission), request);
     if (request.GetDescriptor() == v1::AcceptInvitationRequest::descriptor()) {
         if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid) return {to_status(valid.error()), {}};
         const auto invited = m_users.with_invitation(static_cast<const v1::AcceptInvitationRequest&>(request).secret());
         if (!invited) return {to_status(unknown_invitation()), {}};
         return {grpc::Status::OK, {{invited->person.name}}};
     }
-    Admission admission = admit(context);
     if (!admission.status.ok()) return admission;
     if (const auto allowed = authorise(m_users, admission.caller, requirement_of(request)); !allowed) {
         admission.status = to_status(allowed.error());

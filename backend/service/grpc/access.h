@@ -12,6 +12,7 @@
 #include <string>
 
 #include "service/grpc/long_running_calls.h"
+#include "service/access/call_limits.h"
 #include "service/access/users.h"
 #include "service/access/refusals.h"
 #include "service/host/settings_guard.h"
@@ -23,20 +24,26 @@ inline constexpr const char* forwarded_header = "indoubt-forwarded";  // marks a
 struct Admission {
     grpc::Status status;  // OK, or UNAUTHENTICATED or PERMISSION_DENIED with what to do
     Caller caller;
+    CallSlot slot = nullptr;  // of an application's call; keep it while the call does any work, and drop it before the reply is sent
 };
 
 class Gate {
   public:
     // `token`: the cluster's own.
     // A gateway has only the hash of that token, and passes it with `hashed`.
-    Gate(Users& people, Refusals& refusals, std::string token, bool hashed = false, const SettingsGuard* settings = nullptr) : m_users(people), m_refusals(refusals), m_token(std::move(token)), m_hashed(hashed), m_settings(settings) {}
-    Admission admit(const grpc::ServerContextBase& context) const;  // with any token
+    Gate(Users& people, Refusals& refusals, CallLimits& limits, std::string token, bool hashed = false, const SettingsGuard* settings = nullptr) : m_users(people), m_refusals(refusals), m_limits(limits), m_token(std::move(token)), m_hashed(hashed), m_settings(settings) {}
+    Admission identify(const grpc::ServerContextBase& context) const;  // only checks the token, so it also accepts an application
+    Admission admit(const grpc::ServerContextBase& context) const;     // with the token of any user
     // With the right that this request needs. Who lacks it is told who has it, and that is written down.
     Admission admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const;
+    const Users& users() const { return m_users; }
 
   private:
+    Admission admit_application(Admission admission, const google::protobuf::Message& request) const;
+
     Users& m_users;
     Refusals& m_refusals;
+    CallLimits& m_limits;
     const std::string m_token;
     const bool m_hashed;
     const SettingsGuard* m_settings;

@@ -11,7 +11,7 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
     : host(cluster),
       gateway(as_gateway),
       users(host.facts().shape.environment, [this](const Users::State& state) { return write_users_file(host, state); }),
-      gate(users, refusals, gateway ? gateway->role.owner_token_hash : token, gateway.has_value(), &host.settings()) {
+      gate(users, refusals, call_limits, gateway ? gateway->role.owner_token_hash : token, gateway.has_value(), &host.settings()) {
     const bool is_primary = !gateway || gateway->role.primary;
     host.requests().set_primary(is_primary);
     host.settings().read_files(!is_primary && gateway->settings_delay.count() > 0);
@@ -21,7 +21,7 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
         recovery.emplace(host, false, reload_file);
         return;
     }
-    admission.emplace(host);
+    admission.emplace(host, &users);
     settlement.emplace(host, *admission);
     lag.emplace(host, subscriptions);
     alerts.emplace(host, &*lag, &admission->risk(), &*settlement);

@@ -34,6 +34,7 @@ struct Components {
     const std::optional<OperatorServer::Gateway> gateway;
     Users users;
     Refusals refusals{host};
+    CallLimits call_limits{host.clock()};
     const Gate gate;
     LastingCalls lasting{users};
     SharedEndpoint sharing{host};

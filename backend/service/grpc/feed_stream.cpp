@@ -70,11 +70,15 @@ grpc::ServerWriteReactor<v1::ReadFeedReply>* FeedStreams::open(grpc::CallbackSer
     return new FeedStream(m_worker, context, std::move(produce));
 }
 
-Result<> FeedPages::list(const v1::ListEventsRequest& request, v1::ListEventsReply& reply, const std::function<bool()>& cancelled) {
+Result<> FeedPages::list(const v1::ListEventsRequest& request, v1::ListEventsReply& reply, const std::function<bool()>& cancelled,
+                         const std::string& application_prefix) {
     constexpr std::uint32_t wait_ms_max = 30'000;
     if (request.wait_ms() > wait_ms_max) return base::invalid_argument(msg("wait_ms: at most %1", wait_ms_max));
-    const auto lease = lease_at_position(m_host, request);
+    auto lease = lease_at_position(m_host, request);
     if (!lease) return lease.error();
+    if (!application_prefix.empty())
+        if (auto allowed = outbox::check_application_types(lease->types); !allowed) return allowed;
+    lease->application_prefix = application_prefix;
     const auto page = ++m_calls > calls_max ? too_many_readers(calls_max)
                                             : read_feed_page(m_host, *lease, {.limit = request.limit(), .cancelled = cancelled},
                                                              std::chrono::milliseconds(request.wait_ms()));

@@ -32,7 +32,8 @@ class FeedPages {
   public:
     explicit FeedPages(Host& host) : m_host(host) {}
     Worker& worker() { return m_worker; }  // for list()
-    Result<> list(const v1::ListEventsRequest& request, v1::ListEventsReply& reply, const std::function<bool()>& cancelled);
+    Result<> list(const v1::ListEventsRequest& request, v1::ListEventsReply& reply, const std::function<bool()>& cancelled,
+                  const std::string& application_prefix = {});
 
   private:
     static constexpr int calls_max = 32;  // Waiting calls must leave HTTP connections for payments.

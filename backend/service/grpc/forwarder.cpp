@@ -14,6 +14,7 @@
 #include "net/security/token.h"
 #include "net/transport/channel.h"
 #include "net/transport/status.h"
+#include "service/convert/application_fields.h"
 #include "service/grpc/access.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rejected_calls.h"
@@ -32,10 +33,11 @@ bool is_broken_forward(const grpc::Status& status) {
 class ForwardedCall final : public grpc::ServerGenericBidiReactor {
   public:
     ForwardedCall(const grpc::GenericCallbackServerContext& caller, const std::shared_ptr<grpc::Channel>& channel, std::string address,
-                  std::function<void()> lost = {})
+                  std::function<void()> lost = {}, std::function<grpc::Status(const base::Error&)> status_of = transport::to_status)
         : m_address(std::move(address)),
           m_method(caller.method()),
           m_lost(std::move(lost)),
+          m_status_of(std::move(status_of)),
           m_context(grpc::ClientContext::FromCallbackServerContext(caller)) {
         const std::string header(security::token_header);
         if (const auto token = caller.client_metadata().find(header); token != caller.client_metadata().end()) {
@@ -86,10 +88,10 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
             if (!is_broken_forward(status)) return m_call.Finish(status);
             if (m_call.m_lost) m_call.m_lost();
             m_call.Finish(
-                transport::to_status(base::unavailable(msg("the primary gateway at %1 did not respond, so it is unknown whether the "
-                                                           "request took effect; repeat the request to get its result",
-                                                           m_call.m_address),
-                                                       base::ReasonCode::primary_lost)));
+                m_call.m_status_of(base::unavailable(msg("the primary gateway at %1 did not respond, so it is unknown whether the "
+                                                         "request took effect; repeat the request to get its result",
+                                                         m_call.m_address),
+                                                     base::ReasonCode::primary_lost)));
         }
 
       private:
@@ -105,8 +107,9 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
     }
 
     const std::string m_address, m_method;
-    const std::function<void()> m_lost;                    // called if the primary does not respond
-    const std::unique_ptr<grpc::ClientContext> m_context;  // inherits the caller's deadline
+    const std::function<void()> m_lost;                                 // called if the primary does not respond
+    const std::function<grpc::Status(const base::Error&)> m_status_of;  // for the error in that case
+    const std::unique_ptr<grpc::ClientContext> m_context;               // inherits the caller's deadline
     Primary m_primary{*this};
     grpc::ByteBuffer m_request, m_reply;
     std::mutex m_mutex;
@@ -142,7 +145,8 @@ class RejectedPayments final : public grpc::ServerGenericBidiReactor {
         if (!payment) return;
         PaymentRequest request{.payment = std::move(payment).value(), .has_amount = given.has_amount()};
         if (!caller.owner) request.user = caller.person.name;
-        if (validate_and_sign(request))
+        if (caller.application && !sign_for_application(request, *caller.application, m_host.now_ns())) return;
+        if (validate_and_sign(request, &m_gate.users()))
             m_host.count_rejected(std::make_shared<const events::Payment>(std::move(request.payment)), msg("there was no primary gateway"));
     }
 
@@ -181,18 +185,23 @@ grpc::ServerGenericBidiReactor* Forwarder::forward(grpc::GenericCallbackServerCo
     const auto count_unanswered = [this, context] {
         const auto is_called = [context](const char* method) { return context->method().ends_with(method); };
         if (std::ranges::any_of(std::array{"/Submit", "/Pay", "/Enqueue"}, is_called) && !context->IsCancelled() &&
-            m_gate.admit(*context).status.ok())
+            m_gate.identify(*context).status.ok())
             m_host.requests().failed(rejected_request(base::ErrorCode::unavailable));
+    };
+    const auto status_of = [this, context](const base::Error& error) {
+        return transport::to_status(m_gate.identify(*context).caller.application ? error_for_application(error) : error);
     };
     // Two gateways can each take the other for the primary, so a call is forwarded only once.
     if (context->client_metadata().contains(forwarded_header))
         cause = msg("a failover is in progress");
     else if (channel)
-        return new ForwardedCall(*context, channel, std::move(address), count_unanswered);
-    if (const Admission admitted = m_gate.admit(*context); !admitted.status.ok()) return new Rejected(admitted.status);
-    const grpc::Status status = transport::to_status(
+        return new ForwardedCall(*context, channel, std::move(address), count_unanswered, status_of);
+    const bool submits = context->method().ends_with("/Submit");  // RejectedPayments admits it with its request.
+    if (const Admission admitted = submits ? m_gate.identify(*context) : m_gate.admit(*context); !admitted.status.ok())
+        return new Rejected(admitted.status);
+    const grpc::Status status = status_of(
         base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause), base::ReasonCode::no_primary));
-    if (context->method().ends_with("/Submit")) return new RejectedPayments<v1::SubmitRequest>(m_gate, m_host, *context, status);
+    if (submits) return new RejectedPayments<v1::SubmitRequest>(m_gate, m_host, *context, status);
     if (context->method().ends_with("/Pay")) return new RejectedPayments<v1::PayRequest>(m_gate, m_host, *context, status);
     count_unanswered();
     return new Rejected(status);

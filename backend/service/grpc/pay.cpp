@@ -9,9 +9,11 @@
 
 #include "base/reason_code.h"
 #include "base/turn.h"
+#include "service/convert/application_fields.h"
 #include "service/convert/convert.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rejected_calls.h"
+#include "service/host/request_counter.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -111,15 +113,19 @@ class CountedRequest {
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
-    SubmitCall(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent, v1::SubmitReply& reply)
+    SubmitCall(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, Admission admitted, std::string traceparent, v1::SubmitReply& reply)
         : m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->reply = &reply;
         m_shared->wait = request.wait();
         m_shared->statuses = std::move(statuses);
-        m_shared->key = request.payment().idempotency_key();
-        m_shared->counted = {counter, requested_amount(request.payment())};
-        auto asked = payment_request(request, caller, request.allow_duplicate());
+        m_shared->counted = {host.requests(), requested_amount(request.payment())};
+        m_shared->slot = std::move(admitted.slot);
+        auto asked = payment_request(request, admitted.caller, request.allow_duplicate());
+        if (asked && admitted.caller.application)
+            if (auto valid = sign_for_application(*asked, *admitted.caller.application, host.now_ns()); !valid) asked = valid.error();
+        if (asked) m_shared->key = asked->payment.idempotency_key;
+        m_shared->for_application = asked && asked->by_application;
         if (asked && asked->payment.traceparent.empty()) asked->payment.traceparent = std::move(traceparent);
         PaymentAdmission::Session session(payments);
         const auto accepted = asked ? session.submit(std::move(asked).value(), [shared = m_shared](const Progress& progress) { shared->progress(progress); }) : asked.error();
@@ -137,6 +143,9 @@ class SubmitCall : public grpc::ServerUnaryReactor {
         std::shared_ptr<ReplyStatuses> statuses;
         std::string key;
         bool answered = false;
+        bool for_application = false;  // It is not set for an error about the request itself, which reveals nothing.
+        CallSlot slot;                 // A cancelled call keeps it until the payment has left admission.
+        bool has_progress = false;
         CountedRequest counted;
         std::mutex mutex;
         SubmitCall* reactor = nullptr;  // null: finished
@@ -149,19 +158,22 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             {
                 std::lock_guard lock(mutex);
                 counted.progress(progress, wait, start);
+                has_progress = true;
+                if (!reactor) slot.reset();
                 if (!reactor || answered) return;
                 if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
                 answered = last_answer(progress, wait);
                 if (!answered) return;
                 if (progress.stage != Progress::Stage::failed || !progress.xid.empty()) {
                     fill(progress, *reply);
+                    if (for_application) to_fields(refusal_for_application(progress.refusal), reply->mutable_text(), reply->mutable_text_ids());
                     reply->set_decided_us(decided_us);
                     if (progress.stage == Progress::Stage::applied) reply->set_applied_us(micros_since(start));
                 }
             }
             // An interrupted payment that has an XID is an answer (outcome unknown as yet), not an error.
             const bool failed = progress.stage == Progress::Stage::failed && progress.xid.empty();
-            if (failed) return finish(to_status(progress.error()));
+            if (failed) return finish(to_status(for_application ? error_for_application(progress.error()) : progress.error()));
             if (!needs_history(progress)) return finish_with(status_by_itself(progress));
             statuses->look_up(key, progress, std::bind_front(&Shared::finish_with, shared_from_this()));
         }
@@ -174,6 +186,8 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             {
                 std::lock_guard lock(mutex);
                 std::swap(call, reactor);
+                if (has_progress) slot.reset();
+                if (call && for_application) keep_application_fields(*reply);
             }
             if (call) call->Finish(status);
         }
@@ -348,9 +362,9 @@ grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAd
     return new PayStream(payments, counter, std::move(statuses), std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
+grpc::ServerUnaryReactor* make_submit(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, Admission admitted, std::string traceparent,
                                       v1::SubmitReply& reply) {
-    return new SubmitCall(payments, counter, std::move(statuses), request, caller, std::move(traceparent), reply);
+    return new SubmitCall(host, payments, std::move(statuses), request, std::move(admitted), std::move(traceparent), reply);
 }
 
 }  // namespace indoubt::operators

@@ -21,7 +21,7 @@ class LastFold;
 class Worker;
 grpc::ServerWriteReactor<v1::ReadMomentReply>* make_point_in_time_stream(Host& host, const Keyframes& keyframes, LastFold& last, Worker& worker, const v1::ReadMomentRequest& request);
 grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::GetHistorySpanRequest& request, v1::GetHistorySpanReply& reply);
-grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, RequestCounter& counter, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
+grpc::ServerUnaryReactor* make_submit(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, Admission admitted, std::string traceparent,
                                       v1::SubmitReply& reply);
 
 // A stream or call that only says no.

@@ -9,6 +9,7 @@
 #include "service/actions/loan_payoff.h"
 #include "service/convert/attempts.h"
 #include "service/grpc/acts.h"
+#include "service/grpc/application_calls.h"
 #include "service/grpc/enqueue.h"
 #include "service/grpc/handlers.h"
 #include "service/grpc/payment_calls.h"
@@ -299,6 +300,7 @@ void add_routes(UnaryCalls& calls, Components& components) {
     add_risk_routes(calls, components);
     add_alert_routes(calls, components);
     add_subscription_routes(calls, components);
+    add_application_routes(calls, components);
 }
 
 }  // namespace indoubt::operators

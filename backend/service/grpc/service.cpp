@@ -105,10 +105,10 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
         return make_pay_stream(*m_components.admission, m_host.requests(), m_components.statuses, admit);
     }
     grpc::ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
-        const auto admitted = m_components.gate.admit(*context, *request);
+        auto admitted = m_components.gate.admit(*context, *request);
         count_rejected_call(m_host.requests(), *request, admitted.status);
         if (!admitted.status.ok()) return new Refused<grpc::ServerUnaryReactor>(admitted.status);
-        return make_submit(*m_components.admission, m_host.requests(), m_components.statuses, *request, admitted.caller, traceparent_of(*context), *reply);
+        return make_submit(m_host, *m_components.admission, m_components.statuses, *request, std::move(admitted), traceparent_of(*context), *reply);
     }
     Stream<v1::WatchReply>* Watch(CallbackServerContext* context, const v1::WatchRequest* request) override {
         return admit(*context, *request, [&](const Caller&) { return make_watcher(m_host.hub(), *request); });

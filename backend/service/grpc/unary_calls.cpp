@@ -7,6 +7,8 @@
 #include <memory>
 
 #include "base/check.h"
+#include "indoubt/v1/settlement.pb.h"
+#include "service/convert/application_fields.h"
 #include "service/convert/attempts.h"
 #include "service/grpc/rejected_calls.h"
 
@@ -30,6 +32,7 @@ class UnaryCalls::Reactor final : public grpc::ServerGenericBidiReactor {
         Admission admitted = m_components.gate.admit(m_context, *m_request);
         count_rejected_call(m_components.host.requests(), *m_request, admitted.status);
         if (!admitted.status.ok()) return Finish(admitted.status);
+        m_slot = std::move(admitted.slot);
         if (!m_route.worker->run([this, caller = std::move(admitted.caller)] { answer(run(caller)); }))
             Finish(to_status(cluster_stopping()));
     }
@@ -46,9 +49,15 @@ class UnaryCalls::Reactor final : public grpc::ServerGenericBidiReactor {
         if (m_context.IsCancelled()) return {grpc::StatusCode::CANCELLED, "the call was cancelled before it began"};
         if (const Text gone = m_components.users.why_gone(caller); !gone.empty())
             return to_status({base::ErrorCode::unauthenticated, gone});
-        return m_route.run(*m_request, *m_reply, {caller, [this] { return m_context.IsCancelled(); }});
+        const Call call{caller, [this] { return m_context.IsCancelled(); }};
+        if (!caller.application) return m_route.run(*m_request, *m_reply, call);
+        INDOUBT_CHECK(m_route.run_for_application != nullptr, "a method that applications may call has a handler for them");
+        const Result<> done = m_route.run_for_application(*m_request, *m_reply, call);
+        keep_application_fields(*m_reply);
+        return done ? grpc::Status::OK : to_status(error_for_application(done.error()));
     }
     void answer(const grpc::Status& status) {
+        m_slot.reset();
         count_rejected_call(m_components.host.requests(), *m_request, status);
         bool owned = false;
         const grpc::Status encoded = status.ok() ? Codec::Serialize(*m_reply, &m_bytes, &owned) : status;
@@ -63,6 +72,7 @@ class UnaryCalls::Reactor final : public grpc::ServerGenericBidiReactor {
     grpc::CallbackServerContext& m_context;
     const std::unique_ptr<Message> m_request, m_reply;
     grpc::ByteBuffer m_bytes;  // first the request, then the reply
+    CallSlot m_slot;
 };
 
 bool UnaryCalls::serves(const google::protobuf::MethodDescriptor& method) const {

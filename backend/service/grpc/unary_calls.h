@@ -59,6 +59,15 @@ class UnaryCalls {
             }};
     }
 
+    // An application never reaches the handler of users. This one runs on the same worker, and its reply and errors are then reduced to
+    // what an application may see.
+    template <class Request, class Reply, class Handler>
+    void add_for_applications(Handler handler) {
+        m_routes.at(Request::descriptor()).run_for_application = [handler](const Message& request, Message& reply, const Call& call) {
+            return handler(static_cast<const Request&>(request), static_cast<Reply&>(reply), call);
+        };
+    }
+
     bool serves(const google::protobuf::MethodDescriptor& method) const;
     grpc::ServerGenericBidiReactor* start(const google::protobuf::MethodDescriptor& method, grpc::CallbackServerContext& context);
 
@@ -68,6 +77,7 @@ class UnaryCalls {
         Worker* worker = nullptr;
         const google::protobuf::Descriptor* reply = nullptr;
         std::function<grpc::Status(Message& request, Message& reply, const Call& call)> run;
+        std::function<Result<>(const Message& request, Message& reply, const Call& call)> run_for_application = {};
     };
     class Reactor;
 

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "engine/ledger/ledger.h"
 #include "engine/ledger/wording.h"
+#include "events/application_key.h"
 #include "events/likeness.h"
 #include "payments/types/contradictions.h"
 #include "service/accounts/aliases.h"
@@ -16,6 +17,7 @@
 #include "service/accounts/client_legs.h"
 #include "service/history/payment_history.h"
 #include "service/payments/account_resolver.h"
+#include "service/payments/application_grant.h"
 #include "service/payments/series_admission.h"
 #include "service/payments/trade_admission.h"
 #include "view/fold/causes/reachability.h"
@@ -50,11 +52,13 @@ Result<> use_stored_key(Host& host, events::Payment& payment) {
 }
 
 // `named` has the ledger's names for the accounts, but its parties have lost the banks that the client wrote after their numbers.
-Text contradiction_in(Host& host, const events::Payment& written, const events::Payment& named) {
-    return types::contradiction_in(named, [&](const events::Party& party, const events::Leg& leg) {
+std::optional<base::Error> contradiction_in(Host& host, const events::Payment& written, const events::Payment& named) {
+    const Text contradiction = types::contradiction_in(named, [&](const events::Party& party, const events::Leg& leg) {
         const events::Party& original = &party == &named.debtor ? written.debtor : written.creditor;
         return is_account_of(host, base::parts_of(original.account).bank.empty() ? party : original, leg);
     });
+    if (contradiction.empty()) return std::nullopt;
+    return base::invalid_argument(msg("payment.legs: %1; nothing was paid", contradiction));
 }
 
 // The checks of the accounts that a preview reports.
@@ -108,8 +112,10 @@ Result<> check_leg_count(const events::Payment& payment) {
 
 }  // namespace
 
-Result<> validate_and_sign(PaymentRequest& request) {
+Result<> validate_and_sign(PaymentRequest& request, const Users* users) {
     events::Payment& payment = request.payment;
+    if (users && !request.by_application)
+        if (auto allowed = check_reserved_keys(*users, payment); !allowed) return allowed;
     payment.queued = request.queued;
     payment.assessment.reset();
     payment.chain_key.clear();
@@ -147,6 +153,13 @@ Result<> validate_and_sign(PaymentRequest& request) {
     return start_series(payment);
 }
 
+Result<> sign_for_application(PaymentRequest& request, const rpcs::Application& application, std::int64_t now_ns) {
+    if (auto valid = qualify_request(application, request.payment, now_ns); !valid) return valid;
+    request.by_application = true;
+    PaymentRequest copy = request;
+    return validate_and_sign(copy);
+}
+
 Progress await_payment(const std::function<Result<>(ProgressCallback)>& submit, std::chrono::nanoseconds timeout) {
     struct Shared {
         std::mutex mutex;
@@ -168,12 +181,20 @@ Progress await_payment(const std::function<Result<>(ProgressCallback)>& submit, 
     return shared->last;
 }
 
-PaymentAdmission::PaymentAdmission(Host& host) : PaymentAdmission(host, [&host] { return host.history().overloaded(); }) {}
+PaymentAdmission::PaymentAdmission(Host& host, const Users* users)
+    : PaymentAdmission(
+          host, [&host] { return host.history().overloaded(); }, users) {}
 
-PaymentAdmission::PaymentAdmission(Host& host, std::function<bool()> overloaded)
+PaymentAdmission::PaymentAdmission(Host& host, std::function<bool()> overloaded, const Users* users)
     : m_host(host),
       m_overloaded(std::move(overloaded)),
+      m_users(users),
       m_cleared(host),
+      m_applications{admission_of(LegsBy::application),
+                     [this](const events::Payment& request) {
+                         const auto application = application_of(request);
+                         return application ? check_own_side(m_host, **application, request) : application.error();
+                     }},
       m_types(host, admission_of(LegsBy::service)),
       m_duplicates(host, admission_of(LegsBy::client), std::bind_front(&PaymentAdmission::check_preview, this)) {}
 
@@ -183,13 +204,22 @@ void PaymentAdmission::stop() {
     m_types.stop();
     m_slowing.stop();
     m_worker.stop();
+    m_daily_totals.stop();
     m_keys.stop();
     m_risk.stop();
 }
 
+bool PaymentAdmission::is_reserved(const std::string& key) const { return m_users && is_reserved_key(*m_users, key); }
+
+// It is looked up at each step, so that a change of the grant also applies to the payments that are waiting.
+Result<ApplicationPtr> PaymentAdmission::application_of(const events::Payment& payment) const {
+    if (auto found = m_users ? m_users->application(events::application_of_key(payment.idempotency_key)) : nullptr) return found;
+    return base::Error{base::ErrorCode::unauthenticated, msg("the token of this application was revoked or rotated")};
+}
+
 // Every branch but the second continues in admit(): after the check for duplicates, the payout, the trade or the expansion of the type.
 Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCallback progress) {
-    if (auto valid = validate_and_sign(request); !valid) return valid;
+    if (auto valid = validate_and_sign(request, m_admission.m_users); !valid) return valid;
     if (events::comes_from_file(request.payment)) {
         m_rows.push_back(file_row(take_payment(request), std::move(request.protocol), request.allow_duplicate, std::move(progress)));
         return base::Ok{};
@@ -207,6 +237,8 @@ Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCal
 Result<> PaymentAdmission::route(PaymentRequest&& request, ProgressCallback progress) {
     if (const auto withdrawn = withdrawn_before(m_host, request.payment))
         progress(*withdrawn);
+    else if (request.by_application)
+        m_types.expand(std::move(request.payment), std::move(request.protocol), progress, &m_applications);
     else if (request.payment.recurrence && request.payment.recurrence->is_loan())
         return prepare_and_admit(prepare_payout, std::move(request), std::move(progress));
     else if (request.payment.trade)
@@ -223,7 +255,7 @@ void PaymentAdmission::Session::flush() {
 }
 
 Result<> PaymentAdmission::Session::preview(PaymentRequest&& request, ProgressCallback progress) {
-    if (auto valid = validate_and_sign(request); !valid) return valid;
+    if (auto valid = validate_and_sign(request, m_admission.m_users); !valid) return valid;
     m_previewed.push_back(file_row(take_payment(request), {}, false, std::move(progress)));
     return base::Ok{};
 }
@@ -283,21 +315,40 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
     if (auto held = check_securities_legs(m_host.facts().shape, *named->payment); !held) return held;
     if (by == LegsBy::client)
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
+    ApplicationPtr application;
+    if (by == LegsBy::application) {
+        auto found = application_of(*payment);
+        if (!found) return found.error();
+        application = std::move(found).value();
+        if (auto granted = check_grant(m_host, *m_users, *application, *named->payment); !granted)
+            return submit_resolved(std::move(named->payment), std::move(protocol), std::move(progress), granted.error());
+    }
     if (waited == Waited::not_yet && (m_slowed != 0 || m_overloaded()))
         return admit_slowly(std::move(payment), std::move(protocol), std::move(progress), by);
     // The risk rules must see the rows of a file in their order, so a row does not overtake a payment that waits for the worker.
     const bool would_overtake = waited != Waited::for_banks && m_resolving != 0 && events::comes_from_file(*payment);
     if (!named->unowned.empty() || would_overtake)
         return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
-    Text contradiction = by == LegsBy::client ? contradiction_in(m_host, *payment, *named->payment) : Text();
-    payment = m_cleared.with_positions(std::move(named->payment));
+    if (application && payment->follows.empty()) {
+        auto next = [this, resolved = named->payment, protocol](std::optional<base::Error> refusal, ProgressCallback counted) {
+            return submit_resolved(resolved, protocol, std::move(counted), std::move(refusal));
+        };
+        return m_daily_totals.count(application, named->payment, std::move(progress), std::move(next));
+    }
+    auto contradiction = by == LegsBy::client ? contradiction_in(m_host, *payment, *named->payment) : std::nullopt;
+    return submit_resolved(std::move(named->payment), std::move(protocol), std::move(progress), std::move(contradiction));
+}
+
+Result<> PaymentAdmission::submit_resolved(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                                           ProgressCallback progress, std::optional<base::Error> refusal) {
+    payment = m_cleared.with_positions(std::move(payment));
     if (auto fits = check_leg_count(*payment); !fits) return fits;
     if (const auto status = view::status_of_committed(*payment); status != view::PaymentStatus::paid)
         progress = [status, next = std::move(progress)](Progress answer) {
             answer.once_committed = status;
             next(answer);
         };
-    return m_keys.submit(std::move(payment), std::move(protocol), std::move(progress), std::move(contradiction));
+    return m_keys.submit(std::move(payment), std::move(protocol), std::move(progress), std::move(refusal));
 }
 
 Result<> PaymentAdmission::check_and_assess(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,

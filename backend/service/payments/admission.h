@@ -13,10 +13,12 @@
 #include <string>
 #include <vector>
 
+#include "service/access/users.h"
 #include "service/accounts/clearing_currencies.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
 #include "service/payments/account_resolver.h"
+#include "service/payments/daily_totals.h"
 #include "service/payments/duplicate_detector.h"
 #include "service/payments/key_guard.h"
 #include "service/payments/risk_control.h"
@@ -31,10 +33,14 @@ struct PaymentRequest {
     std::optional<events::ProtocolChoice> protocol = {};
     bool allow_duplicate = false;                                   // pay a row of a file even if it is a suspected duplicate
     std::shared_ptr<const events::QueuedRequest> queued = nullptr;  // replaces payment.queued, which a client cannot set
+    bool by_application = false;                                    // set by sign_for_application()
 };
 
 // The first step of admission. It checks what needs no state, and sets the fields that only the service may set.
-Result<> validate_and_sign(PaymentRequest& request);
+// Without `users`, no key is reserved for an application.
+Result<> validate_and_sign(PaymentRequest& request, const Users* users = nullptr);
+// It precedes that step for an application, and moves the request into its namespace. An error concerns only the request itself.
+Result<> sign_for_application(PaymentRequest& request, const rpcs::Application& application, std::int64_t now_ns);
 
 // Calls `submit`, and waits for the final answer. After the timeout, it returns the latest answer, which may be empty.
 Progress await_payment(const std::function<Result<>(ProgressCallback)>& submit, std::chrono::nanoseconds timeout);
@@ -43,8 +49,9 @@ class PaymentAdmission {
   public:
     class Session;
 
-    explicit PaymentAdmission(Host& host);
-    PaymentAdmission(Host& host, std::function<bool()> overloaded);  // in place of PaymentHistory::overloaded
+    // Without `users`, there are no applications.
+    explicit PaymentAdmission(Host& host, const Users* users = nullptr);
+    PaymentAdmission(Host& host, std::function<bool()> overloaded, const Users* users = nullptr);  // replaces PaymentHistory::overloaded
     void stop();
 
     // Admits a payment whose legs the service has made itself. It may use the banks' own accounts.
@@ -53,9 +60,11 @@ class PaymentAdmission {
     TypeRegistry& types() { return m_types; }
     Cleared& cleared() { return m_cleared; }
     RiskControl& risk() { return m_risk; }
+    bool is_reserved(const std::string& key) const;  // for an application
 
   private:
-    enum class LegsBy : std::uint8_t { client, service };
+    // With `application`, a type has made the legs for the application whose prefix the key has.
+    enum class LegsBy : std::uint8_t { client, service, application };
     enum class Waited : std::uint8_t { not_yet, for_history, for_banks };
 
     using Prepare = std::function<Result<events::PaymentPtr>(Host&, const events::Payment&)>;
@@ -66,6 +75,10 @@ class PaymentAdmission {
     NextStep admission_of(LegsBy by);
     Result<> admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,
                    Waited waited = Waited::not_yet);
+    Result<ApplicationPtr> application_of(const events::Payment& payment) const;
+    // The last steps of admit(). A payment with a refusal gets no further than KeyGuard, which answers it if it is a retry.
+    Result<> submit_resolved(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
+                             std::optional<base::Error> refusal);
     Result<> admit_slowly(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
     Result<> check_and_assess(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
     // Stores the banks of the accounts in `unowned`, and then admits the original payment again.
@@ -74,12 +87,15 @@ class PaymentAdmission {
 
     Host& m_host;
     const std::function<bool()> m_overloaded;
+    const Users* const m_users;
     Cleared m_cleared;
     RiskControl m_risk{m_host, [this] { return m_types.book(); }};
     KeyGuard m_keys{m_host, std::bind_front(&PaymentAdmission::check_and_assess, this)};
     std::atomic<std::size_t> m_resolving = 0;  // payments that wait for m_worker
     std::atomic<std::size_t> m_slowed = 0;     // payments that wait for m_slowing; later payments do not overtake them
     Worker m_worker{"operator-bank"}, m_slowing{"operator-slow"};
+    DailyTotals m_daily_totals{m_host};
+    const TypeRegistry::Submitter m_applications;
     TypeRegistry m_types;
     DuplicateDetector m_duplicates;
 };

@@ -45,25 +45,25 @@ void KeyGuard::stop() {
 }
 
 Result<> KeyGuard::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                          Text contradiction) {
-    if (contradiction.empty() && !m_host.hub().forced_keys().contains(payment->idempotency_key))
+                          std::optional<base::Error> refusal) {
+    if (!refusal && !m_host.hub().forced_keys().contains(payment->idempotency_key))
         return m_next(payment, std::move(protocol), reviewing(payment, std::move(progress)));
-    const bool queued = m_worker.run([this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress),
-                                      contradiction = std::move(contradiction)] {
-        if (auto answer = early_answer(*payment, contradiction)) {
-            answer->unsent = answer->stage == Progress::Stage::failed;
-            return progress(*answer);
-        }
-        if (const auto sent = m_next(payment, protocol, reviewing(payment, progress)); !sent) progress(rejected_with(sent.error()));
-    });
+    const bool queued = m_worker.run(
+        [this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress), refusal = std::move(refusal)] {
+            if (auto answer = early_answer(*payment, refusal)) {
+                answer->unsent = answer->stage == Progress::Stage::failed;
+                return progress(*answer);
+            }
+            if (const auto sent = m_next(payment, protocol, reviewing(payment, progress)); !sent) progress(rejected_with(sent.error()));
+        });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
 }
 
-std::optional<Progress> KeyGuard::early_answer(const events::Payment& payment, const Text& contradiction) {
+std::optional<Progress> KeyGuard::early_answer(const events::Payment& payment, const std::optional<base::Error>& refusal) {
     const auto holder = forced_holder(m_host, payment.idempotency_key);
     if (!holder) return failed_with(holder.error());
     if (!*holder) {
-        const auto stored = contradiction.empty() ? base::Ok{} : require_stored(payment, contradiction);
+        const auto stored = refusal ? require_stored(payment, *refusal) : base::Ok{};
         return stored ? std::nullopt : std::optional(failed_with(stored.error()));
     }
     const view::Transaction& first = **holder;
@@ -77,8 +77,7 @@ std::optional<Progress> KeyGuard::early_answer(const events::Payment& payment, c
     return Progress{.stage = Progress::Stage::applied, .xid = first.xid, .text = {}, .duplicate = true};
 }
 
-Result<> KeyGuard::require_stored(const events::Payment& payment, const Text& contradiction) {
-    const base::Error refusal = base::invalid_argument(msg("payment.legs: %1; nothing was paid", contradiction));
+Result<> KeyGuard::require_stored(const events::Payment& payment, const base::Error& refusal) {
     const std::string& key = payment.idempotency_key;
     if (m_host.key_is_unused(key)) return refusal;
     const auto scheduled = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });

@@ -4,7 +4,7 @@
 //
 // - the result of an attempt with forced branches (service/history/forced_attempts.h);
 // - the banks of the accounts, which the stored digest of a payment does not cover;
-// - whether a request that is no longer accepted repeats a payment of an earlier version.
+// - whether a request that is no longer accepted repeats a payment of an earlier version, or of an application's earlier grant.
 //
 // Other payments and answers pass on the caller's thread. Thread-safe.
 #pragma once
@@ -26,11 +26,11 @@ class KeyGuard {
     KeyGuard& operator=(const KeyGuard&) = delete;
     void stop();
 
-    // A payment with a `contradiction` is refused, unless it is a retry.
+    // A payment with a `refusal` gets that error, unless it is a retry.
     Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                    Text contradiction);
+                    std::optional<base::Error> refusal);
     // The final answer, if the payment must not reach a coordinator. It blocks.
-    std::optional<Progress> early_answer(const events::Payment& payment, const Text& contradiction);
+    std::optional<Progress> early_answer(const events::Payment& payment, const std::optional<base::Error>& refusal);
 
   private:
     struct Request;
@@ -44,7 +44,7 @@ class KeyGuard {
     bool needs_review(const events::Payment& payment, const Progress& answer) const;
     void review(Request& request, const Progress& answer);
     std::optional<Progress> correction_of(const events::Payment& payment, const Progress& answer);
-    Result<> require_stored(const events::Payment& payment, const Text& contradiction);
+    Result<> require_stored(const events::Payment& payment, const base::Error& refusal);
     bool names_banks(const events::Payment& payment) const;
     Result<> require_same_accounts(const events::Payment& asked, const events::Payment& original, const base::Error& otherwise) const;
 

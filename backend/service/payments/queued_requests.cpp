@@ -16,6 +16,7 @@
 #include "service/host/barrier.h"
 #include "service/host/request_counter.h"
 #include "service/payments/admission_step.h"
+#include "service/payments/application_grant.h"
 
 namespace indoubt::operators {
 namespace {
@@ -61,6 +62,7 @@ Text why_not_queueable(const QueuedPayment& queued) {
 }
 
 Result<> admit_queued(PaymentAdmission& admission, const QueuedPayment& queued, const ProgressCallback& progress) {
+    if (admission.is_reserved(queued.request.payment.idempotency_key)) return reserved_key_error(queued.request.payment.idempotency_key);
     if (Text why = why_not_queueable(queued); !why.empty()) {
         progress(aborted_with(events::Refusal::type_not_allowed, std::move(why)));
         return base::Ok{};
@@ -133,8 +135,11 @@ std::vector<Result<StoredRequest>> store_queued(Host& host, PaymentAdmission& ad
         const Progress& answer = answers.emplace_back(result_by(pending[i], deadline - host.clock().now()));
         pending[i] = {};
         if (!requests[i] || !rejected_by_admission(answer)) continue;
-        // A rejection that is stored under the key of a standing order's next payment would end that order.
-        if (const std::string& key = requests[i]->request.payment.idempotency_key; events::series_key(key) != key) continue;
+        // A rejection that is stored under the key of a standing order's next payment would end that order. Under an application's
+        // key, it would take that key from the application, and appear in its events.
+        if (const std::string& key = requests[i]->request.payment.idempotency_key;
+            events::series_key(key) != key || admission.is_reserved(key))
+            continue;
         pending[i] = first_result([&](const ProgressCallback& progress) -> Result<> {
             if (answer.code == base::ErrorCode::not_found && !accounts_known) return accounts_known.error();
             // The feed must not report a key as refused if a bank has booked money under it.

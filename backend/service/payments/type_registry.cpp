@@ -9,8 +9,10 @@
 
 #include "base/account_number.h"
 #include "base/nearest.h"
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "engine/runtime/digest.h"
+#include "events/application_key.h"
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/references.h"
@@ -94,6 +96,17 @@ types::Remainder left_before(const view::TransactionPtr& continued, std::vector<
     return with_rest(continued, follow_ups).left;
 }
 
+// A stored request has no attempt yet, or has ended without one.
+Result<> require_started(Host& host, const std::string& key) {
+    const auto stored = host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
+    if (!stored || stored->end() == events::ParkedEnd::started) return base::Ok{};
+    if (stored->held())
+        return base::failed_precondition(msg("the original payment is held for review; try again after it has been released"),
+                                         base::ReasonCode::held_for_review);
+    return base::failed_precondition(stored->over ? msg("the original payment was not committed")
+                                                  : msg("the original payment is scheduled, and has not started yet"));
+}
+
 // The type that releases authorisations of the given type, or null.
 const types::Type* release_type(const types::Book& book, std::string_view authorisation) {
     const auto found = std::ranges::find_if(book.types, [&](const types::Type& type) {
@@ -157,7 +170,7 @@ std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback p
 }  // namespace
 
 TypeRegistry::TypeRegistry(Host& host, NextStep next)
-    : m_host(host), m_next(std::move(next)), m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {
+    : m_host(host), m_users{std::move(next)}, m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {
     reload();  // now, because the file was compared with the logs just before
 }
 
@@ -222,7 +235,9 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
     return base::Ok{};
 }
 
-void TypeRegistry::expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+void TypeRegistry::expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
+                          const Submitter* submitter) {
+    if (!submitter) submitter = &m_users;
     const auto valid = m_host.settings().check(storage::types_file);
     const auto current = shared_book();
     if (!current) return progress(failed_with(current.error()));
@@ -247,12 +262,13 @@ void TypeRegistry::expand(events::Payment payment, std::optional<events::Protoco
     if (const auto used = uses_all_fields(*types, *type, payment); !used) return progress(failed_with(used.error()));
     const auto enqueue = [&] {
         if (!type->begins())
-            return m_follow_ups.run([this, payment = std::move(payment), protocol = std::move(protocol), progress]() mutable {
-                if (const auto done = go_on(std::move(payment), std::move(protocol), progress); !done) progress(failed_with(done.error()));
+            return m_follow_ups.run([this, payment = std::move(payment), protocol = std::move(protocol), progress, submitter]() mutable {
+                const auto done = go_on(std::move(payment), std::move(protocol), progress, submitter->next);
+                if (!done) progress(failed_with(done.error()));
             });
         const std::lock_guard lock(m_waiting_mutex);
         if (m_waiting.empty() && !m_worker.run([this] { begin_waiting(); })) return false;
-        m_waiting.push_back({std::move(payment), std::move(protocol), progress});
+        m_waiting.push_back({std::move(payment), std::move(protocol), progress, submitter});
         return true;
     };
     if (!enqueue()) progress(failed_with(cluster_stopping()));
@@ -276,16 +292,17 @@ void TypeRegistry::begin_waiting() {
     const auto types = shared_book();
     std::unordered_set<std::string_view> seen;
     for (std::size_t i = 0; i < batch.size(); ++i) {
-        auto& [payment, protocol, progress] = batch[i];
+        auto& [payment, protocol, progress, submitter] = batch[i];
         const bool repeated = !seen.insert(keys[i]).second;
         if (repeated) m_host.hub().refresh();
-        const auto done = types ? begin(**types, std::move(payment), unused[i] && !repeated, std::move(protocol), progress) : types.error();
+        const auto done =
+            types ? begin(**types, std::move(payment), unused[i] && !repeated, std::move(protocol), progress, *submitter) : types.error();
         if (!done) progress(failed_with(done.error()));
     }
 }
 
 Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, bool key_is_unused,
-                             std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+                             std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress, const Submitter& submitter) {
     const types::Type* type = types.find(payment.type);
     if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
     // If the history is incomplete, the coordinator still rejects a used key.
@@ -301,10 +318,12 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
             auto again = std::make_shared<events::Payment>(made);
             again->queued = payment.queued;
             again->recurrence = payment.recurrence;
-            return m_next(std::move(again), std::move(protocol), progress);
+            return submitter.next(std::move(again), std::move(protocol), progress);
         }
         return runtime::key_used_by(payment.idempotency_key, (*known)->xid);
     }
+    if (submitter.check_new && known && (!*known || !view::may_have_paid(**known)))
+        if (auto allowed = submitter.check_new(payment); !allowed) return allowed;
     if (payment.expires_at_ns != 0 && payment.expires_at_ns <= expiry_time_ns(m_host))
         return base::invalid_argument(msg("payment.expires_at_ns: the expiry is in the past"));
     types::Asked asked;
@@ -327,7 +346,7 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
     asked.payment = std::move(payment);
     const auto filled = types::fill(*type, asked);
     if (!filled) return filled.error();
-    auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), progress);
+    auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), progress, submitter.next);
     if (sent && filled->expires_at_ns != 0) m_expiry.add(*filled);
     return sent;
 }
@@ -401,7 +420,8 @@ Result<> TypeRegistry::require_follow_ups_known(const view::Transaction& origina
     });
 }
 
-Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
+                             const NextStep& next) {
     // A scheduled follow-up would not be counted until it starts, so the remaining amount could be used twice.
     if (const auto day = events::day_of(payment.execution_date); day && *day > m_host.today())
         return base::invalid_argument(msg("execution_date: a follow-up is executed immediately; omit the date"));
@@ -413,6 +433,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     if (!m_host.hub().catch_up() && !number) return base::unavailable(msg("the service is behind in processing events; try again"));
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
+    if (!*before || !view::may_have_paid(**before))
+        if (auto started = require_started(m_host, payment.follows); !started) return started;
     if (!*before) return base::not_found(msg("follows: no payment has the idempotency key \"%1\"", payment.follows));
     if (const auto& original = (*before)->payment; original && (events::is_of_loan(*original) || events::is_payoff(*original)))
         return base::failed_precondition(
@@ -436,7 +458,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
             progress(answer);
         };
         return start_follow_up(follows, number, as_duplicate,
-                               [&](const ProgressCallback& on_progress) { return m_next(one->payment, protocol, on_progress); });
+                               [&](const ProgressCallback& on_progress) { return next(one->payment, protocol, on_progress); });
     }
     ChainLink link = with_rest(*before, *follow_ups);
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
@@ -458,8 +480,11 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
             return base::invalid_argument(
                 msg("payment.follows: a follow-up uses the accounts of the original payment, not %1", given->account));
     if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
-    if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
-    if (payment.metadata.empty()) payment.metadata = continued.metadata;
+    // An application can read its own follow-up, which therefore inherits nothing that an operator has written.
+    if (number || events::application_of_key(follows).empty() || !types::is_numbered_key(follows)) {
+        if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
+        if (payment.metadata.empty()) payment.metadata = continued.metadata;
+    }
     if (!continued.follows.empty()) payment.chain_key = events::first_key_of_chain(continued);
     types::Asked asked;
     for (const auto& [party, into] : {std::pair(&continued.debtor, &asked.payer), std::pair(&continued.creditor, &asked.payee)}) {
@@ -476,11 +501,11 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     }
     if (!filled) return filled.error();
     return start_follow_up(follows, number, progress,
-                           [&](const ProgressCallback& on_progress) { return pay(*filled, *type, asked, protocol, on_progress); });
+                           [&](const ProgressCallback& on_progress) { return pay(*filled, *type, asked, protocol, on_progress, next); });
 }
 
 Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, types::Asked asked,
-                           std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+                           std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress, const NextStep& next) {
     using Of = types::Place::Of;
     bool renamed = false;
     for (types::LegRule& rule : type.legs) {
@@ -505,7 +530,7 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
     }
     auto filled = renamed ? types::fill(type, std::move(asked)) : payment;
     if (!filled) return filled.error();
-    return m_next(std::make_shared<const events::Payment>(std::move(filled).value()), std::move(protocol), progress);
+    return next(std::make_shared<const events::Payment>(std::move(filled).value()), std::move(protocol), progress);
 }
 
 }  // namespace indoubt::operators

@@ -23,11 +23,19 @@ namespace indoubt::operators {
 
 class TypeRegistry {
   public:
+    // The steps that depend on who has submitted a payment.
+    struct Submitter {
+        NextStep next;
+        std::function<Result<>(const events::Payment&)> check_new = {};  // for an original request whose key has not paid
+    };
+
     TypeRegistry(Host& host, NextStep next);
     void stop();
 
     // Makes the legs on a worker and hands the payment to the next step. Errors also come through `progress`.
-    void expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+    // A `submitter` replaces that step, and must outlive this registry.
+    void expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
+                const Submitter* submitter = nullptr);
 
     // The built-in and the loaded types. DATA_LOSS: the file in the data directory cannot be read.
     Result<types::Book> book();
@@ -46,16 +54,18 @@ class TypeRegistry {
         events::Payment payment;
         std::optional<events::ProtocolChoice> protocol;
         ProgressCallback progress;
+        const Submitter* submitter;
     };
 
     Result<std::shared_ptr<const types::Book>> shared_book();
     void begin_waiting();
     Result<> begin(const types::Book& types, events::Payment payment, bool key_is_unused, std::optional<events::ProtocolChoice> protocol,
-                   const ProgressCallback& progress);
-    Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+                   const ProgressCallback& progress, const Submitter& submitter);
+    Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
+                   const NextStep& next);
     // `payment` is the request as expanded by `type`. Opens the banks' internal accounts that it needs.
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
-                 const ProgressCallback& progress);
+                 const ProgressCallback& progress, const NextStep& next);
     // Wraps `progress`, calls `start` with it, and waits briefly for the first answer, so that the next follow-up counts this one.
     Result<> start_follow_up(const std::string& follows, Number number, const ProgressCallback& progress,
                              const std::function<Result<>(const ProgressCallback&)>& start);
@@ -65,7 +75,7 @@ class TypeRegistry {
     Result<types::Book> read();  // requires m_mutex
 
     Host& m_host;
-    const NextStep m_next;
+    const Submitter m_users;   // and the service itself
     const std::string m_path;  // empty: nothing is stored
     const std::int64_t m_started_ns;
     std::mutex m_mutex;

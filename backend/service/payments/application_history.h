@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds the payments whose keys have an application's prefix. These functions read the history, so they run on workers.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "events/likeness.h"
+#include "rpcs/applications.h"
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+// Whether any attempt or stored request has the prefix. UNAVAILABLE if none is known, but the history is incomplete.
+Result<bool> has_application_keys(Host& host, const std::string& name);
+
+// A payment that counts towards a daily total.
+struct CountedPayment {
+    events::PaymentPtr payment;
+    bool final = false;  // Otherwise it may still turn out to be unpaid.
+};
+struct PaymentsOfDay {
+    std::vector<CountedPayment> payments;
+    bool complete = false;  // Otherwise only the banks of the application's accounts are known to be complete.
+};
+// The original payments that began on that day or later and may have paid, and those that are stored and waiting.
+Result<PaymentsOfDay> payments_of_day(Host& host, const rpcs::Application& application, events::Day day);
+// The same for one key. The payment is null if it does not count. The caller must have passed a barrier.
+Result<CountedPayment> payment_of_day(Host& host, const std::string& key, events::Day day);
+
+}  // namespace indoubt::operators

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/daily_totals.h"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <cstdint>
+#include <limits>
+#include <set>
+#include <vector>
+
+#include "base/check.h"
+#include "base/reason_code.h"
+#include "base/text.h"
+#include "engine/runtime/digest.h"
+#include "service/host/barrier.h"
+#include "service/payments/admission_step.h"
+#include "service/payments/application_history.h"
+
+namespace indoubt::operators {
+namespace {
+
+// A submission without an answer can still begin for this long, so the history does not yet prove that it is unpaid.
+constexpr std::chrono::nanoseconds late_begin_max{2 * call_age_max_ns};
+constexpr std::chrono::seconds total_reread_interval{10};
+
+std::size_t count_nodes_up(Host& host) {
+    return host.hub().with_view([](const view::View& view) {
+        return static_cast<std::size_t>(std::ranges::count(view.nodes(), view::NodeState::up, &view::NodeRow::state));
+    });
+}
+
+}  // namespace
+
+// The total of one application in one currency. A coordinator may answer after the service is gone, so answers use no host.
+class DailyTotals::Total : public std::enable_shared_from_this<Total> {
+  public:
+    Total(base::Clock& clock, base::Currency currency) : m_clock(clock), m_currency(currency) {}
+    base::Currency currency() const { return m_currency; }
+
+    // Whether the history has been read for today. If it was incomplete, it is read again once it may have grown.
+    bool is_current(Host& host) {
+        const events::Day today = events::day_of_ns(host.now_ns());
+        std::unique_lock lock(m_mutex);
+        if (m_day != today || m_complete) return m_day == today;
+        const bool is_recent = m_clock.now() < m_read_at + total_reread_interval;
+        const std::size_t nodes_up = m_nodes_up;
+        lock.unlock();
+        return is_recent && count_nodes_up(host) <= nodes_up;
+    }
+
+    // On the worker. Payments that end meanwhile may be added twice, which has no effect.
+    Result<> read(Host& host, const rpcs::Application& application) {
+        const events::Day today = events::day_of_ns(host.now_ns());
+        if (const std::lock_guard lock(m_mutex); m_day != today) {
+            m_day.reset();
+            m_paid.clear();
+            m_paid_minor = 0;
+        }
+        const std::size_t nodes_up = count_nodes_up(host);
+        const auto found = payments_of_day(host, application, today);
+        const std::lock_guard lock(m_mutex);
+        if (!found && !m_day) return found.error();
+        m_read_at = m_clock.now();
+        m_nodes_up = nodes_up;
+        if (!found) return base::Ok{};  // All payments since the earlier reading have passed through here.
+        for (const CountedPayment& counted : found->payments) add(counted);
+        m_day = today;
+        m_complete = found->complete;
+        return base::Ok{};
+    }
+
+    // On the worker. Looks up the payments whose result was unknown.
+    void resolve_doubts(Host& host) {
+        std::vector<std::pair<std::string, std::uint64_t>> due;
+        std::unique_lock lock(m_mutex);
+        for (const auto& [key, open] : m_open)
+            if (open.doubtful_minor > 0 && open.look_up_at <= m_clock.now()) due.emplace_back(key, open.doubt);
+        const std::optional<events::Day> day = m_day;
+        lock.unlock();
+        if (due.empty() || !day || !current_view(host)) return;
+        for (const auto& [key, doubt] : due) {
+            const auto counted = payment_of_day(host, key, *day);
+            const std::lock_guard relock(m_mutex);
+            const auto open = m_open.find(key);
+            if (open == m_open.end() || open->second.doubt != doubt) continue;
+            if (!counted) {
+                open->second.look_up_at = m_clock.now() + total_reread_interval;
+                return;
+            }
+            open->second.doubtful_minor = 0;
+            if (open->second.submitted.empty()) m_open.erase(open);
+            if (counted->payment) add(*counted);
+        }
+    }
+
+    // Counts the payment if it fits. It must then be passed to submit().
+    bool reserve(const events::Payment& payment, std::int64_t daily_minor) {
+        INDOUBT_CHECK(payment.amount.currency == m_currency && payment.amount.minor > 0, "a counted payment is within the grant");
+        const std::string& key = payment.idempotency_key;
+        const std::lock_guard lock(m_mutex);
+        if (!m_day) return false;
+        const auto earlier = m_open.find(key);
+        const std::int64_t added_minor = payment.amount.minor - (earlier == m_open.end() ? 0 : earlier->second.counted_minor());
+        if (added_minor > 0 && !is_paid(key)) {
+            std::int64_t total_minor = m_paid_minor;
+            for (const auto& [other, open] : m_open)
+                if (!open.is_paid && !base::add_minor(total_minor, open.counted_minor())) return false;
+            if (!base::add_minor(total_minor, added_minor) || total_minor > daily_minor) return false;
+        }
+        Open& open = m_open[key];
+        open.is_paid = is_paid(key);
+        open.submitted.insert(payment.amount.minor);
+        return true;
+    }
+
+    Result<> submit(const events::PaymentPtr& payment, ProgressCallback progress, const Next& next) {
+        const auto end_once = [self = shared_from_this(), payment, ended = std::make_shared<std::atomic<bool>>()](const Progress& answer) {
+            if (answer.stage != Progress::Stage::accepted && !ended->exchange(true)) self->end(payment, answer);
+        };
+        auto sent = next(std::nullopt, [end_once, progress = std::move(progress)](const Progress& answer) {
+            end_once(answer);  // first, so that the client's next payment does not count an aborted one
+            progress(answer);
+        });
+        if (!sent) end_once(rejected_with(sent.error()));
+        return sent;
+    }
+
+  private:
+    // A key can be submitted with several amounts at once, of which at most one is paid.
+    struct Open {
+        std::multiset<std::int64_t> submitted;  // the amounts that await their answer
+        std::int64_t doubtful_minor = 0;        // It is held, or its result is unknown.
+        std::uint64_t doubt = 0;                // identifies the latest reason for doubtful_minor
+        base::Clock::Time look_up_at;
+        bool is_paid = false;  // The key is in m_paid, so this adds nothing.
+        std::int64_t counted_minor() const { return std::max(doubtful_minor, submitted.empty() ? 0 : *submitted.rbegin()); }
+    };
+
+    void end(const events::PaymentPtr& payment, const Progress& answer) {
+        const std::lock_guard lock(m_mutex);
+        const auto open = m_open.find(payment->idempotency_key);
+        INDOUBT_CHECK(open != m_open.end() && open->second.submitted.contains(payment->amount.minor), "an answered payment was reserved");
+        open->second.submitted.erase(open->second.submitted.find(payment->amount.minor));
+        if (open->second.submitted.empty() && open->second.doubtful_minor == 0) m_open.erase(open);
+        if (answer.stage == Progress::Stage::failed) {
+            const bool is_rejected = answer.unsent || answer.code == base::ErrorCode::invalid_argument;
+            if (!is_rejected) add({payment, false}, late_begin_max);
+        } else if (answer.outcome != events::Outcome::abort) {
+            // The payment that a retry repeats may be of an earlier day.
+            add({payment, answer.outcome == events::Outcome::commit && !answer.duplicate});
+        }
+    }
+
+    // These require m_mutex.
+    bool is_paid(const std::string& key) const { return m_paid.contains(runtime::key_digest(key)); }
+    void add(const CountedPayment& counted, base::Clock::Duration look_up_after = {}) {
+        const std::string& key = counted.payment->idempotency_key;
+        const base::Amount amount = counted.payment->amount;
+        if (amount.currency != m_currency || amount.minor <= 0 || is_paid(key)) return;
+        Open& open = m_open[key];
+        if (!counted.final) {
+            open.doubtful_minor = std::max(open.doubtful_minor, amount.minor);
+            open.doubt = ++m_doubts;
+            open.look_up_at = std::max(open.look_up_at, m_clock.now() + look_up_after);
+            return;
+        }
+        m_paid.insert(runtime::key_digest(key));
+        if (!base::add_minor(m_paid_minor, amount.minor)) m_paid_minor = std::numeric_limits<std::int64_t>::max();
+        open.doubtful_minor = 0;
+        open.is_paid = true;
+        if (open.submitted.empty()) m_open.erase(key);
+    }
+
+    base::Clock& m_clock;
+    const base::Currency m_currency;
+    std::mutex m_mutex;
+    std::optional<events::Day> m_day;  // empty until the history has been read
+    bool m_complete = false;
+    base::Clock::Time m_read_at;
+    std::size_t m_nodes_up = 0;  // at that time
+    std::set<base::Digest128> m_paid;
+    std::int64_t m_paid_minor = 0;
+    std::map<std::string, Open> m_open;  // by key
+    std::uint64_t m_doubts = 0;
+};
+
+void DailyTotals::stop() {
+    std::unique_lock lock(m_mutex);
+    m_stopped = true;
+    lock.unlock();
+    for (auto& [name, worker] : m_workers) worker.stop();
+}
+
+Result<> DailyTotals::count(const ApplicationPtr& application, const events::PaymentPtr& payment, ProgressCallback progress, Next next) {
+    const base::Amount daily = application->daily;
+    std::unique_lock lock(m_mutex);
+    if (m_stopped) return cluster_stopping();
+    if (daily.currency.empty()) {
+        m_totals.erase(application->name);  // If it gets a daily total again, that is read from the history.
+        lock.unlock();
+        return next(std::nullopt, std::move(progress));
+    }
+    std::shared_ptr<Total>& known = m_totals[application->name];
+    if (!known || known->currency() != daily.currency) known = std::make_shared<Total>(m_host.clock(), daily.currency);
+    const std::shared_ptr<Total> total = known;
+    Worker& worker = m_workers.try_emplace(application->name, "operator-daily").first->second;
+    lock.unlock();
+
+    if (total->is_current(m_host) && total->reserve(*payment, daily.minor)) return total->submit(payment, std::move(progress), next);
+    const bool queued = worker.run([&host = m_host, total, application, payment, progress = std::move(progress), next = std::move(next)] {
+        const auto reserve = [&]() -> Result<> {
+            if (!total->is_current(host))
+                if (auto read = total->read(host, *application); !read) return base::unavailable(read.error().message);
+            if (total->reserve(*payment, application->daily.minor)) return base::Ok{};
+            total->resolve_doubts(host);
+            if (total->reserve(*payment, application->daily.minor)) return base::Ok{};
+            return base::Error{base::ErrorCode::permission_denied, msg("the payment would exceed the application's daily total"),
+                               base::ReasonCode::daily_total_exceeded};
+        };
+        const Result<> reserved = reserve();
+        const Result<> sent = reserved ? total->submit(payment, progress, next) : next(reserved.error(), progress);
+        if (!sent) progress(rejected_with(sent.error()));
+    });
+    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+}
+
+}  // namespace indoubt::operators
