@@ -6,6 +6,7 @@
 
 #include "cli/feed/broker_options.h"
 #include "cli/feed/feed_commands.h"
+#include "cli/feed/webhook_flags.h"
 #include "client/api/feed_calls.h"
 #include "messaging/brokers/sink.h"
 #include "messaging/delivery/publisher.h"
@@ -17,6 +18,7 @@ namespace {
 struct PublishArguments {
     std::string subscription, address, secret_file;
     brokers::CredentialFiles files;
+    outbox::Webhook webhook;  // only its options
     bool once = false;
 };
 
@@ -59,6 +61,7 @@ base::Result<Destination> broker_destination(const PublishArguments& arguments) 
     const auto address = brokers::parse_address(arguments.address);
     if (!address) return address.error();
     if (!arguments.secret_file.empty()) return base::invalid_argument(msg("--secret-file applies only to a webhook"));
+    if (arguments.webhook != outbox::Webhook()) return base::invalid_argument(msg("--parallel and --content-type apply only to a webhook"));
     if (address->kind == brokers::Kind::amqp && address->exchange.empty() == address->queue.empty())
         return base::invalid_argument(msg("the broker address needs either ?exchange=NAME or ?queue=NAME"));
     const auto credentials = brokers::load_credentials(*address, arguments.files);
@@ -77,12 +80,12 @@ base::Result<Destination> webhook_destination(const PublishArguments& arguments)
         return base::invalid_argument(msg("a webhook needs --secret-file, and takes no --password-file"));
     const auto secret = delivery::read_webhook_secret(arguments.secret_file);
     if (!secret) return secret.error();
-    const outbox::Webhook webhook{arguments.address, *secret};
+    const outbox::Webhook webhook{arguments.address, *secret, arguments.webhook.parallel, arguments.webhook.content_type};
     if (const auto valid = delivery::check_webhook(webhook); !valid) return valid.error();
     if (const auto usable = brokers::check_certificate_files(files, delivery::webhook_origin(webhook.url).starts_with("https")); !usable)
         return usable.error();
     const auto open = [webhook, files] { return delivery::open_webhook_sink(webhook, {files.ca, files.certificate, files.key}); };
-    return Destination{open, true, delivery::webhook_batch_events};
+    return Destination{open, true, delivery::webhook_batch_events(webhook)};
 }
 
 void run_publish(Context& context, const PublishArguments& arguments) {
@@ -131,6 +134,7 @@ void add_publish_command(CLI::App& app, Context& context) {
     command->add_flag("--once", arguments->once, "exit after the existing events, or at the first error (default: follow and retry)");
     command->add_option("--secret-file", arguments->secret_file, "a file with the secret that signs a webhook's requests")
         ->type_name("FILE");
+    add_webhook_flags(*command, arguments->webhook, "1");
     add_broker_options(*command, arguments->files);
     command->footer(
         "Addresses (kafkas:// and amqps:// use TLS):\n"

@@ -7,6 +7,7 @@
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"
 #include "cli/feed/feed_commands.h"
+#include "cli/feed/webhook_flags.h"
 #include "client/api/feed_calls.h"
 #include "messaging/delivery/webhook_sink.h"
 #include "messaging/outbox/position.h"
@@ -24,6 +25,14 @@ struct SubscriptionOptions {
     bool removes_webhook = false;
 };
 
+Json blocking_event_json(const outbox::BlockingEvent& event) {
+    if (event.id.empty()) return {};
+    return {{"id", event.id},
+            {"subject", nullable(event.subject)},
+            {"http_status", event.http_status == 0 ? Json() : Json(event.http_status)},
+            {"attempts", event.attempts}};
+}
+
 Json subscription_json(const outbox::Subscription& subscription) {
     const bool unknown = outbox::lag_unknown(subscription);
     return {{"name", subscription.name},
@@ -32,6 +41,10 @@ Json subscription_json(const outbox::Subscription& subscription) {
             {"full", subscription.full},
             {"partition_by_payment", subscription.partition_by_payment},
             {"webhook", nullable(subscription.webhook)},
+            {"parallel", subscription.parallel == 0 ? Json() : Json(subscription.parallel)},
+            {"content_type", nullable(subscription.content_type)},
+            {"application", nullable(subscription.application)},
+            {"blocking_event", blocking_event_json(subscription.blocking_event)},
             {"position", subscription.position},
             {"lag_ns", unknown ? Json() : Json(subscription.lag_ns)},
             {"records_behind", unknown ? Json() : Json(subscription.records_behind)},
@@ -57,8 +70,15 @@ void list_subscriptions(Context& context, client::OperatorClient& client) {
                    outbox::lag_unknown(one) ? "-" : count_text(one.records_behind), one.types.empty() ? "all" : join(one.types, ", "),
                    outbox::data_text(one).english(), one.last_error.empty() ? "-" : one.last_error.english()});
     table.print();
-    for (const auto& one : *list)
-        if (!one.webhook.empty()) say("The cluster posts {} to {}.\n", one.name, one.webhook);
+    for (const auto& one : *list) {
+        if (!one.webhook.empty())
+            say("The cluster posts {} to {}{}.\n", one.name, one.webhook,
+                one.parallel > 1 ? ", with up to " + std::to_string(one.parallel) + " requests at once" : "");
+        if (one.blocking_event.id.empty()) continue;
+        say("Subscription {} waits for {}.\n", one.name, outbox::blocking_text(one.blocking_event).english());
+        if (one.state == outbox::SubscriptionState::failing)
+            say("To continue without it: indoubtctl subscription skip {} {} --reason TEXT\n", one.name, one.blocking_event.id);
+    }
 }
 
 base::Result<> set_subscription_start(outbox::SubscriptionChange& change, const std::string& text) {
@@ -92,6 +112,7 @@ void change_subscription(Context& context, client::OperatorClient& client, const
     if (changed->state == outbox::SubscriptionState::blocked && change.action != SubscriptionAction::remove)
         context.message("the subscription is blocked: " + changed->last_error.english());
     if (context.json) return context.print({{"subscription", subscription_json(*changed)}});
+    if (change.action == SubscriptionAction::skip) return say("{} event {} of subscription {}.\n", verb, change.event_id, changed->name);
     say("{} subscription {}.\n", verb, changed->name);
     if (adds && changed->full) say("Its events contain names and full account numbers. This is recorded in the audit log.\n");
     if (change.action == SubscriptionAction::rewind && changed->state == outbox::SubscriptionState::paused)
@@ -123,6 +144,9 @@ void add_subscription_commands(CLI::App& app, Context& context) {
     add->add_flag("--full", options->change.full, "include names and full account numbers; this is recorded in the audit log");
     add->add_flag("--partition-by-payment", options->change.partition_by_payment,
                   "give all events of a payment and of its follow-ups the same partition key");
+    add->add_option("--application", options->change.application, "only the events of this application's payments")
+        ->type_name("NAME")
+        ->check([](const std::string& name) { return name.empty() ? "the name of an application is required" : ""; });
     auto* set = add_change("set", SubscriptionAction::set_webhook, "Changed", "replace or remove the webhook of a subscription");
     for (auto* command : {add, set}) {
         auto* url = command->add_option("--webhook", options->change.webhook.url, "the cluster itself posts the events to this URL")
@@ -130,6 +154,9 @@ void add_subscription_commands(CLI::App& app, Context& context) {
         url->needs(command->add_option("--secret-file", options->secret_file, "a file with the secret that signs the requests")
                        ->type_name("FILE")
                        ->needs(url));
+        for (auto* flag :
+             add_webhook_flags(*command, options->change.webhook, command == add ? "8 for an application, otherwise 1" : "unchanged"))
+            flag->needs(url);
     }
     set->add_flag("--no-webhook", options->removes_webhook, "remove the webhook, and keep the position");
     group->add_subcommand("list", "list the subscriptions with their state and lag")->callback([&context] {
@@ -139,8 +166,14 @@ void add_subscription_commands(CLI::App& app, Context& context) {
         ->add_option("--to", options->start, "where it continues: start, now, a time or a feed position")
         ->required()
         ->type_name("WHERE");
+    auto* skip = add_change("skip", SubscriptionAction::skip, "Skipped", "pass over one event that the destination rejects");
+    skip->add_option("event-id", options->change.event_id, "the id of the event, as `subscription list` shows it")
+        ->required()
+        ->type_name("EVENT-ID");
+    skip->get_option("--reason")->required();
     add_change("pause", SubscriptionAction::pause, "Paused", "stop the events and the alert of a subscription, and keep its position");
-    add_change("resume", SubscriptionAction::resume, "Resumed", "resume a subscription that was paused or restored from a backup");
+    add_change("resume", SubscriptionAction::resume, "Resumed",
+               "resume a subscription that was paused, restored from a backup, or blocked by status 410");
     add_change("remove", SubscriptionAction::remove, "Removed", "remove a subscription");
 }
 

@@ -174,6 +174,7 @@ const std::map<std::string, std::string>& examples() {
         {"subscription remove", "subscription remove books"},
         {"subscription resume", "subscription resume books"},
         {"subscription set", "subscription set shop --webhook https://shop.example.com/webhook --secret-file webhook.secret"},
+        {"subscription skip", "subscription skip shop 6b1f0c52a94e7d3054000000010000a7/committed --reason 'entered by hand'"},
         {"subscription rewind", "subscription rewind books --to 2026-11-20T09:00:00Z"},
         {"risk", "risk list"},
         {"risk load", "risk load rules.txt --reason 'block a mule account'"},

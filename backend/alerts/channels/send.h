@@ -22,9 +22,6 @@ struct Attempt {
 
 // Only a 2xx status is a success, and redirects are not followed.
 Attempt post(const std::string& address, const std::string& json, const std::atomic<bool>& stop);
-// The same with the headers, settings and open connection of `transfer`.
-class Transfer;
-Attempt post_with(Transfer& transfer, const std::string& address, const std::string& json);
 // Adds the path of Alertmanager's API to a URL that has no path.
 std::string alertmanager_url(const std::string& address);
 // Passes the mail to the first `sendmail` in PATH. Success means that it was accepted, not that it was delivered. After a failure, the

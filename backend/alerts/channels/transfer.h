@@ -7,6 +7,8 @@
 #include <memory>
 #include <string>
 
+#include "alerts/channels/send.h"
+
 namespace indoubt::channels {
 
 class Transfer {
@@ -23,6 +25,9 @@ class Transfer {
     void clear_list() { m_list.reset(); }  // Call append() before the next transfer.
     // Sends nothing if an option could not be set.
     CURLcode perform() { return m_setup == CURLE_OK ? curl_easy_perform(m_curl.get()) : m_setup; }
+    // Instead of perform(): lets `multi` run the transfer. False: an option could not be set, and nothing is sent.
+    bool start_in(CURLM* multi) { return m_setup == CURLE_OK && curl_multi_add_handle(multi, m_curl.get()) == CURLM_OK; }
+    const CURL* handle() const { return m_curl.get(); }
     template <typename Value>
     Value info(CURLINFO what) const {
         Value value{};
@@ -35,6 +40,10 @@ class Transfer {
     std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> m_curl{nullptr, &curl_easy_cleanup};
     CURLcode m_setup = CURLE_OK;
 };
+
+// The steps of post() before and after the transfer. `json` and `answer` must outlive it.
+void prepare_post(Transfer& transfer, const std::string& json, const std::string& content_type, std::string& answer);
+Attempt result_of_post(const Transfer& transfer, CURLcode done, const std::string& address, const std::string& answer);
 
 bool is_loopback_url(const std::string& address);
 

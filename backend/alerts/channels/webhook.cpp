@@ -39,18 +39,23 @@ Text with_answer(const Text& problem, std::string answer, const std::string& add
 
 Attempt post(const std::string& address, const std::string& json, const std::atomic<bool>& stop) {
     Transfer transfer(address, "http,https", stop);
-    return post_with(transfer, address, json);
+    std::string answer;
+    prepare_post(transfer, json, "application/json", answer);
+    const CURLcode done = transfer.perform();
+    return result_of_post(transfer, done, address, answer);
 }
 
-Attempt post_with(Transfer& transfer, const std::string& address, const std::string& json) {
-    transfer.append(CURLOPT_HTTPHEADER, "Content-Type: application/json");
+void prepare_post(Transfer& transfer, const std::string& json, const std::string& content_type, std::string& answer) {
+    transfer.append(CURLOPT_HTTPHEADER, "Content-Type: " + content_type);
     transfer.set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(json.size()));
     transfer.set(CURLOPT_POSTFIELDS, json.c_str());
     transfer.set(CURLOPT_USERAGENT, "indoubt");
-    std::string answer;
+    answer.clear();
     transfer.set(CURLOPT_WRITEFUNCTION, &keep_beginning);
     transfer.set(CURLOPT_WRITEDATA, &answer);
-    const CURLcode done = transfer.perform();
+}
+
+Attempt result_of_post(const Transfer& transfer, CURLcode done, const std::string& address, const std::string& answer) {
     if (done == CURLE_ABORTED_BY_CALLBACK) return {base::unavailable(msg("webhook: the cluster is stopping"))};
     if (done != CURLE_OK) return {base::unavailable(msg("webhook: %1", curl_easy_strerror(done)))};  // The URL may hold a secret.
     const auto status = transfer.info<long>(CURLINFO_RESPONSE_CODE);

@@ -17,6 +17,7 @@ base::Error no_feed() { return {base::ErrorCode::unimplemented, msg("the event f
 
 outbox::Subscription subscription_from(const v1::Subscription& message) {
     const int state = v1::SubscriptionState_IsValid(message.state()) ? message.state() : 0;
+    const v1::BlockingEvent& event = message.blocking_event();
     return {.name = message.name(),
             .types = {message.types().begin(), message.types().end()},
             .full = message.full(),
@@ -28,14 +29,19 @@ outbox::Subscription subscription_from(const v1::Subscription& message) {
             .acknowledged_ns = message.acknowledged_ns(),
             .unread_nodes = {message.unread_nodes().begin(), message.unread_nodes().end()},
             .partition_by_payment = message.partition_by_payment(),
-            .webhook = message.webhook()};
+            .webhook = message.webhook(),
+            .application = message.application(),
+            .parallel = message.parallel(),
+            .content_type = message.content_type(),
+            .blocking_event = {event.id(), event.subject(), event.http_status(), event.attempts()}};
 }
 
 outbox::Batch feed_batch_from(const v1::ReadFeedReply& reply) {
     outbox::Batch batch{
         {}, reply.position(), reply.caught_up(), {reply.unread_nodes().begin(), reply.unread_nodes().end()}, reply.reader()};
     for (const auto& event : reply.events())
-        batch.events.push_back({event.id(), event.type(), event.partition_key(), event.json(), event.time_ns()});
+        batch.events.push_back(
+            {event.id(), event.type(), event.partition_key(), event.json(), event.time_ns(), event.subject(), event.chain()});
     return batch;
 }
 
@@ -59,6 +65,13 @@ class GrpcFeed final : public FeedCalls {
         request.set_reader(acknowledgement.reader);
         request.set_position(acknowledgement.position);
         request.set_error(acknowledgement.error);
+        if (const outbox::BlockingEvent& event = acknowledgement.blocking_event; !event.id.empty()) {
+            v1::BlockingEvent& blocking = *request.mutable_blocking_event();
+            blocking.set_id(event.id);
+            blocking.set_subject(event.subject);
+            blocking.set_http_status(event.http_status);
+            blocking.set_attempts(event.attempts);
+        }
         const auto reply = m_target->ask(&Stub::AckFeed, request, feed_call_timeout);
         return reply ? Result<>(base::Ok{}) : reply.error();
     }
@@ -71,7 +84,11 @@ class GrpcFeed final : public FeedCalls {
     }
     Result<outbox::Subscription> change(const outbox::SubscriptionChange& change, const By& by) override {
         v1::SetSubscriptionRequest request;
-        request.set_action(static_cast<v1::SubscriptionAction>(change.action));
+        const bool for_application = change.action == outbox::SubscriptionAction::add && !change.application.empty();
+        request.set_action(for_application ? v1::SUBSCRIPTION_ACTION_ADD_FOR_APPLICATION
+                                           : static_cast<v1::SubscriptionAction>(change.action));
+        request.set_application(change.application);
+        request.set_event_id(change.event_id);
         request.set_name(change.name);
         for (const auto& type : change.types) request.add_types(type);
         request.set_full(change.full);
@@ -80,6 +97,8 @@ class GrpcFeed final : public FeedCalls {
         request.set_from_ns(change.from_ns);
         request.set_webhook_url(change.webhook.url);
         request.set_webhook_secret(change.webhook.secret);
+        request.set_parallel(change.webhook.parallel);
+        request.set_content_type(change.webhook.content_type);
         request.set_actor(by.actor);
         request.set_reason(by.reason);
         request.set_idempotency_key(key_or_fresh(by.idempotency_key, "subscription-"));
@@ -92,6 +111,8 @@ class GrpcFeed final : public FeedCalls {
         if (!change.webhook.url.empty() && reply->subscription().webhook().empty())
             return base::failed_precondition(
                 msg("the subscription was added without its webhook, because this daemon is too old; upgrade it"));
+        if ((change.webhook.parallel != 0 || !change.webhook.content_type.empty()) && reply->subscription().parallel() == 0)
+            return base::failed_precondition(msg("the webhook was set without its options, because this daemon is too old; upgrade it"));
         return subscription_from(reply->subscription());
     }
 

@@ -92,6 +92,7 @@ base::Result<> Publisher::publish(const outbox::Batch& batch) {
     m_unread_nodes = batch.unread_nodes;
     m_reported = base::Ok{};
     m_reported_at = Clock::now();
+    m_failures.clear();
     Events events = batch.events;
     while (!interrupted()) {
         auto sent = send(events);
@@ -128,23 +129,70 @@ base::Result<> Publisher::open_sink() {
 // After an error, sending continues with the first unconfirmed event alone, and the window then doubles. A broker with room for less than a
 // batch therefore makes progress, and one that keeps rejecting an event does not receive the later ones again and again.
 base::Result<> Publisher::send(Events& events) {
-    if (auto connected = m_sink ? m_sink->keep_alive() : open_sink(); !connected) return connected;
+    if (auto connected = m_sink ? m_sink->keep_alive() : open_sink(); !connected) {
+        m_blocking = {};
+        return connected;
+    }
     while (!events.empty()) {
-        const std::size_t count = std::min({m_window, events.size(), m_sink->events_per_send()});
+        const std::size_t count = std::min(m_window, events.size());
         Events unconfirmed = events.first(count);
-        auto sent = m_sink->send(unconfirmed, [this, since = Clock::now()](const Text& cause) { return while_waiting(cause, since); });
+        auto sent = send_window(unconfirmed);
         const std::size_t confirmed = count - unconfirmed.size();
         events = events.subspan(confirmed);
         m_published += confirmed;
         if (confirmed > 0 && !events.empty()) m_delay = first_delay;
         m_window = sent ? std::min(m_window + confirmed, outbox::batch_events_max) : 1;
-        if (!sent) return sent;
-        // During a slow batch, the cluster must still hear from its reader, and a pause must take effect.
-        if (events.empty() || Clock::now() - m_reported_at < std::chrono::seconds(1)) continue;
-        report({});
-        if (interrupted()) return base::unavailable({});
+        if (!sent) {
+            handle_failure(events, sent.error().message);
+            return sent;
+        }
+        if (!events.empty() && !report_progress()) return base::unavailable({});
     }
     return base::Ok{};
+}
+
+base::Result<> Publisher::send_window(Events& unconfirmed) {
+    std::size_t left = unconfirmed.size();
+    auto since = Clock::now();
+    return m_sink->send(unconfirmed, [&](const Text& cause) -> base::Result<> {
+        if (std::exchange(left, unconfirmed.size()) != unconfirmed.size()) {
+            since = Clock::now();
+            if (!report_progress()) return base::unavailable({});
+        }
+        if (!unconfirmed.empty()) {
+            const outbox::Event& oldest = unconfirmed.front();
+            const auto failures = m_failures.find(oldest.id);
+            m_blocking = {oldest.id, oldest.subject, 0, failures == m_failures.end() ? 1 : failures->second + 1};
+        }
+        return while_waiting(cause, since);
+    });
+}
+
+// Notes the event that has failed, removes those that were confirmed ahead of it, and waits for as long as the destination has asked.
+void Publisher::handle_failure(Events& events, const Text& problem) {
+    const SendFailure failure = m_sink->last_failure();
+    m_blocking = {};
+    if (failure.index < events.size()) {
+        const outbox::Event& failed = events[failure.index];
+        m_blocking = {failed.id, failed.subject, failure.http_status, ++m_failures[failed.id]};
+    }
+    if (!failure.confirmed.empty()) {
+        std::vector<outbox::Event> remaining;
+        for (std::size_t index = 0; index < events.size(); ++index)
+            if (!std::ranges::binary_search(failure.confirmed, index)) remaining.push_back(events[index]);
+        m_remaining = std::move(remaining);
+        events = m_remaining;
+        m_published += failure.confirmed.size();
+    }
+    for (const auto since = Clock::now(); Clock::now() < since + failure.retry_after && while_waiting(problem, since);)
+        std::this_thread::sleep_for(first_delay);
+}
+
+// During a slow batch, the cluster must still hear from its reader, and a pause must take effect. Returns whether to continue.
+bool Publisher::report_progress() {
+    if (Clock::now() - m_reported_at < std::chrono::seconds(1)) return true;
+    report({});
+    return !interrupted();
 }
 
 base::Result<> Publisher::while_waiting(const Text& cause, Clock::time_point since) {
@@ -158,7 +206,10 @@ base::Result<> Publisher::while_waiting(const Text& cause, Clock::time_point sin
 
 void Publisher::report(const Text& problem) {
     if (!m_sink_failed && !problem.empty()) log_problem(problem);
-    m_reported = m_options.acknowledge({.subscription = m_options.subscription, .reader = m_reader, .error = problem.english()});
+    m_reported = m_options.acknowledge({.subscription = m_options.subscription,
+                                        .reader = m_reader,
+                                        .error = problem.english(),
+                                        .blocking_event = problem.empty() ? outbox::BlockingEvent() : m_blocking});
     m_reported_at = Clock::now();
 }
 

@@ -4,7 +4,9 @@
 #pragma once
 #include <atomic>
 #include <chrono>
+#include <map>
 #include <stop_token>
+#include <vector>
 
 #include "messaging/delivery/sink.h"
 #include "messaging/outbox/subscription.h"
@@ -39,6 +41,9 @@ class Publisher {
     base::Result<> publish(const outbox::Batch& batch);
     base::Result<> open_sink();
     base::Result<> send(Events& events);
+    base::Result<> send_window(Events& unconfirmed);
+    void handle_failure(Events& events, const Text& problem);
+    bool report_progress();
     base::Result<> while_waiting(const Text& cause, Clock::time_point since);
     void report(const Text& problem);
     void log_problem(const Text& problem);
@@ -55,6 +60,9 @@ class Publisher {
 
     std::uint64_t m_reader = 0, m_published = 0;
     std::vector<std::string> m_unread_nodes;
+    std::vector<outbox::Event> m_remaining;           // the rest of the batch, once events were confirmed out of order
+    std::map<std::string, std::uint32_t> m_failures;  // by the id of an event of the batch
+    outbox::BlockingEvent m_blocking;
     Text m_problem;
     base::Result<> m_reported = base::Ok{};  // An error means that this process may no longer be the subscription's reader.
     Clock::time_point m_reported_at;

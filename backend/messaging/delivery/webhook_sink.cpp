@@ -3,12 +3,17 @@
 
 #include <algorithm>
 #include <cctype>
-#include <thread>
+#include <ctime>
+#include <deque>
+#include <optional>
+#include <utility>
 
 #include "alerts/channels/send.h"
 #include "alerts/channels/transfer.h"
 #include "base/bounded_read.h"
 #include "base/utf8.h"
+#include "messaging/delivery/chain_order.h"
+#include "messaging/outbox/webhook_options.h"
 #include "net/security/webhook_signer.h"
 
 namespace indoubt::delivery {
@@ -26,55 +31,124 @@ std::string url_part(const std::string& text, CURLUPart part) {
     return std::unique_ptr<char, decltype(&curl_free)>(found, &curl_free).get();
 }
 
-class WebhookSink final : public Sink {
-  public:
-    WebhookSink(std::string url, WebhookSigner signer, const TlsFiles& files) : m_url(std::move(url)), m_signer(std::move(signer)) {
+// One request at a time, with its own headers and answer.
+struct WebhookRequest {
+    WebhookRequest(const std::string& url, const TlsFiles& files) : transfer(url, "http,https", never) {
         constexpr long timeout_s = 20;
-        m_transfer.set(CURLOPT_TIMEOUT, timeout_s);
-        m_transfer.set(CURLOPT_XFERINFOFUNCTION, &WebhookSink::gives_up);
-        m_transfer.set(CURLOPT_XFERINFODATA, this);
+        transfer.set(CURLOPT_TIMEOUT, timeout_s);
         for (const auto& [option, path] :
              {std::pair(CURLOPT_CAINFO, &files.ca), {CURLOPT_SSLCERT, &files.certificate}, {CURLOPT_SSLKEY, &files.key}})
-            if (!path->empty()) m_transfer.set(option, path->c_str());
-        if (!files.ca.empty()) m_transfer.set(CURLOPT_CAPATH, nullptr);
+            if (!path->empty()) transfer.set(option, path->c_str());
+        if (!files.ca.empty()) transfer.set(CURLOPT_CAPATH, nullptr);
     }
 
-    std::size_t events_per_send() const override { return 1; }
+    const std::atomic<bool> never = false;  // Discarding the sink cancels its requests.
+    std::string answer;
+    channels::Transfer transfer;
+    std::optional<std::size_t> event;  // the index of the event that it is sending
+};
 
+class WebhookSink final : public Sink {
+  public:
+    WebhookSink(const outbox::Webhook& webhook, const TlsFiles& files)
+        : m_url(webhook.url),
+          m_content_type(webhook.content_type.empty() ? outbox::default_content_type : webhook.content_type),
+          m_signer(WebhookSigner::parse(webhook.secret).value()) {
+        while (m_requests.size() < std::max(webhook.parallel, 1U)) m_requests.emplace_back(m_url, files);
+        m_multi.reset(curl_multi_init());  // The first transfer has initialised libcurl.
+        if (m_multi) curl_multi_setopt(m_multi.get(), CURLMOPT_MAXCONNECTS, static_cast<long>(m_requests.size()));
+    }
+
+    // After a failure, it starts no request, but waits for those that are under way, so that their events need not be repeated.
     base::Result<> send(std::span<const outbox::Event>& events, const WhileWaiting& while_waiting) override {
-        m_while_waiting = while_waiting;
-        for (; !events.empty(); events = events.subspan(1)) {
-            set_headers(events.front());
-            const channels::Attempt attempt = channels::post_with(m_transfer, m_url, events.front().json);
-            if (attempt.result) continue;
-            const auto retry_at = std::chrono::steady_clock::now() + attempt.retry_after;
-            while (std::chrono::steady_clock::now() < retry_at && while_waiting(attempt.result.error().message))
-                std::this_thread::sleep_for(std::chrono::milliseconds(100));
-            return attempt.result;
+        constexpr int poll_ms = 100;
+        const auto all = events;
+        ChainOrder order(all);
+        while (!events.empty()) {
+            for (WebhookRequest& request : m_requests) {
+                if (request.event || !m_result) continue;
+                request.event = order.start_next();
+                if (!request.event) break;
+                if (!start(request, all[*request.event])) finish(request, CURLE_FAILED_INIT, order);
+            }
+            if (std::ranges::none_of(m_requests, [](const WebhookRequest& request) { return request.event.has_value(); })) break;
+            base::Result<> waiting = base::Ok{};
+            int running = 0;
+            CURLMcode code = curl_multi_perform(m_multi.get(), &running);
+            if (code == CURLM_OK && !finish_completed(order)) code = curl_multi_poll(m_multi.get(), nullptr, 0, poll_ms, nullptr);
+            events = all.subspan(order.confirmed_prefix());
+            if (code != CURLM_OK)
+                waiting = base::unavailable(msg("webhook: %1", curl_multi_strerror(code)));
+            else if (!events.empty())
+                waiting = while_waiting({});
+            if (waiting) continue;
+            if (m_result) fail(order.confirmed_prefix(), 0, {waiting});
+            break;
         }
-        return base::Ok{};
+        INDOUBT_CHECK(events.empty() == m_result.ok(), "an event is confirmed, or an error is reported");
+        m_failure.index = m_result ? 0 : m_failure.index - order.confirmed_prefix();
+        m_failure.confirmed = order.confirmed_after_prefix();
+        return m_result;
     }
+
+    SendFailure last_failure() const override { return m_failure; }
 
   private:
-    static int gives_up(void* self, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
-        return static_cast<WebhookSink*>(self)->m_while_waiting({}) ? 0 : 1;
-    }
-
-    void set_headers(const outbox::Event& event) {
+    bool start(WebhookRequest& request, const outbox::Event& event) {
         const std::string timestamp = std::to_string(std::time(nullptr)), signatures = m_signer.sign(event.id, timestamp, event.json);
-        m_transfer.clear_list();
+        request.transfer.clear_list();
         for (const std::string& header : {"webhook-id: " + event.id, "webhook-timestamp: " + timestamp, "webhook-signature: " + signatures})
-            m_transfer.append(CURLOPT_HTTPHEADER, header);
+            request.transfer.append(CURLOPT_HTTPHEADER, header);
+        channels::prepare_post(request.transfer, event.json, m_content_type, request.answer);
+        return m_multi && request.transfer.start_in(m_multi.get());
     }
 
-    const std::string m_url;
+    // Returns whether any request has completed.
+    bool finish_completed(ChainOrder& order) {
+        bool any = false;
+        int queued = 0;
+        while (const CURLMsg* message = curl_multi_info_read(m_multi.get(), &queued)) {
+            if (message->msg != CURLMSG_DONE) continue;
+            CURL* const handle = message->easy_handle;
+            const CURLcode done = message->data.result;
+            curl_multi_remove_handle(m_multi.get(), handle);  // It frees the message.
+            for (WebhookRequest& request : m_requests)
+                if (request.transfer.handle() == handle) finish(request, done, order);
+            any = true;
+        }
+        return any;
+    }
+
+    void finish(WebhookRequest& request, CURLcode done, ChainOrder& order) {
+        const std::size_t index = std::exchange(request.event, std::nullopt).value_or(0);
+        const channels::Attempt attempt = channels::result_of_post(request.transfer, done, m_url, request.answer);
+        if (attempt.result) return order.confirm(index);
+        fail(index, done == CURLE_OK ? static_cast<std::uint32_t>(request.transfer.info<long>(CURLINFO_RESPONSE_CODE)) : 0, attempt);
+    }
+
+    // Of several failures, it keeps a 410, which can end the delivery, and otherwise that of the oldest event.
+    void fail(std::size_t index, std::uint32_t status, const channels::Attempt& attempt) {
+        m_failure.retry_after = std::max(m_failure.retry_after, attempt.retry_after);
+        if (!m_result && std::pair(status != http_gone, index) > std::pair(m_failure.http_status != http_gone, m_failure.index)) return;
+        m_result = attempt.result;
+        m_failure.index = index;
+        m_failure.http_status = status;
+    }
+
+    const std::string m_url, m_content_type;
     const WebhookSigner m_signer;
-    WhileWaiting m_while_waiting;
-    const std::atomic<bool> m_never = false;  // gives_up() replaces this flag.
-    channels::Transfer m_transfer{m_url, "http,https", m_never};
+    std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> m_multi{nullptr, &curl_multi_cleanup};
+    std::deque<WebhookRequest> m_requests;  // They are destroyed first, which removes them from m_multi.
+    base::Result<> m_result = base::Ok{};
+    SendFailure m_failure;
 };
 
 }  // namespace
+
+std::size_t webhook_batch_events(const outbox::Webhook& webhook) {
+    constexpr std::size_t events_min = 50, events_per_request = 16;
+    return std::clamp(events_per_request * webhook.parallel, events_min, outbox::batch_events_max);
+}
 
 bool is_webhook_url(std::string_view text) {
     std::string scheme(text.substr(0, text.find("://")));
@@ -91,6 +165,12 @@ base::Result<> check_webhook(const outbox::Webhook& webhook) {
         return base::invalid_argument(msg("a webhook on another machine needs https://"));
     if (!url_part(url, CURLUPART_PASSWORD).empty())
         return base::invalid_argument(msg("a webhook URL must not contain a password; the signature authenticates each request"));
+    if (webhook.parallel > outbox::parallel_max)
+        return base::invalid_argument(msg("a webhook takes 1 to %1 parallel requests", outbox::parallel_max));
+    if (const std::string& type = webhook.content_type;
+        !type.empty() && type != outbox::default_content_type && type != outbox::content_type)
+        return base::invalid_argument(
+            msg("the content type of a webhook is %1 or %2", std::string(outbox::default_content_type), std::string(outbox::content_type)));
     const auto signer = WebhookSigner::parse(webhook.secret);
     return signer ? base::Result<>(base::Ok{}) : signer.error();
 }
@@ -111,7 +191,7 @@ base::Result<std::string> read_webhook_secret(const std::string& path) {
 
 OpenedSink open_webhook_sink(const outbox::Webhook& webhook, const TlsFiles& files) {
     if (const auto valid = check_webhook(webhook); !valid) return valid.error();
-    return {std::make_unique<WebhookSink>(webhook.url, WebhookSigner::parse(webhook.secret).value(), files)};
+    return {std::make_unique<WebhookSink>(webhook, files)};
 }
 
 }  // namespace indoubt::delivery

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Posts events to a URL one at a time, signed as the Standard Webhooks specification says.
+// Posts events to a URL, signed as the Standard Webhooks specification says.
 #pragma once
+#include <cstdint>
 #include <string>
 
 #include "messaging/delivery/sink.h"
@@ -8,8 +9,12 @@
 
 namespace indoubt::delivery {
 
-inline constexpr std::size_t webhook_batch_events = 50;  // A crash repeats the current batch.
 inline constexpr std::size_t webhook_text_bytes_max = 2048;
+
+inline constexpr std::uint32_t http_gone = 410;
+
+// A crash repeats the current batch, but its last requests run with less parallelism, so the size grows with the parallelism.
+std::size_t webhook_batch_events(const outbox::Webhook& webhook);
 
 struct TlsFiles {
     std::string ca, certificate, key;  // Each may be empty.

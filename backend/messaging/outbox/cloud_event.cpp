@@ -26,18 +26,14 @@ std::string rfc3339(std::int64_t time_ns) {
                        clock.hours().count(), clock.minutes().count(), clock.seconds().count(), clock.subseconds().count());
 }
 
-// Screens show short numbers almost in full, so this is stricter than events::mask_account.
-std::string masked_digits(const std::string& number) {
+// Screens show short numbers almost in full, so this is stricter than events::mask_account. A bank's own accounts are not personal data.
+std::string masked_number(NodeId node, const std::string& number) {
+    if (events::is_own_name(number) && number.starts_with(node.name() + "/")) return number;
     constexpr std::size_t shortest_iban = 15;
     const bool plain = std::ranges::all_of(number, [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'); });
     const std::size_t shown = plain ? std::min<std::size_t>(4, number.size() / 2) : 0;
     if (shown == 0) return "..";
     return (number.size() >= shortest_iban ? number.substr(0, 4) + " .. " : ".. ") + number.substr(number.size() - shown);
-}
-
-// A bank's own accounts are not personal data.
-std::string masked_number(NodeId node, const std::string& number) {
-    return events::is_own_name(number) && number.starts_with(node.name() + "/") ? number : masked_digits(number);
 }
 
 std::string hash_text(const base::Hasher& hasher) { return fmt::format("{:08x}", hasher.value() >> 32); }
@@ -126,12 +122,10 @@ class DataWriter {
     }
     void account(NodeId node, const std::string& name, const std::string& number, const std::string& bank) {
         m_json.text("node", node.name());
-        if (m_encoding.application_prefix.empty()) {
-            m_json.text("account", m_encoding.full ? number : masked_number(node, number));
-            m_json.text("account_id", m_encoding.account_id(node, name));
-        } else {
-            m_json.text("account", masked_digits(number));
-        }
+        // An application may have named the other party by an alias, and must not learn any part of its number.
+        if (!m_encoding.application_prefix.empty()) return m_json.text("account", "..");
+        m_json.text("account", m_encoding.full ? number : masked_number(node, number));
+        m_json.text("account_id", m_encoding.account_id(node, name));
         m_json.text("bic", bank);
     }
     void legs() {

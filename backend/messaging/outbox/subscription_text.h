@@ -31,8 +31,15 @@ inline std::string_view state_name(SubscriptionState state) {
 }
 
 inline Text data_text(const Subscription& subscription) {
+    if (!subscription.application.empty()) return msg("application %1", subscription.application);
     const Text data = subscription.full ? msg("full") : msg("masked");
     return subscription.partition_by_payment ? msg("%1, by payment", data) : data;
+}
+
+inline Text blocking_text(const BlockingEvent& event) {
+    const Text name = event.subject.empty() ? msg("event %1", event.id) : msg("event %1 of payment %2", event.id, event.subject);
+    return event.http_status == 0 ? msg("%1 (attempt %2 was not confirmed)", name, event.attempts)
+                                  : msg("%1 (HTTP status %2 at attempt %3)", name, event.http_status, event.attempts);
 }
 
 // No waiting event was found, but a log that was not read may have one.

@@ -8,14 +8,61 @@
 
 #include "base/reason_code.h"
 #include "base/text.h"
+#include "messaging/outbox/webhook_options.h"
 
 namespace indoubt::subscriptions {
 namespace {
 
 using Json = nlohmann::ordered_json;
-constexpr int file_format = 2, format_without_webhooks = 1;
+// The file has the oldest format that can express it. An older version refuses a newer format, instead of ignoring a restriction.
+constexpr int file_format = 3, format_with_webhooks = 2, first_format = 1;
 
 base::Error damaged(const Text& why) { return base::data_loss(msg("cannot read %1: %2", file_name, why)); }
+
+base::Result<> read_optional_members(const Json& entry, Stored& stored) {
+    if (entry.contains("application")) {
+        const Json& application = entry.at("application");
+        stored.application = application.at("name").get<std::string>();
+        stored.application_added_ns = application.at("added_ns").get<std::int64_t>();
+        stored.gone = application.at("gone").get<bool>();
+        if (stored.application.empty() || stored.full) return damaged(msg("an application's subscription is masked, and needs its name"));
+    }
+    if (entry.contains("blocking_event")) {
+        const Json& event = entry.at("blocking_event");
+        stored.blocking_event = {event.at("id").get<std::string>(), event.at("subject").get<std::string>(),
+                                 event.at("http_status").get<std::uint32_t>(), event.at("attempts").get<std::uint32_t>()};
+    }
+    if (!entry.contains("skipped")) return base::Ok{};
+    for (const auto& [id, text] : entry.at("skipped").get_ref<const Json::object_t&>()) {
+        auto records = outbox::parse_position(text.get<std::string>());
+        if (!records) return damaged(records.error().message);
+        stored.skipped[id] = std::move(*records);
+    }
+    return base::Ok{};
+}
+
+// Returns the format that the members need.
+int write_optional_members(const Stored& stored, Json& entry) {
+    if (const outbox::BlockingEvent& event = stored.blocking_event; !event.id.empty())  // An older version may ignore it.
+        entry["blocking_event"] = {
+            {"id", event.id}, {"subject", event.subject}, {"http_status", event.http_status}, {"attempts", event.attempts}};
+    if (!stored.application.empty())
+        entry["application"] = {{"name", stored.application}, {"added_ns", stored.application_added_ns}, {"gone", stored.gone}};
+    for (const auto& [id, records] : stored.skipped) entry["skipped"][id] = outbox::position_text(records);
+    const bool filters = !stored.application.empty() || !stored.skipped.empty();
+    const outbox::Webhook& webhook = stored.webhook;
+    if (webhook.url.empty()) return filters ? file_format : first_format;
+
+    entry["webhook"] = {{"url", webhook.url},
+                        {"secret", webhook.secret},
+                        {"incarnation", stored.webhook_incarnation},
+                        {"directory", stored.webhook_directory}};
+    const bool parallel = webhook.parallel > 1,
+               typed = !webhook.content_type.empty() && webhook.content_type != outbox::default_content_type;
+    if (parallel) entry["webhook"]["parallel"] = webhook.parallel;
+    if (typed) entry["webhook"]["content_type"] = webhook.content_type;
+    return filters || parallel || typed ? file_format : format_with_webhooks;
+}
 
 // Throws if a member is missing or has another type.
 base::Result<Table> table_of(const Json& json) {
@@ -38,9 +85,11 @@ base::Result<Table> table_of(const Json& json) {
                        .acknowledged_ns = entry.at("acknowledged_ns").get<std::int64_t>(),
                        .last_error = entry.at("last_error").get<std::string>(),
                        .partition_by_payment = entry.value("partition_by_payment", false)};
+        if (const auto read = read_optional_members(entry, table[name]); !read) return read.error();
         if (!entry.contains("webhook")) continue;
         const Json& webhook = entry.at("webhook");
-        table[name].webhook = {webhook.at("url").get<std::string>(), webhook.at("secret").get<std::string>()};
+        table[name].webhook = {webhook.at("url").get<std::string>(), webhook.at("secret").get<std::string>(), webhook.value("parallel", 1U),
+                               webhook.value("content_type", std::string(outbox::default_content_type))};
         table[name].webhook_incarnation = webhook.at("incarnation").get<base::Incarnation>();
         table[name].webhook_directory = webhook.at("directory").get<std::uint64_t>();
     }
@@ -61,7 +110,7 @@ base::Result<> check_name(std::string_view name) {
 
 std::string file_text(const Table& table) {
     Json entries = Json::object();
-    int format = format_without_webhooks;
+    int format = first_format;
     for (const auto& [name, stored] : table) {
         entries[name] = {{"types", outbox::short_names(stored.types)},
                          {"full", stored.full},
@@ -70,12 +119,7 @@ std::string file_text(const Table& table) {
                          {"acknowledged_ns", stored.acknowledged_ns},
                          {"last_error", stored.last_error},
                          {"partition_by_payment", stored.partition_by_payment}};
-        if (stored.webhook.url.empty()) continue;
-        entries[name]["webhook"] = {{"url", stored.webhook.url},
-                                    {"secret", stored.webhook.secret},
-                                    {"incarnation", stored.webhook_incarnation},
-                                    {"directory", stored.webhook_directory}};
-        format = file_format;
+        format = std::max(format, write_optional_members(stored, entries[name]));
     }
     return Json{{"format", format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }

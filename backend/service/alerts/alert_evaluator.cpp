@@ -268,7 +268,11 @@ void AlertEvaluator::judge_subscriptions() {
     const auto list = m_lag ? m_lag->latest() : std::nullopt;
     if (!list) return;
     std::lock_guard lock(m_mutex);
-    for (auto& alert : m_subscription_alerts.update(*list, m_host.now_ns())) m_turns.push_back({std::move(alert), configured_channels()});
+    const std::int64_t now_ns = m_host.now_ns();
+    for (auto& alert : m_subscription_alerts.update(*list, now_ns)) {
+        const bool already_notified = alert.firing && alert.since_ns != now_ns;
+        m_turns.push_back({std::move(alert), configured_channels(), already_notified});
+    }
 }
 
 Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {

@@ -12,8 +12,10 @@ constexpr std::chrono::milliseconds feed_poll_interval{25};
 constexpr std::chrono::milliseconds feed_batch_interval{100};  // Each batch costs a publisher a confirmation and a forced write.
 constexpr std::chrono::seconds feed_idle_interval{1};
 
-// A position cannot point into a record, so the events of one record stay in one batch.
-outbox::Batch next_batch(outbox::Reader& reader, const outbox::Encoding& encoding, std::size_t limit) {
+// A position cannot point into a record, so the events of one record stay in one batch. A skipped event ends its batch, so that a
+// later failure does not hold the position before it.
+outbox::Batch next_batch(outbox::Reader& reader, const outbox::Encoding& encoding, const std::set<std::string>& skipped,
+                         std::size_t limit) {
     if (limit == 0 || limit > outbox::batch_events_max) limit = outbox::batch_events_max;
     outbox::Batch batch;
     std::size_t bytes = 0;
@@ -21,8 +23,15 @@ outbox::Batch next_batch(outbox::Reader& reader, const outbox::Encoding& encodin
         const auto* facts = reader.peek();
         batch.caught_up = facts == nullptr;
         if (!facts || (!batch.events.empty() && batch.events.size() + facts->size() > limit)) break;
-        for (const outbox::Fact& fact : *facts) bytes += batch.events.emplace_back(outbox::cloud_event(fact, encoding)).json.size();
+        bool skips = false;
+        for (const outbox::Fact& fact : *facts) {
+            if (!skipped.empty() && skipped.contains(outbox::id_of(fact)))
+                skips = true;
+            else
+                bytes += batch.events.emplace_back(outbox::cloud_event(fact, encoding)).json.size();
+        }
         reader.advance();
+        if (skips) break;
     }
     batch.position = outbox::position_text(reader.position());
     return batch;
@@ -40,7 +49,7 @@ Result<> read_feed(Host& host, const FeedLease& lease, const FeedReading& readin
     for (bool first = true; !reading.cancelled(); first = false) {
         if (first || reading.follows)
             if (auto refreshed = reader.refresh(); !refreshed) return refreshed;
-        outbox::Batch batch = next_batch(reader, *encoding, reading.limit);
+        outbox::Batch batch = next_batch(reader, *encoding, lease.skipped, reading.limit);
         if (lease.check)
             if (auto valid = lease.check(); !valid) return valid;
         const bool last = batch.caught_up && (!reading.follows || !reader.intact());
@@ -65,7 +74,7 @@ Result<outbox::Batch> read_feed_page(Host& host, const FeedLease& lease, const F
     outbox::Reader reader(logs, lease.position, lease.types, lease.application_prefix);
     for (;;) {
         if (const auto refreshed = reader.refresh(); !refreshed) return refreshed.error();
-        outbox::Batch batch = next_batch(reader, *encoding, reading.limit);
+        outbox::Batch batch = next_batch(reader, *encoding, lease.skipped, reading.limit);
         if (const auto intact = reader.intact(); !intact) {
             if (batch.caught_up && batch.events.empty()) return intact.error();
             batch.caught_up = false;  // A later call reports the damage.

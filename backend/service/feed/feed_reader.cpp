@@ -63,4 +63,22 @@ Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, c
     return FeedLag{oldest_ns, reader.records_left(), reader.position(), logs.unread_nodes(reader)};
 }
 
+Result<outbox::Position> find_feed_event(Host& host, const outbox::Position& position, const outbox::Types& types,
+                                         const std::string& application_prefix, const std::string& id) {
+    constexpr std::size_t events_max = 4 * outbox::batch_events_max, records_max = 1'000'000;
+    HostLogs logs(host);
+    outbox::Reader reader(logs, position, types, application_prefix);
+    if (const auto refreshed = reader.refresh(); !refreshed) return refreshed.error();
+    outbox::Position found;
+    for (std::size_t events = 0, records = 0; events < events_max && records < records_max; ++records) {
+        const auto* facts = reader.peek();
+        if (!facts) break;
+        for (const outbox::Fact& fact : *facts)
+            if (outbox::id_of(fact) == id) found[fact.node] = fact.place;
+        events += facts->size();
+        reader.advance();
+    }
+    return found;
+}
+
 }  // namespace indoubt::operators

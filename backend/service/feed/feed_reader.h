@@ -31,6 +31,11 @@ struct FeedLag {
 Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, const outbox::Types& types,
                                  const std::string& application_prefix = {});
 
+// The records of the event with this id, if it is among the first events after the position. It is empty otherwise. Several logs can repeat
+// an event.
+Result<outbox::Position> find_feed_event(Host& host, const outbox::Position& position, const outbox::Types& types,
+                                         const std::string& application_prefix, const std::string& id);
+
 // A stream's exclusive use of a subscription.
 struct FeedLease {
     outbox::Position position;

@@ -42,13 +42,13 @@ Result<FeedLag> LagMonitor::search(const SubscriptionStore::Entry& entry) {
     std::unique_lock lock(m_mutex);
     const Search previous = m_searches[entry.name];
     lock.unlock();
-    const bool continues = previous.from == stored.position && previous.types == stored.types;
-    auto lag = measure_feed_lag(m_host, continues ? previous.to : stored.position, stored.types);
+    const bool continues = previous.from == stored.position && previous.types == stored.types && previous.application == stored.application;
+    auto lag = measure_feed_lag(m_host, continues ? previous.to : stored.position, stored.types, entry.application_prefix());
     // A repaired log may have lost the searched records, and still contain the stored position.
     if (!lag && continues && lag.error().code == base::ErrorCode::out_of_range)
-        lag = measure_feed_lag(m_host, stored.position, stored.types);
+        lag = measure_feed_lag(m_host, stored.position, stored.types, entry.application_prefix());
     lock.lock();
-    if (lag) m_searches[entry.name] = {stored.types, stored.position, lag->searched};
+    if (lag) m_searches[entry.name] = {stored.types, stored.application, stored.position, lag->searched};
     return lag;
 }
 
@@ -61,6 +61,10 @@ outbox::Subscription LagMonitor::measure(const SubscriptionStore::Entry& entry) 
     result.full = stored.full;
     result.partition_by_payment = stored.partition_by_payment;
     result.webhook = delivery::webhook_origin(stored.webhook.url);
+    result.parallel = stored.webhook.parallel;
+    result.content_type = stored.webhook.content_type;
+    result.application = stored.application;
+    result.blocking_event = stored.blocking_event;
     result.position = outbox::position_text(stored.position);
     result.acknowledged_ns = stored.acknowledged_ns;
     result.last_error = base::verbatim(stored.last_error);
@@ -79,6 +83,11 @@ outbox::Subscription LagMonitor::measure(const SubscriptionStore::Entry& entry) 
     if (!lag && (lag.error().code == base::ErrorCode::out_of_range || lag.error().code == base::ErrorCode::data_loss)) {
         result.state = blocked;
         result.last_error = lag.error().message;
+    }
+    if (!entry.blocked.empty()) {
+        result.state = blocked;
+        result.last_error = entry.blocked;
+        result.blocked_by = stored.gone ? outbox::BlockedBy::gone_receiver : outbox::BlockedBy::removed_application;
     }
     if (stored.paused) result.state = paused;
     return result;

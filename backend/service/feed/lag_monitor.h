@@ -26,9 +26,10 @@ class LagMonitor {
     std::optional<SubscriptionList> latest() const;
 
   private:
-    // No event of these types lies between the two positions.
+    // No event of these types and this application lies between the two positions.
     struct Search {
         outbox::Types types;
+        std::string application;
         outbox::Position from, to;
     };
     void run();

@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/feed/subscription_store.h"
 
+#include <algorithm>
 #include <atomic>
+#include <cctype>
 #include <chrono>
 #include <filesystem>
 #include <utility>
 
 #include "base/utf8.h"
+#include "events/application_key.h"
 #include "messaging/delivery/webhook_sink.h"
 #include "messaging/outbox/logs.h"
+#include "messaging/outbox/webhook_options.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "service/host/act_parts.h"
@@ -22,6 +26,7 @@ namespace {
 using outbox::SubscriptionAction;
 
 constexpr std::chrono::seconds reader_silence_max{30};
+constexpr std::size_t event_id_bytes_max = 100, pending_skips_max = 1000;  // of all subscriptions, which share one file
 
 base::Error subscription_missing(const std::string& name) {
     return base::not_found(msg("subscription \"%1\" does not exist; `indoubtctl subscription list` shows all subscriptions", name));
@@ -40,10 +45,54 @@ bool sets_position(SubscriptionAction action) { return action == SubscriptionAct
 
 bool sets_webhook(SubscriptionAction action) { return action == SubscriptionAction::add || action == SubscriptionAction::set_webhook; }
 
+// Operators paste an id into a shell, and a reader can report any text.
+bool is_event_id(const std::string& id) {
+    const auto allowed = [](unsigned char c) { return std::isalnum(c) != 0 || c == '/' || c == ':' || c == '-'; };
+    return !id.empty() && id.size() <= event_id_bytes_max && std::ranges::all_of(id, allowed);
+}
+
+std::string prefix_of(const subscriptions::Stored& stored) {
+    return stored.application.empty() ? std::string() : events::application_prefix(stored.application);
+}
+
+// FAILED_PRECONDITION: an application's subscription waits for an operator. Its name can pass to another party, so the time is compared.
+Result<> require_unblocked(const SubscriptionStore::FindApplication& find_application, const subscriptions::Stored& stored) {
+    if (stored.application.empty()) return base::Ok{};
+    if (stored.gone)
+        return base::failed_precondition(msg("the receiver answered with HTTP status 410 (Gone); resume the subscription to try again"));
+    const auto added_ns = find_application(stored.application);
+    if (!added_ns && added_ns.error().code != base::ErrorCode::not_found) return added_ns.error();
+    if (added_ns && *added_ns == stored.application_added_ns) return base::Ok{};
+    return base::failed_precondition(
+        msg("application %1 was removed; remove the subscription, or resume it for a new application of that name", stored.application));
+}
+
+// An option that the change omits keeps its value, so that replacing a secret changes nothing else.
+outbox::Webhook changed_webhook(const subscriptions::Stored& before, outbox::Webhook webhook) {
+    if (webhook.url.empty()) return {};
+    const bool had_one = !before.webhook.url.empty();
+    const std::uint32_t default_parallel = before.application.empty() ? 1 : outbox::application_parallel;
+    if (webhook.parallel == 0) webhook.parallel = had_one ? before.webhook.parallel : default_parallel;
+    if (webhook.content_type.empty()) webhook.content_type = had_one ? before.webhook.content_type : outbox::default_content_type;
+    return webhook;
+}
+
+void forget_passed_skips(subscriptions::Stored& stored) {
+    const auto passed = [&stored](const auto& record) {
+        const auto known = stored.position.find(record.first);
+        return known != stored.position.end() && known->second.lsn >= record.second.lsn;
+    };
+    std::erase_if(stored.skipped, [&](const auto& skip) { return std::ranges::all_of(skip.second, passed); });
+}
+
 Result<> check_subscription_change(const outbox::SubscriptionChange& change) {
     if (change.action == SubscriptionAction::unknown) return base::invalid_argument(msg("action: a known action is required"));
     if (change.action != SubscriptionAction::add && (change.full || change.partition_by_payment || !change.types.empty()))
         return base::invalid_argument(msg("types, full and partition_by_payment can be set only when a subscription is added"));
+    if (!change.application.empty() && change.full)
+        return base::invalid_argument(msg("an application's subscription cannot include the full data"));
+    if (change.action == SubscriptionAction::skip ? !is_event_id(change.event_id) : !change.event_id.empty())
+        return base::invalid_argument(msg("skipping requires the id of an event; other actions take none"));
     const int starts = (change.position.empty() ? 0 : 1) + (change.from_ns == 0 ? 0 : 1);
     if (starts != (sets_position(change.action) ? 1 : 0))
         return base::invalid_argument(msg("adding and rewinding require either position or from_ns; other actions take neither"));
@@ -69,7 +118,11 @@ Text subscription_audit_text(const outbox::SubscriptionChange& change, const out
         case SubscriptionAction::set_webhook:
             return after.webhook.url.empty() ? msg("remove the webhook of subscription \"%1\"", change.name)
                                              : msg("change subscription \"%1\"", change.name);
+        case SubscriptionAction::skip:
+            return msg("skip event %1 of subscription \"%2\"", change.event_id, change.name);
         default:
+            if (!after.application.empty())
+                return msg("add subscription \"%1\" for application %2 at %3", change.name, after.application, position);
             return after.full ? msg("add unmasked subscription \"%1\" at %2", change.name, position)
                               : msg("add subscription \"%1\" at %2", change.name, position);
     }
@@ -117,6 +170,8 @@ struct SubscriptionStore::Stream {
     base::Clock::Time last_heard;  // guarded by the store's mutex
 };
 
+std::string SubscriptionStore::Entry::application_prefix() const { return prefix_of(stored); }
+
 Result<> SubscriptionStore::load() {
     if (m_table) return base::Ok{};
     const std::string path = m_host.data_file(subscriptions::file_name);
@@ -157,7 +212,37 @@ Result<subscriptions::Stored> SubscriptionStore::create(const outbox::Subscripti
                            msg("the limit of %1 subscriptions is reached; remove one first", subscriptions::count_max)};
     auto types = outbox::parse_types(change.types);
     if (!types) return types.error();
-    return subscriptions::Stored{.types = std::move(*types), .full = change.full, .partition_by_payment = change.partition_by_payment};
+    const bool for_application = !change.application.empty();
+    if (const auto allowed = for_application ? outbox::check_application_types(*types) : base::Ok{}; !allowed) return allowed.error();
+    return subscriptions::Stored{.types = std::move(*types),
+                                 .full = change.full,
+                                 .partition_by_payment = change.partition_by_payment || for_application,
+                                 .application = change.application};
+}
+
+Result<> SubscriptionStore::bind_application(subscriptions::Stored& stored) const {
+    if (stored.application.empty()) return base::Ok{};
+    const auto added_ns = m_find_application(stored.application);
+    if (!added_ns) return added_ns.error();
+    stored.application_added_ns = *added_ns;
+    stored.gone = false;
+    return base::Ok{};
+}
+
+// It reads the logs without the mutex. An id that does not wait is refused, because it is mistyped or from another subscription.
+Result<outbox::Position> SubscriptionStore::records_to_skip(const outbox::SubscriptionChange& change) {
+    std::unique_lock lock(m_mutex);
+    const auto stored = find(change.name);
+    if (!stored) return stored.error();
+    std::size_t pending = 0;
+    for (const auto& [name, other] : *m_table) pending += other.skipped.size();
+    lock.unlock();
+    if (pending >= pending_skips_max)
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           msg("%1 skipped events still wait for their publishers; start these, or rewind the subscriptions", pending)};
+    auto records = find_feed_event(m_host, stored->position, stored->types, prefix_of(*stored), change.event_id);
+    if (!records || !records->empty()) return records;
+    return base::not_found(msg("event %1 is not among the next undelivered events of subscription \"%2\"", change.event_id, change.name));
 }
 
 Result<> SubscriptionStore::save(const std::string& name, const std::optional<subscriptions::Stored>& stored, bool only_position) {
@@ -184,11 +269,17 @@ bool SubscriptionStore::connected(const std::string& name) const {
     return found != m_readers.end() && !found->second.stream.expired();
 }
 
+SubscriptionStore::Entry SubscriptionStore::entry(const std::string& name, const subscriptions::Stored& stored) const {
+    const auto unblocked = require_unblocked(m_find_application, stored);
+    const bool blocked = !unblocked && unblocked.error().code == base::ErrorCode::failed_precondition;
+    return {name, stored, connected(name), blocked ? unblocked.error().message : Text()};
+}
+
 Result<std::vector<SubscriptionStore::Entry>> SubscriptionStore::entries() {
     const std::lock_guard lock(m_mutex);
     if (const auto loaded = load(); !loaded) return loaded.error();
     std::vector<Entry> all;
-    for (const auto& [name, stored] : *m_table) all.push_back({name, stored, connected(name)});
+    for (const auto& [name, stored] : *m_table) all.push_back(entry(name, stored));
     return all;
 }
 
@@ -200,14 +291,24 @@ Result<SubscriptionStore::Entry> SubscriptionStore::change(const outbox::Subscri
     if (sets_position(action))
         start = change.from_ns != 0 ? feed_position_at(m_host, change.from_ns) : resolve_feed_position(m_host, change.position);
     if (!start) return start.error();
+    const auto skipped = action == SubscriptionAction::skip ? records_to_skip(change) : outbox::Position();
+    if (!skipped) return skipped.error();
 
     const std::lock_guard lock(m_mutex);
     const auto before = action == SubscriptionAction::add ? create(change) : find(name);
     if (!before) return before.error();
     subscriptions::Stored after = *before;
     after.last_error.clear();
-    if (sets_position(action)) after.position = *start;
-    if (sets_webhook(action)) after.webhook = change.webhook;
+    after.blocking_event = {};
+    if (sets_position(action)) {
+        after.position = *start;
+        after.skipped.clear();
+    }
+    if (action == SubscriptionAction::skip) after.skipped[change.event_id] = *skipped;
+    forget_passed_skips(after);
+    if (sets_webhook(action)) after.webhook = changed_webhook(*before, change.webhook);
+    if (action == SubscriptionAction::add || action == SubscriptionAction::resume)
+        if (const auto bound = bind_application(after); !bound) return bound.error();
     if (before->webhook.url.empty() || action == SubscriptionAction::resume) {
         after.webhook_incarnation = highest_incarnation(m_host);
         after.webhook_directory = directory_identity(m_host);
@@ -224,10 +325,11 @@ Result<SubscriptionStore::Entry> SubscriptionStore::change(const outbox::Subscri
     if (const auto saved = save(name, action == SubscriptionAction::remove ? std::nullopt : std::optional(after)); !saved)
         return saved.error();
 
-    if (action == SubscriptionAction::rewind || action == SubscriptionAction::set_webhook) disconnect(name, reader_replaced(name));
+    if (action == SubscriptionAction::rewind || action == SubscriptionAction::set_webhook || action == SubscriptionAction::skip)
+        disconnect(name, reader_replaced(name));
     if (action == SubscriptionAction::remove) disconnect(name, subscription_missing(name));
     if (action == SubscriptionAction::pause) disconnect(name, subscription_paused(name));
-    return Entry{name, after, connected(name)};
+    return entry(name, after);
 }
 
 Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::string& user, const outbox::Webhook& webhook) {
@@ -237,6 +339,7 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
     if (stored->paused) return subscription_paused(name);
     if (stored->webhook != webhook)
         return base::invalid_argument(msg("the cluster itself posts subscription \"%1\" to a webhook; add another subscription", name));
+    if (const auto unblocked = require_unblocked(m_find_application, *stored); !unblocked) return unblocked.error();
     // An older file may have a URL or a secret that was withdrawn.
     if (const auto current = webhook.url.empty() ? base::Ok{} : m_host.settings().check(std::string(subscriptions::file_name)); !current)
         return current.error();
@@ -263,14 +366,21 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
     stream->last_heard = m_host.clock().now();
     reader.id = *id;
     reader.stream = stream;
-    return FeedLease{
-        stored->position, stored->types, stored->full, stored->partition_by_payment, *id, [stream, &host = m_host, opened = *stored] {
-            return stream->ended ? stream->why : require_original(host, opened);
-        }};
+    reader.blocking_before = stored->blocking_event;
+    const auto check = [stream, &host = m_host, find_application = m_find_application, opened = *stored]() -> Result<> {
+        if (stream->ended) return stream->why;
+        const auto unblocked = require_unblocked(find_application, opened);
+        return unblocked ? require_original(host, opened) : unblocked;
+    };
+    FeedLease lease{stored->position, stored->types, stored->full, stored->partition_by_payment, *id, check, prefix_of(*stored)};
+    for (const auto& [event_id, records] : stored->skipped) lease.skipped.insert(event_id);
+    return lease;
 }
 
 Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowledgement) {
     const auto& [name, reader, position_text, error, blocking] = acknowledgement;
+    if (blocking != outbox::BlockingEvent() && (error.empty() || reader == 0 || !is_event_id(blocking.id)))
+        return base::invalid_argument(msg("blocking_event: it requires an error, the reader and the id of an event"));
     Result<outbox::Position> position = outbox::Position();
     if (!position_text.empty()) {
         if (reader == 0) return base::invalid_argument(msg("reader: the value from ReadFeed is required with a position"));
@@ -285,6 +395,7 @@ Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowled
     auto stored = find(name);
     if (!stored) return stored.error();
     if (stored->paused) return subscription_paused(name);
+    if (auto unblocked = require_unblocked(m_find_application, *stored); !unblocked) return unblocked;
     if (reader != 0 && reader != m_readers[name].id) return reader_replaced(name);
     if (const auto stream = m_readers[name].stream.lock(); stream && reader != 0) stream->last_heard = m_host.clock().now();
     // A delayed acknowledgement does not move the position back.
@@ -294,7 +405,16 @@ Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowled
             stored->acknowledged_ns = m_host.now_ns();
         }
     stored->last_error = base::beginning(error, subscriptions::error_bytes_max);
-    return save(name, *stored, true);
+    forget_passed_skips(*stored);
+    stored->blocking_event = blocking;
+    stored->blocking_event.subject = base::beginning(blocking.subject, base::limits::text_bytes_max);
+    if (const outbox::BlockingEvent& before = m_readers[name].blocking_before; before.id == blocking.id)
+        stored->blocking_event.attempts += before.attempts;
+    stored->gone = !stored->application.empty() && blocking.http_status == delivery::http_gone;
+    if (auto saved = save(name, *stored, true); !saved) return saved;
+    auto unblocked = stored->gone ? require_unblocked(m_find_application, *stored) : base::Ok{};
+    if (!unblocked) disconnect(name, unblocked.error());
+    return unblocked;
 }
 
 }  // namespace indoubt::operators

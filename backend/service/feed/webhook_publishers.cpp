@@ -33,12 +33,12 @@ void WebhookPublishers::start_missing() {
 
 // It returns when the webhook is changed or removed, or after an error that the publisher does not retry.
 void WebhookPublishers::publish(const std::string& name, const outbox::Webhook& webhook) {
+    const std::size_t batch_events = delivery::webhook_batch_events(webhook);
     const auto read = [&](const outbox::TakeBatch& take, const std::stop_token& stop) {
         const auto lease = m_store.open(name, "webhook", webhook);
         const auto cancelled = [&] { return stop.stop_requested() || m_stopping != 0; };
         Result<> ended =
-            lease ? read_feed(m_host, *lease, {.follows = true, .limit = delivery::webhook_batch_events, .cancelled = cancelled}, take)
-                  : lease.error();
+            lease ? read_feed(m_host, *lease, {.follows = true, .limit = batch_events, .cancelled = cancelled}, take) : lease.error();
         // This publisher has no terminal, so the subscription shows its errors.
         if (!ended && !cancelled() && ended.error().code != base::ErrorCode::invalid_argument)
             static_cast<void>(
@@ -50,7 +50,7 @@ void WebhookPublishers::publish(const std::string& name, const outbox::Webhook& 
                                    .log = [](const Text&) {},
                                    .read = read,
                                    .acknowledge = std::bind_front(&SubscriptionStore::acknowledge, &m_store),
-                                   .batch_events = delivery::webhook_batch_events},
+                                   .batch_events = batch_events},
                                   m_stopping);
     static_cast<void>(publisher.run());
 }

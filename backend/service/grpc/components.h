@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The state and the background work of one OperatorService, as its handlers see them.
 #pragma once
+#include <atomic>
 #include <chrono>
 #include <optional>
 
@@ -29,10 +30,12 @@ struct Components {
     void stop();
     Result<> load_users();
     void reload(const std::string& file);
+    Result<std::int64_t> application_added_ns(const std::string& name) const;
 
     Host& host;
     const std::optional<OperatorServer::Gateway> gateway;
     Users users;
+    std::atomic<bool> users_loaded = false;
     Refusals refusals{host};
     CallLimits call_limits{host.clock()};
     const Gate gate;
@@ -47,7 +50,7 @@ struct Components {
     // calls that need them.
     std::optional<PaymentAdmission> admission;
     std::optional<SettlementScheduler> settlement;
-    SubscriptionStore subscriptions{host};
+    SubscriptionStore subscriptions{host, [this](const std::string& name) { return application_added_ns(name); }};
     std::optional<LagMonitor> lag;
     std::optional<WebhookPublishers> webhooks;
     FeedPages feed_pages{host};

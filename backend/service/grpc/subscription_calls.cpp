@@ -14,6 +14,16 @@ void fill_subscription(const outbox::Subscription& subscription, v1::Subscriptio
     message.set_full(subscription.full);
     message.set_partition_by_payment(subscription.partition_by_payment);
     message.set_webhook(subscription.webhook);
+    message.set_parallel(subscription.parallel);
+    message.set_content_type(subscription.content_type);
+    message.set_application(subscription.application);
+    if (const outbox::BlockingEvent& event = subscription.blocking_event; !event.id.empty()) {
+        v1::BlockingEvent& blocking = *message.mutable_blocking_event();
+        blocking.set_id(event.id);
+        blocking.set_subject(event.subject);
+        blocking.set_http_status(event.http_status);
+        blocking.set_attempts(event.attempts);
+    }
     message.set_position(subscription.position);
     message.set_state(static_cast<v1::SubscriptionState>(subscription.state));
     to_fields(subscription.last_error, message.mutable_last_error(), message.mutable_last_error_ids());
@@ -26,7 +36,12 @@ void fill_subscription(const outbox::Subscription& subscription, v1::Subscriptio
 }  // namespace
 
 grpc::Status acknowledge_feed(SubscriptionStore& store, const v1::AckFeedRequest& request) {
-    const auto stored = store.acknowledge({request.subscription(), request.reader(), request.position(), request.error()});
+    const v1::BlockingEvent& event = request.blocking_event();
+    const auto stored = store.acknowledge({request.subscription(),
+                                           request.reader(),
+                                           request.position(),
+                                           request.error(),
+                                           {event.id(), event.subject(), event.http_status(), event.attempts()}});
     return stored ? grpc::Status::OK : to_status(stored.error());
 }
 
@@ -41,8 +56,13 @@ Result<> set_subscription(SubscriptionStore& store, LagMonitor& monitor, const v
                           v1::SetSubscriptionReply& reply) {
     const auto by = signed_note_of(requester_of(request), {});
     if (!by) return by.error();
-    const auto action = v1::SubscriptionAction_IsValid(request.action()) ? static_cast<outbox::SubscriptionAction>(request.action())
-                                                                         : outbox::SubscriptionAction::unknown;
+    const bool for_application = request.action() == v1::SUBSCRIPTION_ACTION_ADD_FOR_APPLICATION;
+    if (for_application == request.application().empty())
+        return base::invalid_argument(msg("application: ADD_FOR_APPLICATION requires it, and no other action takes it"));
+    const int value = for_application ? v1::SUBSCRIPTION_ACTION_ADD : request.action();
+    const auto action = static_cast<outbox::SubscriptionAction>(v1::SubscriptionAction_IsValid(value) ? value : 0);
+    if (action == outbox::SubscriptionAction::skip && request.reason().find_first_not_of(" \t\r\n") == std::string::npos)
+        return base::invalid_argument(msg("reason: skipping an event requires a reason for the audit log"));
     const auto entry = store.change({action,
                                      request.name(),
                                      {request.types().begin(), request.types().end()},
@@ -50,7 +70,9 @@ Result<> set_subscription(SubscriptionStore& store, LagMonitor& monitor, const v
                                      request.position(),
                                      request.from_ns(),
                                      request.partition_by_payment(),
-                                     {request.webhook_url(), request.webhook_secret()}},
+                                     {request.webhook_url(), request.webhook_secret(), request.parallel(), request.content_type()},
+                                     request.application(),
+                                     request.event_id()},
                                     *by);
     if (!entry) return entry.error();
     fill_subscription(monitor.measure(*entry), *reply.mutable_subscription());

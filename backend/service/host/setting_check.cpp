@@ -21,8 +21,11 @@ std::string setting_digest(std::string_view name, std::string content) {
     if (auto table = name == subscriptions::file_name ? subscriptions::parse_file(content)
                                                       : base::Result<subscriptions::Table>(base::data_loss({}))) {
         for (auto& [subscription, stored] : *table)
-            stored = {
-                .types = stored.types, .full = stored.full, .partition_by_payment = stored.partition_by_payment, .webhook = stored.webhook};
+            stored = {.types = stored.types,
+                      .full = stored.full,
+                      .partition_by_payment = stored.partition_by_payment,
+                      .webhook = stored.webhook,
+                      .application = stored.application};
         content = subscriptions::file_text(*table);
     }
     return security::hash_of_token("setting " + content).substr(0, digits);

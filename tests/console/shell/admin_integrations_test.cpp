@@ -59,6 +59,40 @@ class AdminIntegrationsTest : public QObject {
         tests::keepPicture(console.find<QWidget>("subscription")->grab().toImage(), "subscription");
     }
 
+    void the_page_names_and_skips_the_event_that_a_receiver_rejects() {
+        using Action = outbox::SubscriptionAction;
+        tests::AlertServer receiver;
+        receiver.refuse();
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive() && openIntegrations(console));
+        const auto begin = [&](Action action) {
+            return console.press(QString("subscriptions.action.%1").arg(static_cast<int>(action)), patience_ms) &&
+                   tests::appears(console, "subscription");
+        };
+        const auto listed = [&] { return console.client().feed().subscriptions().value(); };
+        QVERIFY(begin(Action::add) && console.type("subscription.name", "orders") &&
+                console.type("subscription.types", "payment.committed"));
+        button(console, "subscription.webhook")->click();
+        button(console, "subscription.cloudEvents")->click();
+        QVERIFY(console.type("subscription.url", QString::fromStdString(receiver.address())) && console.type("subscription.parallel", "4"));
+        tests::keepPicture(console.find<QWidget>("subscription")->grab().toImage(), "subscription-webhook");
+        QVERIFY(console.type("subscription.application", "nobody") && tests::confirm(console, "subscription"));
+        QVERIFY(tests::resultOf(console).contains("application nobody does not exist"));
+        console.find<QLineEdit>("subscription.application")->clear();
+        QVERIFY(tests::confirm(console, "subscription"));
+        QTRY_VERIFY_WITH_TIMEOUT(!console.find<QWidget>("subscription") && console.click("subscriptionsTable", "orders"), patience_ms);
+        QVERIFY(listed().at(0).parallel == 4 && listed().at(0).content_type == outbox::content_type);
+
+        QVERIFY(console.client().submit(tests::story_payment("order-7"), std::nullopt, client::Wait::applied).ok());
+        QTRY_VERIFY_WITH_TIMEOUT(console.text("subscriptions.blocking").contains("order-7 (HTTP status 503 at attempt"), patience_ms);
+        QVERIFY(console.text("subscriptions.blocking").contains(QString::fromStdString(listed().at(0).blocking_event.id)));
+        console.shoot("subscription-blocking");
+        QVERIFY(begin(Action::skip) && tests::confirm(console, "subscription") && tests::resultOf(console).contains("Enter a reason"));
+        tests::keepPicture(console.find<QWidget>("subscription")->grab().toImage(), "subscription-skip");
+        QVERIFY(console.type("subscription.reason", "entered by hand") && tests::confirm(console, "subscription"));
+        QTRY_VERIFY_WITH_TIMEOUT(console.row("subscriptionsTable", "orders").contains("connected | 0 s"), patience_ms);
+    }
+
     void a_button_enables_the_notifications_of_a_restored_copy() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());

@@ -40,7 +40,7 @@ class Receiver:
                 receiver.requests.append(time.monotonic())
                 signed = f"{json.loads(body)['id']}.{self.headers['webhook-timestamp']}.".encode() + body
                 signature = "v1," + base64.b64encode(hmac.digest(receiver.key, signed, "sha256")).decode()
-                status, headers = receiver.answer() if signature in self.headers["webhook-signature"].split(" ") else (401, {})
+                status, headers = receiver.respond(body, self.headers) if signature in self.headers["webhook-signature"].split(" ") else (401, {})
                 if status == 204:
                     receiver.accepted.append(body)
                 self.send_response_only(status)
@@ -48,7 +48,14 @@ class Receiver:
                     self.send_header(*header)
                 self.end_headers()
 
-        server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+        class Server(http.server.ThreadingHTTPServer):
+            request_queue_size = 128
+
+            def handle_error(self, *arguments):
+                if not isinstance(sys.exception(), ConnectionError):  # A killed publisher resets its connections.
+                    super().handle_error(*arguments)
+
+        server = Server(("127.0.0.1", 0), Handler)
         if identity:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             context.load_cert_chain(identity)
@@ -56,6 +63,9 @@ class Receiver:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.origin = f"http{'s' if identity else ''}://127.0.0.1:{server.server_port}"
         self.url = self.origin + "/confidential"
+
+    def respond(self, body, headers):
+        return self.answer()
 
 
 def secret_file(daemon, *keys):
@@ -155,6 +165,8 @@ def a_silent_receiver_fires_the_alert(daemon):
     add(daemon, receiver)
     pay(daemon, "unaffected")
     eventually(lambda: matches("subscription/shop", daemon.ctl("--json", "alerts", codes=(0, 1))))
+    first = json.loads(read_feed(daemon.client)[0])["id"]
+    matches(f"waits for event {first} .attempt . was not confirmed", daemon.ctl("alerts", codes=(1,)))
     assert len(receiver.requests) > 1
     equal(daemon.stop(), 0)
 

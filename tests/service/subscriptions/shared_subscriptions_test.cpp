@@ -35,7 +35,7 @@ class SharedSubscriptionsTest : public QObject {
         QCOMPARE(pair.first.acts, 0);
         pair.shared.down = false;
         QCOMPARE(add(pair.first), grpc::OK);
-        operators::SubscriptionStore store(pair.first);
+        operators::SubscriptionStore store(pair.first, {});
         QVERIFY(store.open("books", "Mara").ok());
         pair.shared.down = true;
         QVERIFY(!store.open("books", "Mara").ok());

@@ -42,6 +42,25 @@ class SubscriptionAlertsTest : public QObject {
         QCOMPARE(at(104, {}), "-a@100");
     }
 
+    void an_alert_names_the_event_that_blocks_now() {
+        auto stuck = lagging("a", 900, State::failing);
+        const auto texts = [&](std::int64_t seconds) {
+            QStringList found;
+            for (const auto& alert : m_alerts.update(std::vector{stuck}, seconds * second))
+                found << described({alert}) + " " + QString::fromStdString(alert.text.english()).section("waits for ", 1);
+            return found.join('\n');
+        };
+        stuck.blocking_event = {"1/committed", "order-7", 500, 9};
+        QCOMPARE(texts(1), "");
+        QCOMPARE(texts(61), "+a@61 event 1/committed of payment order-7 (HTTP status 500 at attempt 9)");
+        ++stuck.blocking_event.attempts;
+        QCOMPARE(texts(62), "");
+        stuck.blocking_event = {"2/committed", "order-8", 422, 1};
+        QCOMPARE(texts(63), "");
+        stuck.blocking_event.attempts = 5;
+        QCOMPARE(texts(64), "+a@61 event 2/committed of payment order-8 (HTTP status 422 at attempt 5)");
+    }
+
     void a_new_or_resumed_subscription_has_a_minute() {
         QCOMPARE(at(1, {lagging("a", 900)}), "");
         QCOMPARE(at(60, {lagging("a", 900)}), "");

@@ -49,6 +49,7 @@ IntegrationsPage::IntegrationsPage(const feed::Context& context, QWidget* parent
     addSubscriptionButton(Action::set_webhook);
     m_pause = addSubscriptionButton(Action::pause);
     m_resume = addSubscriptionButton(Action::resume);
+    m_skip = addSubscriptionButton(Action::skip);
     addSubscriptionButton(Action::rewind);
     addSubscriptionButton(Action::remove);
     m_subscriptions = addList("subscriptionsTable", tr("Subscriptions"),
@@ -60,22 +61,23 @@ IntegrationsPage::IntegrationsPage(const feed::Context& context, QWidget* parent
                                {"data", tr("data"), 100},
                                {"webhook", tr("webhook"), 175},
                                {"error", tr("last error"), -1}});
+    m_blocking = addWords("subscriptions.blocking");
     widgets::DataTable* table = m_subscriptions.table;
     table->setStretchMinimum(220);
     table->setGivingWay({table->columnOf("data"), table->columnOf("types")});
     table->sortByHead();
-    connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &IntegrationsPage::showPause);
+    connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &IntegrationsPage::showSelection);
     m_empty = new widgets::EmptyState(table->viewport());
     m_empty->setObjectName(QStringLiteral("subscriptions.empty"));
     m_empty->followParent(8, 130);
     m_empty->hide();
     connect(m_empty->setAction({}), &QPushButton::clicked, m_add, &QPushButton::click);
-    showPause();
+    showSelection();
 }
 
 QPushButton* IntegrationsPage::addSubscriptionButton(outbox::SubscriptionAction action) {
     const auto open = [this, action] {
-        auto* dialog = new SubscriptionDialog(context(), action, m_subscriptions.selected(), window());
+        auto* dialog = new SubscriptionDialog(context(), action, selected() ? *selected() : outbox::Subscription(), window());
         connect(dialog, &QDialog::accepted, this, &IntegrationsPage::refresh);
         dialog->open();
     };
@@ -94,10 +96,22 @@ const outbox::Subscription* IntegrationsPage::selected() const {
     return found == m_list.end() ? nullptr : &*found;
 }
 
-void IntegrationsPage::showPause() {
-    const bool paused = selected() && selected()->state == outbox::SubscriptionState::paused;
+void IntegrationsPage::showSelection() {
+    const outbox::Subscription* current = selected();
+    const bool paused = current && current->state == outbox::SubscriptionState::paused;
+    const bool resumes = paused || (current && current->state == outbox::SubscriptionState::blocked && !current->application.empty());
     m_pause->setVisible(!paused);
-    m_resume->setVisible(paused);
+    m_resume->setVisible(resumes);
+
+    const auto waits = [](const outbox::Subscription& one) { return !one.blocking_event.id.empty(); };
+    const bool skips = current && waits(*current);
+    m_skip->setVisible(skips && !resumes);
+    const auto first = std::ranges::find_if(m_list, waits);
+    m_blocking->setVisible(first != m_list.end());
+    if (first == m_list.end()) return;
+    const outbox::Subscription& named = skips ? *current : *first;
+    m_blocking->setText(
+        tr("Subscription %1 waits for %2.").arg(feed::qs(named.name), feed::localized(outbox::blocking_text(named.blocking_event))));
 }
 
 void IntegrationsPage::refresh() {
@@ -133,7 +147,7 @@ void IntegrationsPage::showList(const QString& problem) {
     }
     m_subscriptions.rows->setRows(rows);
     showButtons();
-    showPause();
+    showSelection();
     m_head->setRemark(problem.isEmpty() || rows.isEmpty() ? QString() : tr("last known state; cannot refresh"));
     m_empty->setVisible(rows.isEmpty());
     feed::allow(m_empty->setAction(problem.isEmpty() ? m_add->text() : QString()), m_add->accessibleDescription());

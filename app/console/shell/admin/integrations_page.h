@@ -23,13 +23,14 @@ class IntegrationsPage : public AdminPage {
     void refresh() override;
     void ask();
     void showList(const QString& problem);
-    void showPause();
+    void showSelection();
 
     ChannelsPane* m_channels;
     widgets::PaneHead* m_head;
     List m_subscriptions;
     widgets::EmptyState* m_empty;
-    QPushButton *m_add, *m_pause, *m_resume;
+    QPushButton *m_add, *m_pause, *m_resume, *m_skip;
+    widgets::TextLabel* m_blocking;
     std::vector<outbox::Subscription> m_list;
     feed::Poller m_poller{100, [this] { ask(); }};
 };

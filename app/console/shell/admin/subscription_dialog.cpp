@@ -11,7 +11,10 @@
 
 #include "client/api/feed_calls.h"
 #include "feed/actions/may_order.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "messaging/outbox/subscription_text.h"
+#include "messaging/outbox/webhook_options.h"
 #include "ui/widgets/labels.h"
 
 namespace indoubt::console::shell {
@@ -30,19 +33,27 @@ QString SubscriptionDialog::verb(SubscriptionAction action) {
             return tr("Resume publishing");
         case SubscriptionAction::set_webhook:
             return tr("Set the webhook");
+        case SubscriptionAction::skip:
+            return tr("Skip the event");
         default:
             return tr("Remove the subscription");
     }
 }
 
-SubscriptionDialog::SubscriptionDialog(const feed::Context& context, SubscriptionAction action, const QString& name, QWidget* parent)
-    : JobDialog(context, "subscription", verb(action), Scope::OpenCluster, parent), m_change{action, name.toStdString()} {
+SubscriptionDialog::SubscriptionDialog(const feed::Context& context, SubscriptionAction action, const outbox::Subscription& current,
+                                       QWidget* parent)
+    : JobDialog(context, "subscription", verb(action), Scope::OpenCluster, parent),
+      m_change{action, action == SubscriptionAction::add ? "" : current.name} {
     if (action == SubscriptionAction::add) {
         m_name = addLine("name", tr("Name"));
         m_types = addLine("types", tr("Event types"), tr("optional, e.g. payment.committed"));
         putSideBySide({m_name, m_types});
+        m_application = addLine("application", tr("Application"), tr("optional; only the events of its payments"));
         m_full = addRow("full", tr("Data"), new QCheckBox(tr("Include names and full account numbers")));
         m_byPayment = addRow("partition", tr("Partitions"), new QCheckBox(tr("Keep a payment and its follow-ups in one partition")));
+        connect(m_application, &QLineEdit::textChanged, this, [this] {
+            for (QCheckBox* box : {m_full, m_byPayment}) setRowVisible(box, typed(m_application).empty());
+        });
     } else {
         addRow("of", tr("Subscription"), new widgets::TextLabel(feed::qs(m_change.name), theme::TextRole::Strong));
     }
@@ -50,9 +61,15 @@ SubscriptionDialog::SubscriptionDialog(const feed::Context& context, Subscriptio
     if (action == SubscriptionAction::rewind)
         form()->addRow(addWords(tr("An earlier position publishes events again, and a later one skips events.")));
     if (action == SubscriptionAction::remove) form()->addRow(addWords(tr("Its position is lost, and its publisher stops.")));
-    if (action == SubscriptionAction::add || action == SubscriptionAction::set_webhook) addWebhook();
-    m_reason = addLine("reason", tr("Reason"), tr("optional"));
-    setActButton(verb(action), action == SubscriptionAction::rewind || action == SubscriptionAction::remove);
+    if (action == SubscriptionAction::add || action == SubscriptionAction::set_webhook) addWebhook(current);
+    const bool skips = action == SubscriptionAction::skip;
+    if (skips) {
+        m_change.event_id = current.blocking_event.id;
+        form()->addRow(addWords(tr("The destination will not receive %1. Later events are then delivered.")
+                                    .arg(feed::localized(outbox::blocking_text(current.blocking_event)))));
+    }
+    m_reason = addLine("reason", tr("Reason"), skips ? QString() : tr("optional"));
+    setActButton(verb(action), skips || action == SubscriptionAction::rewind || action == SubscriptionAction::remove);
     connect(this, &DialogFrame::acted, this, &SubscriptionDialog::save);
 }
 
@@ -67,7 +84,7 @@ void SubscriptionDialog::addStart() {
     if (m_change.action == SubscriptionAction::add) m_start->setCurrentIndex(2);
 }
 
-void SubscriptionDialog::addWebhook() {
+void SubscriptionDialog::addWebhook(const outbox::Subscription& current) {
     constexpr qsizetype secretBytes = 24;
     m_posts = addRow("webhook", tr("Webhook"), new QCheckBox(tr("The cluster posts each event to a URL")));
     feed::allow(m_posts, feed::whyNoOrder(context(), &view::Person::administer));
@@ -79,8 +96,16 @@ void SubscriptionDialog::addWebhook() {
     auto* hint =
         addRow("secretHint", {},
                addWords(tr("Copy this new secret to the receiver, or paste the receiver's secret here. It cannot be shown again.")));
+    m_parallel = addLine("parallel", tr("Requests at once"), tr("1, or %1 for an application").arg(outbox::application_parallel));
+    m_cloudEvents = addRow("cloudEvents", tr("Content type"), new QCheckBox(tr("Use the type that CloudEvents SDKs expect")));
+    m_cloudEvents->setToolTip(feed::qs(std::string(outbox::content_type)));
+    if (m_change.action == SubscriptionAction::set_webhook) {
+        if (current.parallel != 0) m_parallel->setText(QString::number(current.parallel));
+        m_cloudEvents->setChecked(m_hadCloudEvents = current.content_type == outbox::content_type);
+    }
     const auto showFields = [this, hint](bool posts) {
-        for (QWidget* field : std::initializer_list<QWidget*>{m_url, m_secret, hint}) setRowVisible(field, posts);
+        for (QWidget* field : std::initializer_list<QWidget*>{m_url, m_secret, hint, m_parallel, m_cloudEvents})
+            setRowVisible(field, posts);
     };
     connect(m_posts, &QCheckBox::toggled, this, showFields);
     m_posts->setChecked(m_change.action == SubscriptionAction::set_webhook);
@@ -91,7 +116,8 @@ void SubscriptionDialog::save() {
     outbox::SubscriptionChange change = m_change;
     if (m_name) {
         change.name = typed(m_name);
-        change.full = m_full->isChecked();
+        change.application = typed(m_application);
+        change.full = change.application.empty() && m_full->isChecked();
         change.partition_by_payment = m_byPayment->isChecked();
         for (const QString& type : m_types->text().split(QRegularExpression(QStringLiteral("[,\\s]+")), Qt::SkipEmptyParts))
             change.types.push_back(type.toStdString());
@@ -99,7 +125,15 @@ void SubscriptionDialog::save() {
     if (m_posts && m_posts->isChecked()) {
         change.webhook = {typed(m_url), typed(m_secret)};
         if (change.webhook.url.empty()) return showResult(tr("Enter the URL of the webhook."), true, m_url);
+        change.webhook.parallel = m_parallel->text().toUInt();
+        if (!typed(m_parallel).empty() && (change.webhook.parallel == 0 || change.webhook.parallel > outbox::parallel_max))
+            return showResult(tr("Enter a number of requests from 1 to %1.").arg(outbox::parallel_max), true, m_parallel);
+        // An older daemon has no such option, so it is sent only when it changes.
+        if (m_cloudEvents->isChecked() != m_hadCloudEvents)
+            change.webhook.content_type = m_hadCloudEvents ? outbox::default_content_type : outbox::content_type;
     }
+    if (change.action == SubscriptionAction::skip && typed(m_reason).empty())
+        return showResult(tr("Enter a reason for the audit log."), true, m_reason);
     if (m_start) change.position = m_start->currentData().toString().toStdString();
     if (m_start && change.position.empty()) {
         const auto time = view::read_time(typed(m_time));
