@@ -214,6 +214,7 @@ indoubt_script(recovery.every_file recovery/every_file_test.py ${bin} --jobs 2 S
 indoubt_script(recovery.steps recovery/steps_test.py ${bin})
 indoubt_script(recovery.clock recovery/clock_test.py ${bin})
 indoubt_script(recovery.clock.raft-2pc recovery/clock_test.py ${bin} --protocol raft-2pc --faults 1 --only a_start_far_ahead_harms_no_future_payment)
+indoubt_script(recovery.acceptance recovery/acceptance_test.py ${bin} LABELS long)
 indoubt_script(recovery.opening recovery/opening_benchmark.py ${bin} LABELS bench)
 indoubt_script(recovery.hosts recovery/hosts_test.py ${bin} LABELS nightly HOSTS)
 indoubt_script(recovery.sick_host.daemon recovery/sick_host_test.py ${bin} daemon)

@@ -191,6 +191,8 @@ int main(int argc, char** argv) {
     if (given->count() > 0) options.participants = participants;
     if (spare->count() > 0) options.faults = faults;
     options.log_line = [logger](cluster::Remark remark, const std::string& line) { logger->log(remark == cluster::Remark::trouble ? spdlog::level::warn : spdlog::level::info, base::shown(line)); };  // one line, whatever names it holds
+    for (const base::NodeId node : options.accept_loss)
+        logger->warn("--accept-loss {0} is set, so {0} continues without any records that it has lost. Use this option for one start only, and do not leave it in a service file", node.name());
     if (several->count() > 0) {
         for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--share", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms", "--lock-timeout-ms", "--bank", "--time-zone"})
             if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));

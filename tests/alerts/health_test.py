@@ -583,7 +583,7 @@ if __name__ == "__main__":
                            Trouble("suspended", node("pause", "B", "resume"), "node-suspended.B", "is suspended", harm="aborted"),
                            Trouble("lost_decisions", fault("drop COMMIT from T to B always"), "no-answer.B", "has not reached Banque du Lac", harm="delayed"),
                            Trouble("silent_link", a_silent_link_and_harmless_faults, "no-answer.B", "Banque du Lac", harm="aborted"),
-                           Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none"),
+                           Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none", also=("history-unwritable",)),
                            a_retried_payment_counts_once]),
               overlaps=(Site, [a_flapping_coordinator_notifies, one_alert_does_not_hide_the_failures_of_another_fault,
                                a_stalled_daemon_is_never_healthy_and_loses_nothing, approvers_are_notified_of_a_request]),

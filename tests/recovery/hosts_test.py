@@ -43,6 +43,9 @@ def a_freeze_survives_the_loss_of_a_disk_and_its_mirrors(cluster):
     host.start_accepting_loss()
     cluster.wait_until_healthy()
     expect_refusal(cluster, "C-000001", "frozen")
+    eventually(lambda: matches("accepted-loss.C", cluster.ctl("alerts").text))
+    cluster.retry("alerts", "--acknowledge", "accepted-loss.C", *WHY)
+    eventually(lambda: "accepted-loss.C" not in cluster.ctl("alerts").text)
     cluster.retry("submit", "--key", "valid", "--from", "C-000002", "--to", "A-000001", "--amount", 1)
     expect_items(cluster)
 

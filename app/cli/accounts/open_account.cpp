@@ -84,9 +84,14 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
             return context.fail(
                 base::failed_precondition("account " + line.name() + " already exists at " + row.node.name() +
                                           (base::is_iban(line.account) ? "" : "; if the new account belongs to another bank, use --bank")));
+    bool contradicted = false;
     const auto restore = [&]() -> base::Result<std::size_t> {
         const auto restored = client::restore_opening(client, *node, line, context.actor);
-        return restored ? base::Result<std::size_t>(*restored ? 1 : 0) : restored.error();
+        if (!restored) return restored.error();
+        contradicted = restored->contradicted;
+        if (!restored->doubt.empty())
+            context.message("Warning: " + restored->doubt.english() + (contradicted ? ". See `indoubtctl recovery show`" : ""));
+        return std::size_t{restored->was_lost ? 1U : 0U};
     };
     auto opened = lost ? restore() : client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;
@@ -98,7 +103,11 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     if (lost && !(options.floor + options.ceiling + options.day_limit + line.aliases).empty())
         context.message("If another log had a copy of its limits and aliases, that was kept; to change them, use `account set`");
     if (context.json)
-        return context.print({{"account", line.name()}, {"node", node->name()}, {"opened", *opened}, {"was_lost", lost.has_value()}});
+        return context.print({{"account", line.name()},
+                              {"node", node->name()},
+                              {"opened", *opened},
+                              {"was_lost", lost.has_value()},
+                              {"contradicted", contradicted}});
     if (*opened == 0)
         say("{} already exists at {}; nothing was changed\n", line.name(), node->name());
     else

@@ -49,6 +49,8 @@ Json verdict_json(const backup::Verdict& verdict) {
                         {"unbooked_minor", wide_sum_json(sum.money.unbooked)},
                         {"external_minor", wide_sum_json(sum.money.external)},
                         {"accounts_without_opening", sum.unopened},
+                        {"contradicted_openings", sum.contradicted},
+                        {"accepted_contradictions", sum.contradicted_accepted},
                         {"known", sum.known()},
                         {"agrees", sum.agrees()}});
     return {{"whole", verdict.whole()}, {"nodes", nodes}, {"sums", sums}, {"problems", verdict.problems}};
@@ -69,7 +71,10 @@ std::string sum_line(const backup::SumVerdict& sum) {
         return line + ": the total cannot be checked";
     }
     const base::WideSum more = sum.posted + sum.money.external + sum.money.on_its_way - sum.money.opened - sum.money.forced;
-    return line + (more == 0 ? ": balanced" : ": NOT BALANCED, expected " + text(sum.posted - more));
+    if (more != 0) return line + ": NOT BALANCED, expected " + text(sum.posted - more);
+    if (sum.contradicted > 0) return line + ", " + counted(sum.contradicted, "opening balance") + " contradicted: the total is in doubt";
+    if (sum.contradicted_accepted > 0) line += ", " + counted(sum.contradicted_accepted, "contradicted opening balance") + " accepted";
+    return line + ": balanced";
 }
 
 std::string state_of(const backup::NodeVerdict& node) {

@@ -16,8 +16,14 @@ struct RecoveryOptions {
     std::uint64_t limit = 100;
 };
 
-Json recovery_json(const rpcs::Recovery& recovery) {
-    constexpr std::array kinds{"unknown", "bank", "schedule", "restore", "payment", "setting", "correction", "clock"};
+const char* standing_word(rpcs::ReadmittedUser::Standing standing) {
+    constexpr std::array words{"unknown", "unchanged", "removed", "replaced"};
+    const auto index = static_cast<std::size_t>(standing);
+    return words.at(index < words.size() ? index : 0);
+}
+
+Json recovery_json(const std::vector<rpcs::RecoveryItem>& listed) {
+    constexpr std::array kinds{"unknown", "bank", "schedule", "restore", "payment", "setting", "correction", "clock", "openings"};
     const auto postings_json = [](const std::vector<rpcs::CorrectionPosting>& postings) {
         Json all = Json::array();
         for (const auto& [account, change] : postings)
@@ -25,8 +31,9 @@ Json recovery_json(const rpcs::Recovery& recovery) {
         return all;
     };
     Json items = Json::array();
-    for (const rpcs::RecoveryItem& item : recovery.items) {
-        Json sums = Json::array(), payments = Json::array();
+    for (const rpcs::RecoveryItem& item : listed) {
+        Json sums = Json::array(), payments = Json::array(), users = Json::array();
+        for (const auto& [name, standing] : item.users) users.push_back({{"name", name}, {"standing", standing_word(standing)}});
         for (const auto& [minor, currency] : item.sums) sums.push_back({{"amount_minor", minor}, {"currency", currency.code()}});
         for (const rpcs::WaitingPayment& payment : item.payments)
             payments.push_back({{"key", payment.key},
@@ -40,6 +47,8 @@ Json recovery_json(const rpcs::Recovery& recovery) {
                          {"evidence", item.evidence},
                          {"waits", item.waits},
                          {"advice", item.advice},
+                         {"consequence", item.consequence},
+                         {"users", users},
                          {"payment_count", item.payment_count},
                          {"sums", sums},
                          {"payments", payments},
@@ -61,19 +70,37 @@ bool must_be_named(const rpcs::RecoveryItem& item) {
     return item.kind == rpcs::RecoveryItem::Kind::payment || item.kind == rpcs::RecoveryItem::Kind::correction;
 }
 
+void print_readmitted_users(const rpcs::RecoveryItem& item) {
+    if (item.users.empty()) return;
+    Table table({{"USER OR APPLICATION", Align::left, 0}, {"IN THE AUDIT LOG"}});
+    for (const auto& [name, standing] : item.users) table.row({name, standing_word(standing)});
+    table.print();
+}
+
+std::string waiting_total(const rpcs::RecoveryItem& item) {
+    std::vector<std::string> sums;
+    sums.reserve(item.sums.size());
+    for (const auto& [minor, currency] : item.sums) sums.push_back(money(minor, currency));
+    return counted(item.payment_count, "scheduled payment") + ", " + join(sums, " and ") + " in total";
+}
+
+void print_accepted_item(const rpcs::RecoveryItem& item) {
+    say("{}: {}{}\n", item.id, item.consequence.english(), item.payment_count == 0 ? "" : " (" + waiting_total(item) + ")");
+    print_readmitted_users(item);
+}
+
 void print_recovery_item(const rpcs::RecoveryItem& item) {
     say("{}: {}\n  Waiting: {}\n  Before you accept it: {}\n", item.id, item.evidence.english(), item.waits.english(),
         item.advice.english());
+    if (!item.consequence.empty()) say("  If you accept it: {}\n", item.consequence.english());  // An older cluster does not say.
+    print_readmitted_users(item);
     if (!item.if_paid.empty() || !item.if_unpaid.empty()) print_correction_preview(item);
     if (item.payment_count == 0) return;
     Table table({{"DUE"}, {"REFERENCE", Align::left, 35}, {"AMOUNT", Align::right}, {"KEY", Align::left, 0}});
     for (const rpcs::WaitingPayment& payment : item.payments)
         table.row({payment.due, payment.reference, money(payment.amount_minor, payment.currency), payment.key});
     table.print();
-    std::vector<std::string> sums;
-    sums.reserve(item.sums.size());
-    for (const auto& [minor, currency] : item.sums) sums.push_back(money(minor, currency));
-    say("{}, {} in total{}\n", counted(item.payment_count, "scheduled payment"), join(sums, " and "),
+    say("{}{}\n", waiting_total(item),
         item.payment_count > item.payments.size() ? "; --limit shows more, and `scheduled list` shows all" : "");
 }
 
@@ -81,7 +108,7 @@ void show_recovery(Context& context, client::OperatorClient& client, const Recov
     const auto recovery = client::get_recovery(client, options.limit);
     if (!context.take(recovery)) return;
     if (!recovery->items.empty()) context.fail_expectation();
-    if (context.json) return context.print({{"items", recovery_json(*recovery)}});
+    if (context.json) return context.print({{"items", recovery_json(recovery->items)}});
     if (recovery->items.empty()) return say("Nothing waits for a review.\n");
     for (const rpcs::RecoveryItem& item : recovery->items) {
         print_recovery_item(item);
@@ -106,8 +133,11 @@ void accept_items(Context& context, client::OperatorClient& client, RecoveryOpti
             if (!must_be_named(item)) options.items.push_back(item.id);
     if (!options.items.empty()) recovery = client::accept_recovery(client, {options.items, context.actor, options.reason, {}, as});
     if (!context.take(recovery)) return;
-    if (context.json) return context.print({{"accepted", options.items}, {"items", recovery_json(*recovery)}});
+    if (context.json)
+        return context.print(
+            {{"accepted", options.items}, {"lifted", recovery_json(recovery->accepted)}, {"items", recovery_json(recovery->items)}});
     if (!options.items.empty()) say("Accepted: {}\n", join(options.items, ", "));
+    for (const rpcs::RecoveryItem& item : recovery->accepted) print_accepted_item(item);
     if (!options.as.empty()) say("The correction is booked, and the banks settle the payment as {}.\n", options.as);
     if (recovery->items.empty()) return say("Nothing waits for a review.\n");
     say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment or a correction must be named to accept it.\n",

@@ -43,8 +43,10 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::disk_stall, critical, 0s, interrupts, translatable("the disk has not completed a write for 5 s")},
         {checks::disk_space, warning, 10s, none, translatable("a disk will reach its reserve soon")},
         {checks::history_lag, warning, 10s, none, translatable("the payment history is over 10 s behind")},
+        {checks::history_unwritable, warning, 5s, none, translatable("a file of the history cannot be written")},
         {checks::risk_history, warning, 0s, none, translatable("payments are held because the risk rules lack history")},
         {checks::recovery, critical, 0s, none, translatable("something is unproved after a loss or a restore")},
+        {checks::accepted_loss, critical, 0s, none, translatable("the daemon's option --accept-loss has accepted a loss of records")},
         {checks::settlement, critical, 10s, none, translatable("settlement in a currency is stopped or keeps failing")},
         {checks::notifications, warning, 10s, none, translatable("a notification cannot be delivered")},
     });
@@ -114,6 +116,10 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::logs_ahead) return events::ClockCheck::lead_advice();
     if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");
     if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
+    if (rule == checks::history_unwritable) return msg("check the file, its permissions and the free space");
+    if (rule == checks::accepted_loss)
+        return msg("remove the option, run `indoubtctl log verify`, and then `indoubtctl alerts --acknowledge %1 --reason TEXT`",
+                   std::string(alert));
     if (rule == checks::risk_history) return msg("restore the missing host or log, or review the held payments");
     if (rule == checks::failing_commits) return msg("look at the payments of its most frequent reason");
     if (rule == checks::insufficient_funds) return msg("check the balances of the payers");

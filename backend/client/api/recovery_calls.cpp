@@ -7,13 +7,27 @@
 namespace indoubt::client {
 namespace {
 
+struct RestoreWarning {
+    enum class Kind : std::uint8_t { other = 0, contradicted = 5, unchecked = 6 };  // as in operator.proto
+    Kind kind = Kind::other;
+    Text text;
+};
+
+template <class V>
+constexpr void visit_fields(V& v, base::In<V, RestoreWarning>& x) {
+    v.word(1, "kind", x.kind, 255);
+    v.text(4, "text", x.text);
+}
+
 struct RestoredOpenings {
     std::uint64_t opened = 0;
+    std::vector<RestoreWarning> warnings;
 };
 
 template <class V>
 constexpr void visit_fields(V& v, base::In<V, RestoredOpenings>& x) {
     v.number(1, "opened", x.opened);
+    v.list(3, "warnings", x.warnings, rpcs::rows_max);
 }
 
 struct LostOpenings {
@@ -42,9 +56,13 @@ Result<rpcs::Recovery> accept_recovery(OperatorClient& client, const rpcs::Recov
     return call(client, acceptance);
 }
 
-Result<bool> restore_opening(OperatorClient& client, NodeId node, const events::AccountLine& line, const std::string& actor) {
+Result<RestoredOpening> restore_opening(OperatorClient& client, NodeId node, const events::AccountLine& line, const std::string& actor) {
     const auto restored = call(client, LostOpenings{node.name(), {line}, actor});
-    return restored ? Result<bool>(restored->opened > 0) : restored.error();
+    if (!restored) return restored.error();
+    for (const auto& [kind, text] : restored->warnings)
+        if (kind == RestoreWarning::Kind::contradicted || kind == RestoreWarning::Kind::unchecked)
+            return RestoredOpening{restored->opened > 0, kind == RestoreWarning::Kind::contradicted, text};
+    return RestoredOpening{restored->opened > 0};
 }
 
 }  // namespace indoubt::client

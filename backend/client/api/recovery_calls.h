@@ -8,7 +8,13 @@ namespace indoubt::client {
 
 Result<rpcs::Recovery> get_recovery(OperatorClient& client, std::uint64_t limit);
 Result<rpcs::Recovery> accept_recovery(OperatorClient& client, const rpcs::RecoveryAcceptance& acceptance);  // returns what remains
-// Supplies the lost opening balance of an account, also if it is zero. Returns false if none was lost.
-Result<bool> restore_opening(OperatorClient& client, NodeId node, const events::AccountLine& line, const std::string& actor);
+
+struct RestoredOpening {
+    bool was_lost = false;
+    bool contradicted = false;  // by the surviving records; it was restored all the same
+    Text doubt = {};            // the contradiction, or why the amount is unchecked
+};
+// Supplies the lost opening balance of an account, also if it is zero.
+Result<RestoredOpening> restore_opening(OperatorClient& client, NodeId node, const events::AccountLine& line, const std::string& actor);
 
 }  // namespace indoubt::client

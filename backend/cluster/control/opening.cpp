@@ -82,7 +82,7 @@ base::Result<> Opening::open() {
         (void)m_members.find(node)->open(false, hlc);  // After a failure, it stays down.
     for (Node* node : opened()) m_lost_records.hear(*node);
     m_lost_records.tell_copies(opened());
-    for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr);
+    for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr, accepts_loss(*node));
     const auto begun = each(opened(), [this](Node& node) { return node.begin(m_members.shared_shape()); });
     const bool any = std::any_of(begun.begin(), begun.end(), [](const auto& result) { return result.ok(); });
     if (const auto* failed = first_failure(begun); failed && (m_young || !any)) return *failed;

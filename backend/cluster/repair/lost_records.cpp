@@ -66,7 +66,7 @@ base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
 
 // After losing its log, a coordinator could reuse XIDs, and a participant could accept a PREPARE that it has already answered. The node
 // therefore starts with an incarnation that no other node has seen.
-void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
+void LostRecords::tell(Node& node, const events::OperatorNote* accepted, bool unattended) {
     Life& life = node.opening();
     const base::Incarnation reported = std::max(witnesses().last_life(node.id()), life.last_begun());
     life.begin_after(reported);
@@ -89,6 +89,7 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
     loss.witnesses = m_members.witnesses_of(node.id());
     loss.found_ns = std::max(m_clock.host_ns(), m_evidence.last_hlc() + 1);
     loss.accepted = accepted != nullptr;
+    loss.unattended = unattended;
     loss.review = m_members.review_after_loss(node.id());
     auto order = std::make_shared<events::OperatorNote>();
     if (accepted)

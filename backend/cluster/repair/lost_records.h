@@ -43,7 +43,8 @@ class LostRecords {
     // Reports in the program's log which files are copies, and whether they are consistent.
     void tell_copies(const std::vector<Node*>& opened) const;
     // Passes any loss to the node's next incarnation. `accepted` is the operator action that accepted the loss, or null.
-    void tell(Node& node, const events::OperatorNote* accepted);
+    // `unattended`: the daemon's option stands for that action.
+    void tell(Node& node, const events::OperatorNote* accepted, bool unattended = false);
 
   private:
     base::Xid newest_of(base::NodeId manager, const Node& for_whom);

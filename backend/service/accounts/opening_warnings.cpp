@@ -33,7 +33,8 @@ std::optional<view::AccountRow> existing_account(const view::View& view, base::N
 
 }  // namespace
 
-OpeningWarnings opening_warnings(const view::View& view, base::NodeId node, const std::vector<events::AccountLine>& lines) {
+OpeningWarnings opening_warnings(const view::View& view, base::NodeId node, const std::vector<events::AccountLine>& lines,
+                                 const std::vector<OpeningWarning>& others) {
     using enum OpeningWarning::Kind;
     constexpr std::size_t listed_max = 1000;
     OpeningWarnings found;
@@ -63,6 +64,8 @@ OpeningWarnings opening_warnings(const view::View& view, base::NodeId node, cons
                                         {"account"},
                                         msg("%1 also has an account of this name, so payments must name the bank", other.node.name())});
     }
+    for (const OpeningWarning& other : others)
+        if (is_listed(other.kind)) found.listed.push_back(other);
     std::ranges::stable_sort(found.listed, {}, &OpeningWarning::kind);
     if (found.listed.size() > listed_max) found.listed.resize(listed_max);
     return found;

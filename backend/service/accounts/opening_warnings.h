@@ -28,7 +28,8 @@ struct OpeningWarnings {
     std::uint64_t count = 0;
 };
 
-// `view` is from before the opening.
-OpeningWarnings opening_warnings(const view::View& view, base::NodeId node, const std::vector<events::AccountLine>& lines);
+// `view` is from before the opening. `others` are listed and counted with the warnings that it finds.
+OpeningWarnings opening_warnings(const view::View& view, base::NodeId node, const std::vector<events::AccountLine>& lines,
+                                 const std::vector<OpeningWarning>& others = {});
 
 }  // namespace indoubt::operators

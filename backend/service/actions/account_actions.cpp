@@ -11,6 +11,7 @@
 #include "events/clearing_leg.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/aliases.h"
+#include "service/accounts/opening_review.h"
 #include "service/actions/account_closing.h"
 #include "service/host/barrier.h"
 #include "service/host/safeguard_logs.h"
@@ -145,12 +146,14 @@ Result<OpenedAccounts> open_accounts(Host& host, const Requester& by, NodeId nod
         lines.push_back(std::move(line).value());
     }
     if (auto fits = fit_to_open(host, node, lines); !fits) return fits.error();
-    OpeningWarnings warnings = opening_warnings(host.hub().snapshot(), node, lines);
+    const std::vector<OpeningWarning> doubts = check_lost_openings(host, node, lines, restores_zero);
+    OpeningWarnings warnings = opening_warnings(host.hub().snapshot(), node, lines, doubts);
     auto first = first_answer();
     if (auto sent = host.open_accounts(node, std::move(lines), *note, std::move(first.callback)); !sent) return sent.error();
     const Text late = msg("node %1 did not respond; retry the call, which opens only the missing accounts", node.name());
     const auto opened = await_answer(first.future, open_accounts_timeout, {base::ErrorCode::deadline_exceeded, late});
     if (!opened) return opened.error();
+    if (auto logged = open_openings_item(host, node, doubts); !logged) return logged.error();
     if (auto copied = await_second_copy(host, node); !copied) return copied.error();
     host.hub().refresh();
     return OpenedAccounts{std::strtoull(opened->english().c_str(), nullptr, 10), std::move(warnings)};

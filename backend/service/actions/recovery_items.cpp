@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/commit/declared.h"
+#include "service/accounts/opening_review.h"
 #include "service/host/clock_review.h"
 #include "service/host/safeguard_logs.h"
 #include "storage/disk/directory_files.h"
@@ -158,6 +159,8 @@ std::vector<OpenItem> recovery_items(Host& host, std::size_t payments_max) {
         else
             add_schedule_item(host, member.node, loss, rows, items);
     }
+    for (const auto& member : shape.members)
+        if (has_open_openings_item(host, member.node)) items.push_back({openings_item(host, member.node), member.node});
     for (const auto& [name, evidence] : host.settings().differences()) items.push_back(setting_item(name, evidence, rows));
     if (const auto restore = newest_safeguard(host, Safeguard::Kind::restore)) add_restore_items(host, *restore, rows, items);
     // It comes last, so that accepting all items starts no payment before the others are settled.

@@ -6,6 +6,7 @@
 
 #include "alerts/rules/book.h"
 #include "net/security/files.h"
+#include "service/accounts/opening_review.h"
 #include "service/host/clock_review.h"
 #include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
@@ -63,22 +64,39 @@ void RecoveryReview::follow_restored_file() {
     (void)accept({{"restore", rpcs::RecoveryItem::Kind::restore}}, daemon_note({}, msg("the file restored was deleted")));
 }
 
-Result<> RecoveryReview::accept(const std::vector<std::string>& ids, const Requester& by) {
+Result<std::vector<rpcs::RecoveryItem>> RecoveryReview::accept(const std::vector<std::string>& ids, const Requester& by) {
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to accept a recovery"));
     const auto note = signed_note_of(by, {});
     if (!note) return note.error();
     const std::lock_guard lock(m_mutex);
     m_host.hub().refresh();
     auto items = recovery_items(m_host, 0);
+    // The verification of a log may find a contradiction that was not noticed when the opening balance was entered.
+    for (const auto& member : m_host.facts().shape.members)
+        if (auto item = openings_item(m_host, member.node);
+            std::ranges::count(ids, item.id) > 0 && !has_open_openings_item(m_host, member.node))
+            items.push_back({std::move(item), member.node});
     for (const std::string& id : ids)
         if (std::ranges::none_of(items, [&id](const OpenItem& item) { return item.shown.id == id; }))
             return base::not_found(msg("\"%1\" is not an open item; `indoubtctl recovery show` lists them", id));
     std::erase_if(items, [&ids](const OpenItem& item) {
         return ids.empty() ? item.shown.kind == rpcs::RecoveryItem::Kind::payment : std::ranges::count(ids, item.shown.id) == 0;
     });
-    for (const OpenItem& item : items)
-        if (auto accepted = accept(item, *note); !accepted) return accepted;
-    return base::Ok{};
+    std::vector<rpcs::RecoveryItem> accepted;
+    for (const OpenItem& item : items) {
+        auto done = accept(item, *note);
+        if (!done && !accepted.empty()) {
+            std::vector<Text> names;
+            for (const rpcs::RecoveryItem& one : accepted) names.push_back(base::verbatim(one.id));
+            return base::Error{
+                done.error().code,
+                msg("%1 (already accepted: %2)", done.error().message, cut_to(base::join(names), base::limits::reason_bytes_max)),
+                done.error().reason};
+        }
+        if (!done) return done.error();
+        accepted.push_back(item.shown);
+    }
+    return accepted;
 }
 
 Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note) {
@@ -102,6 +120,8 @@ Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note)
         done = m_host.settings().accept(item.shown.id);
     } else if (item.shown.kind == Kind::clock) {
         done = accept_clock(m_host);
+    } else if (item.shown.kind == Kind::openings) {
+        done = accept_openings_item(m_host, item.node);
     } else if (item.shown.kind == Kind::payment) {
         auto first = first_answer();
         done = m_host.withdraw_scheduled(item.shown.id.substr(item.shown.id.find(':') + 1), note, std::move(first.callback));

@@ -20,8 +20,8 @@ class RecoveryReview {
     RecoveryReview(Host& host, bool primary, Reload reload);
     void stop();
 
-    // Without `ids`, it accepts all items but single payments. It waits for the nodes' disks.
-    Result<> accept(const std::vector<std::string>& ids, const Requester& by);
+    // Without `ids`, it accepts all items but single payments. It waits for the nodes' disks, and returns what it has accepted.
+    Result<std::vector<rpcs::RecoveryItem>> accept(const std::vector<std::string>& ids, const Requester& by);
 
   private:
     void run();

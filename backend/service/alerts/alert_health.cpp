@@ -5,7 +5,9 @@
 
 #include "base/duration_text.h"
 #include "service/actions/recovery_items.h"
+#include "service/alerts/accepted_loss.h"
 #include "service/alerts/alert_evaluator.h"
+#include "service/history/journal.h"
 #include "service/history/payment_history.h"
 #include "service/host/clock_review.h"
 #include "service/payments/risk_control.h"
@@ -41,6 +43,11 @@ rules::Findings AlertEvaluator::find_problems() {
     if (const auto lag_ns = m_host.history().lag_ns(); lag_ns && *lag_ns > history_lag_max_ns)
         found.push_back({rules::checks::history_lag, rules::whole_cluster,
                          msg("the payment history is %1 behind, so searches and reports are incomplete", base::duration_text(*lag_ns))});
+    for (const auto& [file, why] : m_host.history().unwritable())
+        found.push_back({rules::checks::history_unwritable, file, msg("the history file %1 cannot be written: %2", file, why)});
+    if (Text why = m_host.journal().unwritable(); !why.empty())
+        found.push_back({rules::checks::history_unwritable, storage::journal_file, std::move(why)});
+    std::ranges::move(findings_of_accepted_losses(m_host), std::back_inserter(found));
     if (Text held = m_risk ? m_risk->holding() : Text(); !held.empty())
         found.push_back({rules::checks::risk_history, rules::whole_cluster, std::move(held)});
     if (Text failure = m_alert_notifier.failing(); !failure.empty())

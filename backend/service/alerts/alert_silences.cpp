@@ -4,6 +4,7 @@
 
 #include "base/duration_text.h"
 #include "events/alert_names.h"
+#include "service/alerts/accepted_loss.h"
 #include "service/alerts/alert_evaluator.h"
 #include "service/host/act_parts.h"
 
@@ -86,6 +87,11 @@ Result<rules::Acknowledgement> AlertEvaluator::acknowledge(const std::string& al
     rules::Acknowledgement acknowledgement{cause->place(), std::max(now, cause->since_hlc), by.actor, by.reason.english()};
     if (cause->rule == events::schedule_alert_rule) {
         if (auto resolved = acknowledge_schedule(by); !resolved) return resolved.error();
+        return acknowledgement;
+    }
+    if (is_accepted_loss_alert(cause->rule)) {
+        const auto audit = [&] { return record(by, msg("acknowledge alert \"%1\"", cause->rule)); };
+        if (auto resolved = acknowledge_accepted_loss(m_host, cause->rule, by.reason, audit); !resolved) return resolved.error();
         return acknowledgement;
     }
     if (auto readable = list(); !readable) return readable.error();

@@ -43,7 +43,7 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
         return covered(c.host, reply);
     });
     calls.add<v1::GetRecoveryRequest, v1::Recovery>(c.reports, [&c](const auto& request, auto& reply, const Call&) {
-        const auto listed = get_recovery(c.host, request.limit(), reply);
+        const auto listed = get_recovery(c.host, c.users, request.limit(), reply);
         return listed ? grpc::Status::OK : to_status(listed.error());
     });
     calls.add<v1::ExamineRequest, v1::Examination>(c.reports, [&c](const auto&, auto& reply, const Call&) {
@@ -51,7 +51,7 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
         return covered(c.host, reply);
     });
     calls.add_change<v1::AcceptRecoveryRequest, v1::Recovery>(c.orders, [&c](const auto& request, auto& reply, const Call&) {
-        return accept_recovery(c.host, *c.recovery, *c.settlement, request, reply);
+        return accept_recovery(c.host, c.users, *c.recovery, *c.settlement, request, reply);
     });
     calls.add<v1::ListPeopleRequest, v1::ListPeopleReply>(c.queries, [&c](const auto&, auto& reply, const Call& call) {
         to_message(c.users.seen_by(call.caller), reply);

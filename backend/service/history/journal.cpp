@@ -104,6 +104,8 @@ void Journal::open(const Start& start) {
             msg("the journal cannot be opened, so earlier outages, faults and rejections are unknown and new ones are not saved: %1",
                 file.error().message);
         warn(m_open_error);
+        const std::lock_guard lock(m_unwritable_mutex);
+        m_unwritable = msg("%1; restart the daemon once that is repaired", m_open_error);
         file = JournalFile::open({}, cluster, 0);
         if (!file) return;
     }
@@ -159,6 +161,10 @@ void Journal::write(When when) {
     if (m_unwritten.empty() && (when == When::changed || (when == When::changed_or_due && !due))) return;
     m_closed = when == When::last;
     const auto written = m_file->append(m_unwritten, m_closed ? JournalFile::Beat::stopped : JournalFile::Beat::running, m_host.now_ns());
+    if (m_open_error.empty()) {
+        const std::lock_guard unwritable_lock(m_unwritable_mutex);
+        m_unwritable = written ? Text() : msg("the history file %1 cannot be written: %2", storage::journal_file, written.error().message);
+    }
     if (written) {
         m_unwritten = {};
         m_beat_hlc = m_host.now_ns();
@@ -202,6 +208,11 @@ std::vector<JournalFile::Faulted> Journal::faulted_after(std::int64_t sequence, 
 
 std::vector<JournalFile::Lost> Journal::lost_after(std::int64_t sequence, std::size_t limit) const {
     return m_file ? m_file->lost_after(sequence, limit) : std::vector<JournalFile::Lost>();
+}
+
+Text Journal::unwritable() const {
+    const std::lock_guard lock(m_unwritable_mutex);
+    return m_unwritable;
 }
 
 Text Journal::missing(std::int64_t from_hlc) const {

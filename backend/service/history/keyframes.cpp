@@ -2,6 +2,7 @@
 #include "service/history/keyframes.h"
 
 #include <algorithm>
+#include <chrono>
 #include <deque>
 #include <map>
 #include <utility>
@@ -17,6 +18,7 @@ namespace {
 constexpr std::int64_t ns_per_second = 1'000'000'000, minute_ns = 60 * ns_per_second;
 constexpr std::uint64_t compression = 5;  // the approximate compression ratio of a state in the file
 constexpr std::uint64_t bytes_of_account = 64;
+constexpr std::chrono::seconds keyframe_retry_interval{10};
 
 // A log that was replaced or truncated has a different record at that position. The log of a node that is down is assumed to match.
 bool are_of_these_logs(Host& host, const std::vector<storage::Keyframe::Place>& places) {
@@ -44,7 +46,7 @@ class Keyframes::Builder {
 
     bool read(std::uint64_t most, bool yields);                            // True: nothing is left to read for now.
     bool ready() const { return m_copying ? m_copying->reached : due(); }  // to write a keyframe
-    void write();
+    Result<> write();
     Known known() const { return {std::max(m_hlc, m_edge), m_minutes}; }
 
   private:
@@ -83,6 +85,7 @@ class Keyframes::Builder {
     std::uint64_t m_records = 0, m_since = 0, m_state_bytes = 0;
     std::int64_t m_hlc = 0, m_edge = 0;  // the last record's time, and the time up to which everything was read
     std::int64_t m_marks_hlc = 0;        // the marks up to this time are folded, or in m_marks
+    std::optional<std::chrono::steady_clock::time_point> m_retry_at;  // after a failed write, so that an idle cluster recovers too
 
     std::map<NodeId, std::int64_t> m_unreachable;  // since when, according to the marks
     events::Position m_checked;                    // the last mark that drop_outdated() has examined
@@ -293,13 +296,14 @@ void Keyframes::Builder::restate_copy(const TakeEvent& take) {
 }
 
 bool Keyframes::Builder::due() const {
+    if (m_retry_at && m_records > 0 && std::chrono::steady_clock::now() >= *m_retry_at) return true;
     if (m_since < m_settings.every_records) return false;
     const std::uint64_t bytes = std::max(
         m_state_bytes, (m_folded.view().account_count() + m_copied_accounts) * bytes_of_account);  // estimated for the first keyframe
     return m_since >= m_settings.records_max || bytes / compression <= m_since * m_settings.bytes_per_record;
 }
 
-void Keyframes::Builder::write() {
+Result<> Keyframes::Builder::write() {
     storage::Keyframe keyframe;
     keyframe.hlc = m_hlc;
     keyframe.records = m_records;
@@ -312,7 +316,10 @@ void Keyframes::Builder::write() {
         m_folded.restate(encode);
     m_state_bytes = keyframe.state.size();
     m_since = 0;
-    if (m_file.add(keyframe, m_minutes)) m_minutes.clear();  // otherwise the next keyframe includes them
+    auto added = m_file.add(keyframe, m_minutes);
+    if (added) m_minutes.clear();  // otherwise the next keyframe includes them
+    m_retry_at = added ? std::nullopt : std::optional(std::chrono::steady_clock::now() + keyframe_retry_interval);
+    return added;
 }
 
 Keyframes::Keyframes(Host& host, std::string path, KeyframeSettings settings)
@@ -320,19 +327,39 @@ Keyframes::Keyframes(Host& host, std::string path, KeyframeSettings settings)
 
 Keyframes::~Keyframes() = default;
 
+void Keyframes::open() const {
+    auto opened = storage::HistoryFile::open(m_path, m_host.facts().shape.identity);
+    set_unwritable(opened ? Text() : opened.error().message);
+    const std::lock_guard lock(m_file_mutex);
+    if (opened) m_file = std::move(opened).value();
+}
+
 storage::HistoryFile* Keyframes::file() const {
-    std::call_once(m_opened, [this] {
-        if (auto opened = storage::HistoryFile::open(m_path, m_host.facts().shape.identity)) m_file = std::move(opened).value();
-    });
+    std::call_once(m_opened, [this] { open(); });
+    const std::lock_guard lock(m_file_mutex);
     return m_file.get();
 }
 
+void Keyframes::set_unwritable(Text why) const {
+    const std::lock_guard lock(m_file_mutex);
+    m_unwritable = std::move(why);
+}
+
+Text Keyframes::unwritable() const {
+    const std::lock_guard lock(m_file_mutex);
+    return m_unwritable;
+}
+
 bool Keyframes::follow(std::uint64_t most, bool yields) {
+    if (!file()) open();
     if (!file()) return true;
     if (!m_builder) m_builder = std::make_unique<Builder>(m_host, *m_file, m_settings);
     const bool all = m_builder->read(most, yields);
     const std::lock_guard lock(m_mutex);
-    if (m_builder->ready()) m_builder->write();  // under the lock, because the minutes move from the builder to the file
+    if (m_builder->ready()) {  // under the lock, because the minutes move from the builder to the file
+        const auto written = m_builder->write();
+        set_unwritable(written ? Text() : written.error().message);
+    }
     m_known = m_builder->known();
     return all;
 }

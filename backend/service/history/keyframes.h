@@ -43,16 +43,21 @@ class Keyframes {
         storage::HistoryFile::Minutes minutes = {};
     };
     Known known() const;
+    Text unwritable() const;  // why the file could not be opened or written when that was last tried; quick
 
   private:
     class Builder;
     storage::HistoryFile* file() const;  // null: it cannot be opened, so every fold starts at the first record
+    void open() const;
+    void set_unwritable(Text why) const;
 
     Host& m_host;
     const std::string m_path;
     const KeyframeSettings m_settings;
     mutable std::once_flag m_opened;
-    mutable std::unique_ptr<storage::HistoryFile> m_file;
+    mutable std::mutex m_file_mutex;                       // guards the next two members, and is never held during I/O
+    mutable std::unique_ptr<storage::HistoryFile> m_file;  // never replaced once it is set
+    mutable Text m_unwritable;
     std::unique_ptr<Builder> m_builder;  // used only by follow()
     mutable std::mutex m_mutex;
     Known m_known;  // guarded by m_mutex; `minutes` covers the time after the last keyframe

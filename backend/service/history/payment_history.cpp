@@ -305,6 +305,15 @@ bool PaymentHistory::overloaded() const {
     return run && run->follower.overloaded();
 }
 
+std::map<std::string, Text> PaymentHistory::unwritable() const {
+    std::map<std::string, Text> files;
+    const auto run = current();
+    if (!run) return files;
+    if (Text why = run->follower.status().unwritable; !why.empty()) files.emplace(read_model::file_name, std::move(why));
+    if (Text why = run->keyframes.unwritable(); !why.empty()) files.emplace(storage::history_file, std::move(why));
+    return files;
+}
+
 Keyframes& PaymentHistory::keyframes() { return current()->keyframes; }
 
 Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cancelled& cancelled, std::chrono::milliseconds patience) {

@@ -7,6 +7,7 @@
 
 #include "events/notes.h"
 #include "storage/backup/replay_check.h"
+#include "storage/backup/restored_openings.h"
 
 namespace indoubt::backup {
 
@@ -48,6 +49,7 @@ class Stream {
     void take() {
         auto event = std::make_shared<const events::Event>(std::move(m_batch[m_at++]));
         check(*event);
+        m_openings.hear(*event);
         m_verdict.records++;
         m_verdict.last_lsn = event->lsn;
         m_verdict.last_hlc = event->hlc;
@@ -78,6 +80,7 @@ class Stream {
                                      " is lost; restore it with: indoubtctl account open ACCOUNT --balance AMOUNT");
         return counts;
     }
+    const RestoredOpenings& openings() const { return m_openings; }
     const std::shared_ptr<const events::ClusterShape>& shape() const { return m_shape; }
 
   private:
@@ -127,6 +130,7 @@ class Stream {
     NodeVerdict m_verdict;
     std::unique_ptr<storage::LogReader> m_reader;
     std::unique_ptr<ReplayCheck> m_replay;
+    RestoredOpenings m_openings;
     std::vector<events::Event> m_batch;
     std::size_t m_at = 0;
     bool m_over = false, m_foreign = false;
@@ -209,11 +213,14 @@ Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options) {
         verdict.problems.push_back("the log of node " + node.name() + " is missing: there is no " + node.name() + ".db");
     compare_identities(streams, verdict.problems);
     Balances posted;
-    std::map<events::Currency, std::uint64_t> unopened;
+    std::map<events::Currency, std::uint64_t> unopened, contradicted, accepted;
     bool known = verdict.problems.empty();
     for (const auto& stream : streams) {
         stream->finish();
         for (const auto& [currency, accounts] : stream->unopened()) unopened[currency] += accounts;
+        for (const auto& [currency, accounts] : stream->openings().open()) contradicted[currency] += accounts;
+        for (const auto& [currency, accounts] : stream->openings().accepted()) accepted[currency] += accounts;
+        if (std::string problem = stream->openings().problem(); !problem.empty()) verdict.problems.push_back(std::move(problem));
         NodeVerdict& node = stream->verdict();
         for (auto& lack : together.lacks(node.node)) node.problems.push_back(std::move(lack));
         if (const Balances* balances = stream->balances())
@@ -224,7 +231,8 @@ Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options) {
     }
     for (const auto& contradiction : together.contradictions()) verdict.problems.push_back(contradiction);
     if (!known) return verdict;
-    for (const auto& [currency, money] : together.money()) verdict.sums.push_back({currency, posted[currency], money, unopened[currency]});
+    for (const auto& [currency, money] : together.money())
+        verdict.sums.push_back({currency, posted[currency], money, unopened[currency], contradicted[currency], accepted[currency]});
     return verdict;
 }
 

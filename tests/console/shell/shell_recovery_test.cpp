@@ -27,6 +27,7 @@ class ShellRecoveryTest : public QObject {
         QVERIFY(console.untilLive());
         QTRY_VERIFY(console.context().commands->run("recovery.review"));
         QTRY_VERIFY(console.text("recoveryDetails").contains("feed.key is not the version that was saved last"));
+        QVERIFY(console.text("recoveryDetails").contains("If you accept it: the event feed continues with this key"));
         QCOMPARE(console.find<QTableView>("recoveryItems")->model()->rowCount(), 1);
         tests::keepPicture(console.window().grab().toImage(), "recovery-page");
         QVERIFY(console.press("recovery.accept") && tests::appears(console, "recoveryDialog"));
@@ -37,6 +38,7 @@ class ShellRecoveryTest : public QObject {
 
         QVERIFY(console.type("recoveryReason", "The consumers were told") && console.press("dialog.act"));
         QTRY_COMPARE(console.text("recoverySummary"), QString("Nothing waits for a review."));
+        QVERIFY(console.text("recoveryLifted").startsWith("Accepted feed.key: the event feed continues with this key"));
         QVERIFY(client::get_recovery(live.client(), 1).value().items.empty());
     }
 };

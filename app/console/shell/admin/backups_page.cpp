@@ -27,8 +27,10 @@ int heightOfRows(std::size_t rows) {
 }
 
 QString evidenceText(const rpcs::RecoveryItem& item) {
-    return BackupsPage::tr("Evidence: %1.").arg(feed::localized(item.evidence)) + u'\n' +
-           BackupsPage::tr("Before you accept it: %1.").arg(feed::localized(item.advice));
+    QStringList lines{BackupsPage::tr("Evidence: %1.").arg(feed::localized(item.evidence)),
+                      BackupsPage::tr("Before you accept it: %1.").arg(feed::localized(item.advice))};
+    if (!item.consequence.empty()) lines << BackupsPage::tr("If you accept it: %1.").arg(feed::localized(item.consequence));
+    return lines.join(u'\n');
 }
 
 QString totalOf(const rpcs::RecoveryItem& item) {
@@ -54,12 +56,15 @@ class AcceptRecoveryDialog : public feed::JobDialog {
         connect(this, &DialogFrame::acted, this, [this, reason, id = item.id] {
             const rpcs::RecoveryAcceptance acceptance{{id}, this->context().session->actor(), typed(reason), {}, m_settleAs};
             const auto send = [acceptance](client::OperatorClient& client) { return client::accept_recovery(client, acceptance); };
-            call(tr("Accepting the item..."), send, [this](const rpcs::Recovery&) {
+            call(tr("Accepting the item..."), send, [this](const rpcs::Recovery& recovery) {
                 if (m_settleAs != events::Outcome::none) this->context().navigator->say(tr("The correction is booked."));
+                for (const rpcs::RecoveryItem& one : recovery.accepted)
+                    if (!isCorrection(one)) m_lifted = tr("Accepted %1: %2.").arg(feed::qs(one.id), feed::localized(one.consequence));
                 accept();
             });
         });
     }
+    const QString& lifted() const { return m_lifted; }
 
   private:
     void addCorrection(const rpcs::RecoveryItem& item) {
@@ -84,6 +89,7 @@ class AcceptRecoveryDialog : public feed::JobDialog {
     }
 
     events::Outcome m_settleAs = events::Outcome::none;
+    QString m_lifted;
 };
 
 }  // namespace
@@ -112,11 +118,18 @@ void BackupsPage::addRecovery() {
     addHead(tr("Recovery review"))->setRemark(tr("what cannot be proved after a loss, a restore or a dismissal"));
     const auto accept = [this] {
         auto* dialog = new AcceptRecoveryDialog(context(), *selected(), window());
-        connect(dialog, &QDialog::finished, this, [this] { m_poller.replace(); });
+        connect(dialog, &QDialog::finished, this, [this, dialog] {
+            m_poller.replace();
+            if (dialog->lifted().isEmpty()) return;
+            m_lifted->setText(m_lifted->isHidden() ? dialog->lifted() : m_lifted->text() + u'\n' + dialog->lifted());
+            m_lifted->show();
+        });
         dialog->open();
     };
     addButton(QStringLiteral("recovery.accept"), tr("Accept the item..."), accept,
               [this] { return selected() ? whyNotAdminister() : tr("No item is selected."); });
+    m_lifted = addWords("recoveryLifted");
+    m_lifted->hide();
     m_summary = addWords("recoverySummary");
     m_summary->setText(tr("Reading the open items..."));
     m_items = addList("recoveryItems", tr("What is unproved"),

@@ -26,7 +26,7 @@ class BackupsPage : public AdminPage {
     const ClusterConnection& m_cluster;
     std::shared_ptr<feed::Job> m_verification;  // null while none runs
     QPushButton* m_verify;
-    widgets::TextLabel *m_verdict, *m_summary = nullptr, *m_details = nullptr;
+    widgets::TextLabel *m_verdict, *m_lifted = nullptr, *m_summary = nullptr, *m_details = nullptr;
     rpcs::Recovery m_recovery;
     List m_items, m_payments;
     feed::Poller m_poller{feed::Poller::pauseMostMs, [this] { readRecovery(); }};

@@ -152,7 +152,7 @@ void HostedNodes::start(Node& node, runtime::Loss loss) {
         loss.others_decide = shape.managers().size() > 1;
         loss.witnesses = m_members.witnesses_of(node.id());
         loss.found_ns = m_clock.host_ns();
-        loss.accepted = true;
+        loss.accepted = loss.unattended = true;
         loss.review = m_members.review_after_loss(node.id());
         auto order = std::make_shared<events::OperatorNote>(m_options.accept_note);
         order->action = msg("go on without lost records");

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/actions/recovery_consequences.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/limits.h"
+#include "base/spelling.h"
+#include "base/utf8.h"
+#include "service/history/payment_history.h"
+#include "storage/disk/directory_files.h"
+#include "storage/read_model/actions.h"
+
+namespace indoubt::operators {
+namespace {
+
+using TokenStanding = rpcs::ReadmittedUser::Standing;
+
+// The audit log has no typed facts for these actions. Their names are fixed words, followed by the name as the administrator spelled it.
+struct TokenChange {
+    enum class Kind : std::uint8_t { added, removed, replaced } kind;
+    std::string name;
+};
+
+std::optional<TokenChange> token_change_of(const std::string& action) {
+    using enum TokenChange::Kind;
+    for (const auto& [words, kind] : {std::pair<std::string_view, TokenChange::Kind>("add person ", added),
+                                      {"add application ", added},
+                                      {"remove person ", removed},
+                                      {"remove application ", removed},
+                                      {"new token for application ", replaced},
+                                      {"new token for ", replaced}}) {
+        if (!action.starts_with(words)) continue;
+        const std::string rest = action.substr(words.size());
+        return TokenChange{kind, kind == added ? rest.substr(0, rest.rfind(": ")) : rest};
+    }
+    return std::nullopt;
+}
+
+// The log cuts long actions, so only the beginning of a name is compared.
+std::string audited_name_key(const std::string& name) {
+    constexpr std::size_t bytes_max = base::limits::text_bytes_max - 40;
+    return base::spelled(base::beginning(name, bytes_max));
+}
+
+// Whoever was removed and added again has had an earlier token, which an outdated file may hold.
+std::vector<rpcs::ReadmittedUser> readmitted_users(Host& host, const Users& users) {
+    std::vector<rpcs::ReadmittedUser> all;
+    for (const view::Person& person : users.seen_by(Users::owner()).people) all.push_back({person.name});
+    for (const ApplicationPtr& application : users.applications()) all.push_back({application->name});
+    if (all.empty()) return all;
+    std::map<std::string, TokenStanding> found;
+    const auto take = [&found](const events::Event& event) {  // newest first
+        const auto& note = event.record()->order;
+        const auto change =
+            note && note->facts.kind != events::NoteKind::rejection ? token_change_of(note->action.english()) : std::nullopt;
+        if (!change) return true;
+        const auto own = change->kind == TokenChange::Kind::added     ? TokenStanding::unchanged
+                         : change->kind == TokenChange::Kind::removed ? TokenStanding::removed
+                                                                      : TokenStanding::replaced;
+        const auto [entry, is_newest] = found.try_emplace(audited_name_key(change->name), own);
+        if (!is_newest && entry->second == TokenStanding::unchanged && own != TokenStanding::unchanged)
+            entry->second = TokenStanding::replaced;
+        return true;
+    };
+    auto reading = host.history().read(PaymentHistory::Needs::actions);
+    const bool complete = reading && reading->file() &&
+                          reading->checked(read_model::scan_actions(*reading->file(), {.submissions = false}, take)).ok() &&
+                          reading->complete_until().exact();
+    for (rpcs::ReadmittedUser& user : all) {
+        const auto entry = found.find(audited_name_key(user.name));
+        user.standing = entry == found.end() ? TokenStanding::unchanged : entry->second;
+        if (!complete && user.standing == TokenStanding::unchanged) user.standing = TokenStanding::unknown;
+    }
+    return all;
+}
+
+Text readmitted_names(const std::vector<rpcs::ReadmittedUser>& users, std::optional<TokenStanding> only = {}) {
+    constexpr std::size_t named_max = 5;
+    std::vector<Text> names;
+    for (const rpcs::ReadmittedUser& user : users)
+        if (!only || user.standing == *only) names.push_back(base::verbatim(user.name));
+    if (names.size() <= named_max) return base::join(names);
+    return msg("%1 and %2 more", base::join({names.begin(), names.begin() + named_max}), names.size() - named_max);
+}
+
+Text users_consequence(const std::vector<rpcs::ReadmittedUser>& users) {
+    if (users.empty()) return msg("only the owner's token works until users are added again");
+    Text text = msg("the tokens of %1 work again", readmitted_names(users));
+    if (const Text names = readmitted_names(users, TokenStanding::removed); !names.empty())
+        text = msg("%1; the audit log shows the removal of %2, which you must repeat", text, names);
+    if (const Text names = readmitted_names(users, TokenStanding::replaced); !names.empty())
+        text = msg("%1; the file may have a revoked token for %2, which you must rotate", text, names);
+    if (const Text names = readmitted_names(users, TokenStanding::unknown); !names.empty())
+        text = msg("%1; the audit log is incomplete, so it may lack the removal of %2", text, names);
+    return text;
+}
+
+Text setting_consequence(const std::string& name) {
+    if (name == storage::risk_file) return msg("payments continue without the risk rules and block lists that this file lacks");
+    if (name == storage::types_file) return msg("payments continue without the types and fees that this file lacks");
+    if (name == storage::feed_key_file) return msg("the event feed continues with this key, and consumers must rebuild their books");
+    if (name == time_zone_setting) return msg("scheduled payments continue, and their days begin in this time zone");
+    return msg("%1 stays as it is, without the changes that it lacks", name);
+}
+
+Text item_consequence(const rpcs::RecoveryItem& item) {
+    using Kind = rpcs::RecoveryItem::Kind;
+    switch (item.kind) {
+        case Kind::bank:
+            return msg("%1 takes new payments again, without the freezes and limits that it may lack", item.id);
+        case Kind::schedule:
+            return msg("the scheduled payments continue, including any whose cancellation was lost");
+        case Kind::restore:
+            return msg("the scheduled payments of the backup continue, including any that were cancelled after it");
+        case Kind::payment:
+            return msg("this payment continues, even if external accounts have already booked it");
+        case Kind::setting:
+            return item.id == storage::users_file ? users_consequence(item.users) : setting_consequence(item.id);
+        case Kind::correction:
+            return msg("the correction is booked, and the dismissed payment no longer stops settlement");
+        case Kind::clock:
+            return msg("the machine's date counts as right, so whatever is due by then is paid or expires");
+        case Kind::openings:
+            return msg("the balances stay as they are, and `indoubtctl log verify` no longer fails because of them");
+        case Kind::unknown:
+            break;
+    }
+    return {};
+}
+
+}  // namespace
+
+void describe_consequences(Host& host, const Users& users, std::vector<rpcs::RecoveryItem>& items) {
+    for (rpcs::RecoveryItem& item : items) {
+        if (item.kind == rpcs::RecoveryItem::Kind::setting && item.id == storage::users_file) item.users = readmitted_users(host, users);
+        if (item.consequence.empty()) item.consequence = item_consequence(item);
+    }
+}
+
+}  // namespace indoubt::operators
