@@ -26,6 +26,9 @@ static void give_memory_back() {
 PaymentHost::~PaymentHost() { PaymentHost::stop(); }
 
 base::Result<> PaymentHost::start() {
+    const NoteComparison noted = compare_with_note(m_directory.path());
+    if (auto current = check_not_outdated(m_directory.path(), noted, m_options.accept_loss); !current) return current;
+    if (noted.verdict == NoteComparison::Verdict::outdated_directory) m_lost_records.treat_as_copy();
     if (auto done = prepare(); !done) return done;
     if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(Remark::trouble, copy);
     operators::Journal::Start start{.hlc = m_clock.host_ns()};
@@ -40,6 +43,7 @@ base::Result<> PaymentHost::start() {
     m_journal.open(start);
     m_journal.start();
     m_node_control.run();
+    m_positions.save();
     for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
     if (auto done = open_first_accounts(); !done) return done;
     start_routing();
@@ -51,8 +55,7 @@ base::Result<> PaymentHost::start() {
     m_journal.flush();
     m_directory.remove_obsolete_files(m_facts.shape);
     if (auto done = store_configuration(); !done) return done;
-    if (auto noted = remember_cluster(m_directory.path(), m_facts.shape); !noted)
-        m_log(Remark::trouble, "an empty data directory will not be noticed: " + noted.error().message.english());
+    m_positions.start();
     warn_of_settings();
     m_tidied = std::async(std::launch::async, give_memory_back);  // nobody waits for it
     return base::Ok{};
@@ -135,6 +138,7 @@ void PaymentHost::stop() {
     stop_routing();
     if (m_repairer) m_repairer->stop();
     m_node_control.stop(msg("the cluster stops"), events::NoteTopic::shutdown);
+    m_positions.stop();
     m_rejections.stop();
     close_history();
 }

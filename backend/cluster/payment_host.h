@@ -22,6 +22,7 @@ class PaymentHost final : public RoutingHost {
     base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
                                                std::optional<base::Incarnation> seen) override {
         auto done = m_node_control.control(node, action, note, !m_facts.faults_allowed, seen);
+        m_positions.save();
         m_repairer->wake();
         return journalled(std::move(done));
     }
@@ -47,7 +48,8 @@ class PaymentHost final : public RoutingHost {
     LocalNetwork m_network;
     Members m_members;
     const Audit m_audit{m_members, m_log};
-    LostRecords m_lost_records{m_members, m_hub, m_clock, m_log};
+    PositionKeeper m_positions{m_members, m_directory.path(), m_log};
+    LostRecords m_lost_records{m_members, m_positions, m_hub, m_clock, m_log};
     HistoryReplay m_history_replay{m_members, m_hub, m_clock, replayed_records_max(m_options)};
     FaultControl m_fault_control{m_members, m_faults, m_audit, *this};
     Opening m_opening{m_members, m_lost_records, m_options};

@@ -224,17 +224,33 @@ class OpenTest : public QObject {
             for (const char* suffix : {"", "-wal", ".lock"}) QVERIFY(QFile::copy(original + suffix, copy + suffix));
         }
         const auto open = [&] { return storage::SqliteLog::open(copy.toStdString(), {}, {}).value(); };
-        const std::uint64_t skipped_to = open().last_incarnation;  // The node's start is refused.
-        QVERIFY(skipped_to > 0);
+        QVERIFY(open().relocated);  // The node's start is refused.
         {
             const auto again = open();
-            QVERIFY(again.copied);
-            QCOMPARE(again.last_incarnation, skipped_to);
-            QVERIFY(again.log->begin_incarnation(skipped_to + 1).ok());
+            QVERIFY(again.copied && again.relocated);
+            QVERIFY(again.log->begin_incarnation(70'000).ok());
         }
         const auto started = open();
-        QVERIFY(!started.copied);
-        QCOMPARE(started.last_incarnation, skipped_to + 1);
+        QVERIFY(!started.copied && !started.relocated);
+        QCOMPARE(started.last_incarnation, std::uint64_t{70'000});
+    }
+
+    void a_copy_of_a_closed_log_is_relocated_until_a_node_has_started_on_it() {
+        const QString original = written(5);
+        QVERIFY(!storage::SqliteLog::open(original.toStdString(), {}, {}).value().relocated);
+        for (const bool with_lock_file : {true, false}) {
+            const QString copy = fresh();
+            QVERIFY(QFile::copy(original, copy));
+            QVERIFY(!with_lock_file || QFile::copy(original + ".lock", copy + ".lock"));
+            const auto open = [&] { return storage::SqliteLog::open(copy.toStdString(), {}, {}).value(); };
+            QVERIFY(open().relocated);
+            {
+                const auto again = open();
+                QVERIFY(again.relocated && !again.copied);
+                QVERIFY(again.log->begin_incarnation(70'000).ok());
+            }
+            QVERIFY(!open().relocated);
+        }
     }
 
     void a_write_ahead_log_that_was_removed_cut_or_damaged_is_noticed() {

@@ -4,7 +4,15 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/runtime/repair_records.h"
+#include "messaging/outbox/logs.h"
+
 namespace indoubt::cluster {
+
+// A restore writes the incarnation to which the node skips into the lock file.
+bool FoundLog::is_unstarted_restore() const {
+    return recovered().last_lsn != 0 && outbox::begins_copy(runtime::last_life_in(recovered()), last_begun());
+}
 
 base::Result<std::optional<std::uint64_t>> common_identity(const FoundLogs& logs) {
     std::map<std::uint64_t, std::vector<const FoundLog*>> reported;

@@ -26,6 +26,7 @@ struct FoundLog {
 
     const ports::Recovered& recovered() const { return files.recovered; }
     base::Incarnation last_begun() const { return static_cast<base::Incarnation>(files.last_incarnation); }
+    bool is_unstarted_restore() const;  // It comes from a backup, and no node has started on it.
     std::optional<std::uint64_t> identity() const { return shape.cluster ? std::optional(shape.cluster->identity) : std::nullopt; }
 };
 using FoundLogs = std::vector<FoundLog>;

@@ -81,6 +81,7 @@ base::Result<> Opening::open() {
     for (const auto& [node, hlc] : foreign_after(found_in(opened())))
         (void)m_members.find(node)->open(false, hlc);  // After a failure, it stays down.
     for (Node* node : opened()) m_lost_records.hear(*node);
+    for (Node* node : opened()) m_lost_records.hear_since_end_of(*node);
     m_lost_records.tell_copies(opened());
     for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr, accepts_loss(*node));
     const auto begun = each(opened(), [this](Node& node) { return node.begin(m_members.shared_shape()); });
@@ -98,6 +99,7 @@ NodeControl::Checks Opening::checks(HistoryReplay& replay) {
     checks.opened = [this](Node& node, const events::OperatorNote* accepted) -> base::Result<> {
         if (const auto hlc = foreign_after(node, m_lost_records.witnesses(), m_members))
             if (auto reopened = node.open(false, hlc); !reopened) return reopened;
+        m_lost_records.hear_since_end_of(node);
         m_lost_records.tell(node, accepted);
         return base::Ok{};
     };

@@ -14,6 +14,7 @@
 #include "net/etcd/coordination.h"
 #include "net/etcd/decision_store.h"
 #include "net/etcd/health.h"
+#include "storage/disk/directory_files.h"
 #include "storage/disk/stall.h"
 
 namespace indoubt::cluster {
@@ -94,6 +95,7 @@ class RunningHost final : public HostProcess {
 
 base::Result<> RunningHost::open() {
     if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(Remark::trouble, copy);
+    m_writes.merge({.backup_ns = storage::restored_ns(m_directory.path())});
     m_options.local.wall_ns = [this] { return m_clock.now_ns(); };
     auto shape = std::make_shared<events::ClusterShape>(make_shape(m_options.local, m_file.participants, m_file.faults));
     shape->identity = m_file.identity;
@@ -227,7 +229,7 @@ void RunningHost::supervise_nodes() {
         ++answering.count;
         if (peer->host().gateway) answering.gateways.insert(peer->host().name);
     }
-    m_nodes->start_due(answering, update_writes().logs);
+    m_nodes->start_due(answering, update_writes());
 }
 
 // Reports the coordinators that seem to be dead. A wrong report can abort payments, but no protocol's safety depends on it.

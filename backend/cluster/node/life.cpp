@@ -31,6 +31,9 @@ Life::Life(LifeSettings settings, Sampler& sampler) : m_settings(std::move(setti
 base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& sampler) {
     std::shared_ptr<Life> self(new Life(std::move(settings), sampler));
     Life* life = self.get();
+    const auto random = security::make_identity();
+    if (!random) return random.error();
+    life->m_skip_random = *random;
     storage::LogOptions options;
     options.node = life->m_name;
     options.vfs = life->m_settings.disk;
@@ -75,6 +78,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     if (auto fits = m_shape.fits(*shape, m_settings.database, m_settings.moved); !fits) return fits;
     m_settings.core.shape = std::move(shape);
     m_settings.core.restored_ns = storage::restored_ns(std::filesystem::path(m_settings.database).parent_path());
+    skip_incarnations_if_copied();
     if (auto distinct = avoid_xids_of_original(); !distinct) return distinct;
     if (auto connected = connect_accounts(); !connected) return connected;
     // A short XID of four and four digits does not show its coordinator. Active coordinators therefore take turns with incarnation
@@ -148,11 +152,7 @@ base::Result<> Life::avoid_xids_of_original() {
     const auto original = attachment.check(!identity());
     if (!original) return original.error();
     if (*original) return base::Ok{};
-    const auto random = security::make_identity();
-    if (!random) return random.error();
-    const base::Incarnation skipped = storage::copied_life(std::max(core.least_incarnation, runtime::last_life_in(m_opened.recovered)), *random);
-    begin_after(skipped);
-    if (auto stored = m_log->begin_incarnation(skipped); !stored) return stored;
+    if (auto stored = m_log->begin_incarnation(skip_incarnations_if_copied(true)); !stored) return stored;
     return core.shape->has_external_accounts(core.self) ? base::Ok{} : attachment.attach();
 }
 
@@ -178,6 +178,12 @@ base::Result<> Life::connect_accounts() {
 }
 
 void Life::begin_after(base::Incarnation incarnation) { m_settings.core.least_incarnation = std::max(m_settings.core.least_incarnation, incarnation + 1); }
+
+base::Incarnation Life::skip_incarnations_if_copied(bool known_copy) {
+    if ((known_copy || m_opened.relocated) && !std::exchange(m_skipped, true))
+        begin_after(storage::copied_life(std::max(m_settings.core.least_incarnation, runtime::last_life_in(m_opened.recovered)), m_skip_random));
+    return m_settings.core.least_incarnation - 1;
+}
 
 Life::~Life() { finish(msg("the process is exiting"), false); }
 

@@ -83,6 +83,9 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     // Of the cluster that this log belongs to; nothing: it is new.
     std::optional<std::uint64_t> identity() const { return m_shape.cluster ? std::optional(m_shape.cluster->identity) : std::nullopt; }
     void begin_after(base::Incarnation incarnation);
+    // A copy skips far ahead of all known incarnations, once, so that it shares no XID or event id with its original or another copy.
+    // `known_copy`: it is one, although its file is the same. Returns the incarnation after which the node begins.
+    base::Incarnation skip_incarnations_if_copied(bool known_copy = false);
     // What the file beside the log says of it.
     bool remembered() const { return m_opened.remembered; }
     bool copied() const { return m_opened.copied; }  // its files are a copy, made while a node had them open or after it had crashed
@@ -176,6 +179,8 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     base::ErrorCode m_broken_code = base::ErrorCode::ok;       // m_state_mutex
     std::atomic<std::uint64_t> m_forced{0}, m_messages{0}, m_instances{0}, m_unbooked{0};
     base::Incarnation m_incarnation = 0;
+    std::uint64_t m_skip_random = 0;
+    bool m_skipped = false;
     std::uint64_t m_snapshot_lsn = 0;  // loop thread
     std::thread m_thread;
     bool m_finished = false;

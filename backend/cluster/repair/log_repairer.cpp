@@ -21,8 +21,6 @@ constexpr auto between_idle_looks = 1000ms, between_looks = 200ms, between_syncs
 constexpr std::chrono::milliseconds answer_most = 60s;
 constexpr std::size_t page_records = 2000, records_per_repair = 500;
 constexpr std::int64_t index_most_ms = 5000;
-// Branches that were asked at the same time may have prepared up to this far apart.
-constexpr std::int64_t apart_most_ns = 60'000'000'000;
 
 std::shared_ptr<const events::OperatorNote> note_of() {
     return std::make_shared<const events::OperatorNote>(
@@ -109,7 +107,7 @@ bool LogRepairer::ask(Member& witness, Member& node, Endpoint& life, RepairState
     if (!there || !await_synced((*there)->log()) || !restore_kept(node, life, state)) return false;
     for (std::uint64_t added = 1; added > 0;) {  // Repeat, because a restored in-doubt branch can end only in the next pass.
         const auto reported =
-            read_through(**there, first_record_from(witness, life.whole_until() - apart_most_ns), life, node.id(), state.unproved);
+            read_through(**there, first_record_from(witness, life.whole_until() - prepared_apart_ns), life, node.id(), state.unproved);
         if (!reported) return false;
         // External accounts confirm later, or may be down. Until then every pass reports the same payments.
         if (*reported > 0 && m_members.shape().has_external_accounts(node.id())) {
@@ -134,7 +132,7 @@ bool LogRepairer::restore_kept(const Member& node, Endpoint& life, RepairState& 
         const auto there = other->reach();
         if (other == &node || !there || state.searched.contains(other->id())) continue;
         std::map<base::Xid, events::ApprovalRequest> kept;
-        for (std::uint64_t lsn = first_record_from(*other, life.whole_until() - apart_most_ns), read = page_records;
+        for (std::uint64_t lsn = first_record_from(*other, life.whole_until() - prepared_apart_ns), read = page_records;
              read == page_records;) {
             const auto page = (*there)->read(lsn, page_records);
             if (!page || m_task.stopping()) return false;

@@ -13,6 +13,24 @@ void LossEvidence::hear(const FoundLog& log) {
     m_last_hlc = std::max(m_last_hlc, log.recovered().last_hlc);
     if (const auto shape = log.shape.latest)
         for (const auto& member : shape->members) m_earlier_nodes.insert(member.node);
+    m_unheard_until[log.node] = log.recovered().snapshot_lsn;
+    m_all_restored = m_all_restored && log.is_unstarted_restore();
+}
+
+void LossEvidence::hear_since_end_of(const FoundLog& log, const ReadableLogs& others) {
+    const bool is_copy = log.files.relocated || (log.is_unstarted_restore() && !m_all_restored);
+    if (!is_copy || log.recovered().last_lsn == 0) return;
+    for (const auto& [writer, records] : others) {
+        std::uint64_t& until = m_unheard_until[writer];
+        if (writer == log.node || until == 0) continue;
+        const LogRecords unheard{until, records.read};
+        const std::uint64_t first = first_record_from(unheard, log.recovered().last_hlc);
+        read_from(unheard, first, [this, node = writer, until](const events::Event& event) {
+            if (event.lsn <= until) m_witnesses.hear(node, *event.record(), event.hlc);
+            return true;
+        });
+        until = first - 1;
+    }
 }
 
 Text LossEvidence::what_is_missing(const FoundLog& found, std::uint64_t written_lsn, bool another_has_lock_file) const {
@@ -36,7 +54,13 @@ Text LostRecords::what_is_missing(const FoundLog& found) const {
     const bool another_has_lock_file = !found.files.remembered && std::ranges::any_of(m_members, [&found](const auto& other) {
         return other->id() != found.node && (other->life() || (other->is_open() && other->opening().remembered()));
     });
-    return m_evidence.what_is_missing(found, m_members.find(found.node)->last_figures().log.synced_lsn, another_has_lock_file);
+    const Text what = m_evidence.what_is_missing(found, m_members.find(found.node)->last_figures().log.synced_lsn, another_has_lock_file);
+    return what.empty() ? m_positions.missing_from(found) : what;
+}
+
+void LostRecords::hear_since_end_of(Node& opened) {
+    // If the node has run in this process, the length of its log is known.
+    if (opened.last_figures().log.synced_lsn == 0) m_evidence.hear_since_end_of(opened.opening().found(), readable_logs(m_members));
 }
 
 // The newest XID of this manager that `for_whom` may have seen before it went down. Later XIDs are unaffected by the loss, whether a
@@ -68,14 +92,14 @@ base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
 // therefore starts with an incarnation that no other node has seen.
 void LostRecords::tell(Node& node, const events::OperatorNote* accepted, bool unattended) {
     Life& life = node.opening();
-    const base::Incarnation reported = std::max(witnesses().last_life(node.id()), life.last_begun());
-    life.begin_after(reported);
     const Text what = what_is_missing(life.found());
+    life.begin_after(std::max(witnesses().last_life(node.id()), m_positions.last_incarnation(node.id())));
+    const base::Incarnation reported = life.skip_incarnations_if_copied(m_is_copy && !what.empty());
     if (what.empty()) return;
     runtime::Loss loss;
     loss.what = what;
     loss.durable_lsn = life.missing() ? life.missing()->durable_lsn : 0;
-    loss.last_life = std::max(reported, node.last_figures().incarnation);
+    loss.last_life = reported;
     for (const base::NodeId manager : m_members.shape().managers())
         if (const base::Xid newest = newest_of(manager, node); !newest.empty()) loss.newest.push_back(newest);
     loss.others_decide = m_members.shape().managers().size() > 1;

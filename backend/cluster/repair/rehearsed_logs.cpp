@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "cluster/repair/log_reading.h"
 #include "engine/runtime/repair_records.h"
 #include "messaging/outbox/logs.h"
 
@@ -11,8 +12,6 @@ namespace indoubt::cluster {
 namespace {
 
 using outbox::begins_copy;
-
-using ReadableLogs = std::map<base::NodeId, LogRecords>;
 
 struct Fork {
     events::Event last;   // of the original
@@ -51,20 +50,20 @@ std::optional<Fork> fork_of(const FoundLog& found) {
 
 // The copy's first payment names an incarnation of another node. That node's log lacks it, unless the copy is this cluster.
 bool names_a_stranger(const FoundLog& log, const Fork& fork, const ReadableLogs& peers) {
-    constexpr std::size_t records_max = 10'000;
-    const auto records = log.records.read(fork.first.lsn, records_max);
-    for (const events::Event& event : records ? *records : std::vector<events::Event>()) {
+    bool is_stranger = false;
+    read_from(log.records, fork.first.lsn, [&](const events::Event& event) {
         const events::Record& record = *event.record();
-        if (record.xid.empty()) continue;
+        if (record.xid.empty()) return true;
         const bool is_own = record.xid.coordinator == log.node;
-        if (is_own && record.enrolled.empty()) continue;
+        if (is_own && record.enrolled.empty()) return true;
         const base::Incarnation named = is_own ? record.enrolled.front().incarnation : record.xid.incarnation;
         const auto peer = peers.find(is_own ? record.enrolled.front().node : record.xid.coordinator);
-        if (peer == peers.end() || peer->first == log.node || named == 0) continue;
+        if (peer == peers.end() || peer->first == log.node || named == 0) return true;
         const auto around = records_around(peer->second, [named](base::Incarnation other) { return other < named; });
-        return std::ranges::count(around, named, &events::Event::incarnation) == 0;
-    }
-    return false;
+        is_stranger = std::ranges::count(around, named, &events::Event::incarnation) == 0;
+        return false;
+    });
+    return is_stranger;
 }
 
 // The cluster knows the node's incarnation `known`. If the original was copied or moved as well, it has skipped to another range.
@@ -95,11 +94,7 @@ std::optional<std::int64_t> foreign_after(Node& opened, const Witnesses& others,
     const FoundLog log = opened.opening().found();
     const auto fork = fork_of(log);
     if (!fork) return std::nullopt;
-    ReadableLogs peers;
-    std::vector<std::shared_ptr<Life>> running;  // keeps their logs readable
-    for (const auto& peer : members)
-        if (const auto& life = running.emplace_back(peer->life()); life || peer->is_open())
-            peers[peer->id()] = (life ? *life : peer->opening()).records();
+    const ReadableLogs peers = readable_logs(members);
     const base::Incarnation last_run = opened.last_figures().incarnation;
     const auto other_copy = is_of_another_copy(log, *fork, std::max(last_run, others.last_life(opened.id())), peers);
     const bool is_foreign = other_copy      ? *other_copy
@@ -116,10 +111,10 @@ std::map<base::NodeId, std::int64_t> foreign_after(const FoundLogs& logs) {
         if (auto fork = fork_of(log)) forks.emplace(&log, std::move(*fork));
     }
     std::map<base::NodeId, std::int64_t> foreign;
+    if (forks.empty()) return foreign;
+    Witnesses all;
+    for (const FoundLog& log : logs) all.hear(log.node, log.recovered());
     for (const auto& [log, fork] : forks) {
-        Witnesses all;
-        for (const FoundLog& other : logs)
-            if (&other != log) all.hear(other.node, other.recovered());
         if (is_of_another_copy(*log, fork, all.last_life(log->node), peers).value_or(false)) foreign.emplace(log->node, fork.last.hlc);
         std::vector<const FoundLog*> copy, original;
         for (const FoundLog& other : logs) {

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "storage/disk/file_lock.h"
+#include "storage/log/log_copy.h"
 
 namespace indoubt::cluster {
 
@@ -46,6 +48,7 @@ base::Result<std::unique_ptr<EventLog>> EventLog::open(base::NodeId node, const 
             history.push_back(std::move(event));
         }
     }
+    if (opened->relocated) self->m_incarnation = storage::copied_life(self->m_incarnation, storage::FileLock::place_of(path));
     self->m_published_lsn = self->m_last_lsn;
     return self;
 }

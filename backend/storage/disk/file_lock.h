@@ -35,7 +35,7 @@ class FileLock {
     // Which file the database was when it was opened last: a copy is another. 0: unknown.
     std::uint64_t place() const { return m_place; }
     // A copy has this place until an incarnation begins on it, because its start can still be refused. Real places are odd.
-    static constexpr std::uint64_t unstarted_copy = 2;
+    static constexpr std::uint64_t unstarted_copy = 2, unstarted_copy_at_rest = 4;
     void remember_place(std::uint64_t place);
     static std::uint64_t place_of(const std::string& database_path);  // 0: it is not there
     // What the file beside a log remembers, read without taking the lock: for whoever only looks. Where there is none, nothing.

@@ -23,8 +23,12 @@ base::Result<Examined> check_log(const std::string& path, const FileLock& lock, 
     if (auto there = check_no_loss(what_is_lost(path, found.remembered), path, lock, accept_loss, found); !there) return there.error();
     auto examined = examine(path, found.remembered, trial);
     if (!examined) return examined;
-    found.copied =
-        lock.place() == FileLock::unstarted_copy || (examined->logged && lock.place() != 0 && lock.place() != FileLock::place_of(path));
+    const std::uint64_t place = FileLock::place_of(path);
+    const bool is_another_file = lock.place() != 0 && lock.place() != place;
+    found.copied = lock.place() == FileLock::unstarted_copy ||
+                   (examined->logged && is_another_file && lock.place() != FileLock::unstarted_copy_at_rest);
+    // Without its lock file, a log cannot show that it is the original.
+    found.relocated = (is_another_file && place != 0) || (!found.remembered && examined->recovered.last_lsn > 0);
     if (!examined->read) return examined;
     const std::uint64_t last = examined->recovered.last_lsn;
     const Text what = found.copied ? what_is_copied(path, last, lock.durable_lsn()) : what_is_older(path, last, lock.durable_lsn());

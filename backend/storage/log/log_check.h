@@ -11,7 +11,7 @@ namespace indoubt::storage {
 class FileLock;
 struct Examined;
 
-// Fills `remembered`, `copied` and `missing` of `found`. A write-ahead log is tried on a copy, whose path is `trial`.
+// Fills `remembered`, `copied`, `relocated` and `missing` of `found`. A write-ahead log is tried on a copy, whose path is `trial`.
 // Errors: DATA_LOSS if the files are damaged, or if they lack records and the loss is not accepted; those of SqliteLog::open.
 base::Result<Examined> check_log(const std::string& path, const FileLock& lock, bool accept_loss, const std::string& trial,
                                  OpenedLog& found);

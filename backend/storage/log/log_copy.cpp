@@ -212,6 +212,7 @@ base::Result<> adopt_log(const std::string& database, std::uint64_t last_lsn, ba
     if (last_lsn > 0) {
         if (auto kept = lock->remember_database(); !kept.ok()) return kept;
         lock->mark_durable(last_lsn);
+        lock->remember_place(FileLock::place_of(database));  // so that a copy of the restored log skips again
     }
     return lock->begin_incarnation(last_life);
 }

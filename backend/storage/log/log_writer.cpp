@@ -15,7 +15,6 @@
 #include "events/fetch_ahead.h"
 #include "storage/tables/examine.h"
 #include "storage/log/log_check.h"
-#include "storage/log/log_copy.h"
 #include "storage/tables/recovery.h"
 #include "storage/tables/schema.h"
 #include "wire/codec.h"
@@ -43,7 +42,8 @@ SqliteLog::Writer::Writer(std::string path, LogOptions options, LogCallbacks cal
 
 base::Result<> SqliteLog::Writer::begin_incarnation(std::uint64_t number) {
     auto begun = m_lock.begin_incarnation(number);
-    if (begun && m_lock.place() == FileLock::unstarted_copy) m_lock.remember_place(FileLock::place_of(m_path));
+    if (begun && (m_lock.place() == FileLock::unstarted_copy || m_lock.place() == FileLock::unstarted_copy_at_rest))
+        m_lock.remember_place(FileLock::place_of(m_path));
     return begun;
 }
 
@@ -67,8 +67,10 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     if (!schema.ok()) return schema.error();
     opened.remarks = std::move(schema->remarks);
     if (auto prepared = writer->prepare(); !prepared.ok()) return prepared.error();
+    writer->m_lock.remember_place(opened.copied      ? FileLock::unstarted_copy
+                                  : opened.relocated ? FileLock::unstarted_copy_at_rest
+                                                     : FileLock::place_of(path));
     if (auto kept = writer->m_lock.remember_database(); !kept.ok()) return kept.error();
-    writer->m_lock.remember_place(opened.copied ? FileLock::unstarted_copy : FileLock::place_of(path));
 
     if (auto folded = writer->fold_all(); !folded.ok()) return folded.error();
     if (auto whole = writer->read_folded(*examined); !whole.ok()) return whole.error();
@@ -77,7 +79,6 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     opened.remarks.insert(opened.remarks.end(), examined->remarks.begin(), examined->remarks.end());
     opened.recovered = std::move(examined->recovered);
     opened.last_incarnation = writer->m_lock.incarnation();
-    if (opened.copied) opened.last_incarnation = copied_life(static_cast<base::Incarnation>(opened.last_incarnation), FileLock::place_of(path));
     writer->m_stats.appended_lsn = writer->m_stats.synced_lsn = opened.recovered.last_lsn;
     writer->m_stats.snapshot_lsn = opened.recovered.snapshot_lsn;
     const LogOptions& own = writer->m_options;

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "events/fetch_ahead.h"
+#include "storage/disk/file_lock.h"
 #include "storage/log/log_writer.h"
 #include "storage/tables/duplicate_index.h"
 #include "storage/tables/examine.h"
@@ -22,8 +23,10 @@ base::Result<OpenedLog> SqliteLog::open(const std::string& path, LogOptions opti
             whole = base::data_loss(msg("the database is damaged (%1); %2", whole.error().message, put_back(path)));
         if (whole.ok() || !options.accept_loss || whole.error().code != base::ErrorCode::data_loss) return whole;
     }
+    const bool is_original = FileLock::look(path).place() == FileLock::place_of(path);
     auto kept = salvage(path, foreign_after_hlc);
     if (!kept.ok()) return kept.error();
+    if (auto lock = FileLock::take(path); lock && is_original) lock->remember_place(FileLock::place_of(path));  // The new file is no copy.
     options.accept_loss = true;
     auto opened = Writer::open(path, std::move(options), std::move(callbacks));
     if (!opened.ok()) return opened;

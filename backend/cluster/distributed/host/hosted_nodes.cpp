@@ -22,6 +22,11 @@ Text with_remedy(base::NodeId node, const Text& missing) {
         missing, node.name());
 }
 
+Text refusal_of(base::NodeId node, const StartGate& gate) {
+    if (!gate.is_from_earlier_backup()) return with_remedy(node, gate.loss().what);
+    return msg("its log was restored from an earlier backup than another host. Stop all hosts, and restore the same backup on each");
+}
+
 Text mirror_is_ahead(base::NodeId node, const std::string& gateway) {
     return msg(
         "the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's "
@@ -64,6 +69,7 @@ HostedNodes::HostedNodes(const ClusterOptions& options, const hosts::ClusterFile
 
 base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirectory& directory) {
     const events::ClusterShape& shape = m_members.shape();
+    m_positions.emplace(m_members, directory.path(), m_log);
     const auto announce = [this](const base::Xid& xid) {
         m_control.announce(xid);
         m_feed.trace(xid);
@@ -92,6 +98,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
         }
         auto gate = opened ? StartGate::of(node.opening().found(), settings.core, accepts_loss) : opened.error();
         if (gate) {
+            gate->hear_from_note(m_positions->missing_from(node.opening().found()));
             m_feed.opened(id, gate->summary().last_lsn);
             m_held[id] = gate->waiting_text();
             m_gates.emplace(id, std::move(gate).value());
@@ -101,10 +108,11 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
             return gate.error();
         }
     }
+    m_positions->start();
     return base::Ok{};
 }
 
-void HostedNodes::start_due(const StartGate::Hosts& answering, const std::vector<KnownWrite>& known) {
+void HostedNodes::start_due(const StartGate::Hosts& answering, const KnownWrites& known) {
     for (const auto& [node, problem] : std::exchange(m_unopened, {})) refuse(*node, problem);
     if (m_waiting_since_ns == 0) m_waiting_since_ns = uptime_ns();
     StartGate::Hosts all{m_file.hosts.size()};
@@ -114,7 +122,7 @@ void HostedNodes::start_due(const StartGate::Hosts& answering, const std::vector
     std::unique_lock lock(m_mutex);
     std::map<base::NodeId, StartGate::Decision> decisions;
     for (auto& [id, gate] : m_gates) {
-        if (const auto own = std::ranges::find(known, id.name(), &KnownWrite::writer); own != known.end()) gate.hear(*own);
+        gate.hear(known);
         decisions[id] = gate.decide(all, answering, overdue);
     }
     // The loss is accepted for all named nodes or for none. A node that started alone would write records, and the operator's next
@@ -136,7 +144,7 @@ void HostedNodes::start_due(const StartGate::Hosts& answering, const std::vector
         if (!due.contains(id)) continue;
         const StartGate& gate = due.at(id);
         if (decisions.at(id) == StartGate::Decision::refuse)
-            refuse(*node, accepts_loss(id) ? mirror_is_ahead(id, gate.gateway_ahead()) : with_remedy(id, gate.loss().what));
+            refuse(*node, accepts_loss(id) ? mirror_is_ahead(id, gate.gateway_ahead()) : refusal_of(id, gate));
         else if (accepts_loss(id) && refused)
             refuse(*node, another_is_refused(*refused));
         else
@@ -146,7 +154,8 @@ void HostedNodes::start_due(const StartGate::Hosts& answering, const std::vector
 
 void HostedNodes::start(Node& node, runtime::Loss loss) {
     const events::ClusterShape& shape = m_members.shape();
-    node.opening().begin_after(loss.last_life);
+    node.opening().begin_after(std::max(loss.last_life, m_positions->last_incarnation(node.id())));
+    loss.last_life = node.opening().skip_incarnations_if_copied();
     if (!loss.what.empty()) {
         m_log(Remark::trouble, "node " + node.id().name() + " has lost records: " + loss.what.english());
         loss.others_decide = shape.managers().size() > 1;
@@ -160,6 +169,7 @@ void HostedNodes::start(Node& node, runtime::Loss loss) {
         node.opening().go_on_without(runtime::record_of(loss, node.opening().recovered()));
     }
     if (!m_control.admit(node)) publish_refusal(node);
+    m_positions->save();
     if (!loss.what.empty())
         m_audit.write(msg("start node %1 although records are lost", node.id().name()), m_options.accept_note, node.id());
     auto accounts = node.is_new() ? first_accounts(m_options, node.id()) : std::vector<events::AccountLine>();
@@ -219,6 +229,7 @@ void HostedNodes::stop() {
     m_worker.stop();
     m_tracer.stop();
     m_control.stop(msg("its host was stopped"), events::NoteTopic::none);
+    if (m_positions) m_positions->stop();
 }
 
 void HostedNodes::suspect(base::NodeId node) const {

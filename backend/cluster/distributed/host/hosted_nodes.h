@@ -7,6 +7,7 @@
 #include "cluster/control/node_control.h"
 #include "cluster/distributed/host/event_feed.h"
 #include "cluster/distributed/host/start_gate.h"
+#include "cluster/repair/position_keeper.h"
 #include "net/hosts/cluster_file.h"
 
 namespace indoubt::cluster {
@@ -19,8 +20,8 @@ class HostedNodes {
 
     // Opens the logs. A damaged log keeps only its node down, but a log of another cluster or version is an error.
     base::Result<> open(const hosts::HostEntry& host, const DataDirectory& directory);
-    void start_due(const StartGate::Hosts& answering, const std::vector<KnownWrite>& known);  // requires a trusted clock
-    void follow_clock(const Text& problem);                                                   // suspends the nodes while there is a problem
+    void start_due(const StartGate::Hosts& answering, const KnownWrites& known);  // requires a trusted clock
+    void follow_clock(const Text& problem);                                       // suspends the nodes while there is a problem
     void stop();
 
     using Reply = std::function<void(HostReply::Body)>;
@@ -56,9 +57,10 @@ class HostedNodes {
     Members m_members;
     const Audit m_audit{m_members, m_log};
     NodeControl m_control{m_members, m_network, checks(), m_audit, m_log};
-    std::int64_t m_waiting_since_ns = 0;  // uptime
-    std::set<Node*> m_suspended;          // because of the clock
-    std::map<Node*, Text> m_unopened;     // until the clock can date their refusal
+    std::optional<PositionKeeper> m_positions;  // from open() on
+    std::int64_t m_waiting_since_ns = 0;        // uptime
+    std::set<Node*> m_suspended;                // because of the clock
+    std::map<Node*, Text> m_unopened;           // until the clock can date their refusal
     std::atomic<std::uint64_t> m_last_fault = 0;
 
     mutable std::mutex m_mutex;

@@ -17,24 +17,29 @@ class StartGate {
 
     const LogSummary& summary() const { return m_summary; }
     void hear(const std::string& gateway, LogVerdict verdict) { m_verdicts[gateway] = std::move(verdict); }
-    void hear(const KnownWrite& latest) { m_known = latest; }
+    void hear(const KnownWrites& latest);
+    void hear_from_note(Text missing) { m_missing_from_note = std::move(missing); }  // PositionKeeper::missing_from()
 
     struct Hosts {
         std::size_t count = 0;
         std::set<std::string> gateways = {};
     };
     enum class Decision : std::uint8_t { wait, start, refuse };
-    // A new or copied log needs `all` hosts. Any other needs those that are `answering`, and none once the wait is `overdue`.
+    // A new, copied or restored log needs `all` hosts. Any other needs those that are `answering`, and none once the wait is `overdue`.
     Decision decide(const Hosts& all, const Hosts& answering, bool overdue) const;
     Text waiting_text() const;
     std::string gateway_ahead() const;  // the one with the longest mirror that has records which the log lacks, or empty
-    runtime::Loss loss() const;         // `what` is empty if none was found
+    bool is_from_earlier_backup() const { return m_backup_ns != 0 && m_backup_ns < m_latest_backup_ns; }  // than another host
+    runtime::Loss loss() const;  // `what` is empty if none was found
 
   private:
+    base::NodeId m_node;
     LogSummary m_summary;
     KnownWrite m_known;
     std::optional<storage::MissingRecords> m_missing;
-    bool m_replaced = false, m_doubtful = false, m_accepts_loss = false;
+    Text m_missing_from_note;
+    std::int64_t m_backup_ns = 0, m_latest_backup_ns = 0;  // The first is 0 unless the log is restored and has not started.
+    bool m_restored = false, m_replaced = false, m_doubtful = false, m_accepts_loss = false;
     std::map<std::string, LogVerdict> m_verdicts;
 };
 

@@ -36,6 +36,7 @@ void WriteHistory::merge(const KnownWrites& heard) {
     keep_latest(m_latest.logs, heard.logs);
     keep_latest(m_latest.etcd, heard.etcd);
     m_latest.settings = std::max(m_latest.settings, heard.settings);
+    m_latest.backup_ns = std::max(m_latest.backup_ns, heard.backup_ns);
 }
 
 KnownWrites WriteHistory::latest() const {

@@ -214,6 +214,7 @@ void visit_fields(V& v, In<V, cluster::KnownWrites>& x) {
     v.list(1, "logs", x.logs, any_length);
     v.list(2, "etcd", x.etcd, any_length);
     v.number(3, "settings", x.settings);
+    v.fixed(4, "backup_ns", x.backup_ns);
 }
 
 template <class V>

@@ -27,6 +27,7 @@ struct KnownWrites {
     std::vector<KnownWrite> logs = {};  // node, incarnation and LSN
     std::vector<KnownWrite> etcd = {};  // host, epoch and revision
     std::uint64_t settings = 0;         // the latest version of the gateways' shared settings
+    std::int64_t backup_ns = 0;         // the time of the latest backup from which a host was restored
 };
 
 struct ProbeReply {
