@@ -381,6 +381,29 @@ def kafka_tls(source, server, name):
     source.verify(topic)
 
 
+def kafka_broken_handshakes(source, server, name):
+    topic, proxy = Topic(server, name), KafkaProxy(server, secure=True)
+    address = f"kafkas://{USER}@127.0.0.1:{proxy.port}/{name}"
+    for proxy.hang_up in "tls", "sasl":
+        publisher = source.in_background("indoubtctl", "publish", name, "--to", address, *server.tls_options)
+        eventually(lambda: matches("retrying", publisher.output()))
+        publisher.stop()
+    proxy.hang_up = None
+    source.once(name, address, *server.tls_options)
+    source.verify(topic)
+
+
+def kafka_missing_topic(source, server, name):
+    topic, proxy = Topic(server, name), KafkaProxy(server)
+    address = f"kafka://127.0.0.1:{proxy.port}/{name}"
+    server.mock("topic_set_error", name.encode(), kafka_mock.UNKNOWN_TOPIC)
+    matches(f"Create the topic {name}", source.once(name, address, codes=(1,)).messages)
+    server.mock("topic_set_error", name.encode(), 0)
+    source.once(name, address)
+    source.verify(topic)
+    equal(proxy.may_create, {False})
+
+
 def kafka_scram(source, server, name):
     """The proxy fails the authentication, as Kafka 4 does because of the nonce."""
     proxy = KafkaProxy(server, secure=True)
@@ -438,7 +461,7 @@ SUITES = {
     "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_several_hosts, rabbitmq_only_write_permission,
                                                                       rabbitmq_unroutable, rabbitmq_partly_bound, rabbitmq_full],
                  [killed_publisher, killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
-    "kafka": (Kafka, [kafka_rejection, kafka_scram, killed_publisher, killed_broker, kafka_follow_ups],
+    "kafka": (Kafka, [kafka_rejection, kafka_missing_topic, kafka_broken_handshakes, kafka_scram, killed_publisher, killed_broker, kafka_follow_ups],
               [kafka_tls, kafka_full, broker_down_at_start, killed_daemon, stopped_in_mid_batch, restored_backup])}
 
 

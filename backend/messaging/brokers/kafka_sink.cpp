@@ -18,7 +18,8 @@ std::map<std::string, std::string> producer_settings(const Address& address, con
     std::map<std::string, std::string> settings{
         {"bootstrap.servers", address.hosts_text()},
         {"client.id", "indoubtctl"},
-        {"enable.idempotence", "true"},  // This implies acks=all.
+        {"allow.auto.create.topics", "false"},  // A producer's default would create a mistyped topic.
+        {"enable.idempotence", "true"},         // This implies acks=all.
         {"enable.gapless.guarantee", "true"},
         {"message.timeout.ms", "0"},
         {"partitioner", "murmur2_random"},  // Java clients use the same one.
@@ -34,6 +35,14 @@ std::map<std::string, std::string> producer_settings(const Address& address, con
         {"ssl.key.location", credentials.files.key}};
     std::erase_if(settings, [](const auto& setting) { return setting.second.empty(); });
     return settings;
+}
+
+// librdkafka uses the same codes when a connection merely breaks during the TLS or SASL handshake, so only its text shows a refusal.
+bool is_refusal(rd_kafka_resp_err_t code, std::string_view text) {
+    const auto has = [&](std::string_view part) { return text.find(part) != std::string_view::npos; };
+    if (code == RD_KAFKA_RESP_ERR__SSL) return has("certificate") || (has(" alert ") && !has("internal error"));
+    if (code == RD_KAFKA_RESP_ERR__AUTHENTICATION) return !has("failed: Local: ") && !has("Disconnected");
+    return code == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
 }
 
 class KafkaSink final : public Sink {
@@ -132,14 +141,15 @@ class KafkaSink final : public Sink {
         return base::Ok{};
     }
 
-    // An unknown topic is retried, because a broker gives the same answer while it creates the topic.
+    // An unknown topic is retried, because a broker gives the same answer shortly after the topic was created.
     base::Error error_of(rd_kafka_resp_err_t code, const char* reason = nullptr) const {
-        const bool denied = code == RD_KAFKA_RESP_ERR__AUTHENTICATION || code == RD_KAFKA_RESP_ERR__SSL ||
-                            code == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
         std::string_view text = reason ? reason : rd_kafka_err2str(code);
         text = text.substr(0, text.rfind(" (after "));  // The timing would make each repetition look like a new error.
+        const bool denied = is_refusal(code, text);
         Text message = msg("cannot publish to Kafka at %1: %2", m_peer, text);
-        if (code == RD_KAFKA_RESP_ERR__AUTHENTICATION && m_scram && rd_kafka_version() < scram_nonce_fixed_version)
+        if (code == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART)
+            message = msg("%1. Create the topic %2, or correct its name", message, rd_kafka_topic_name(m_topic.get()));
+        if (denied && code == RD_KAFKA_RESP_ERR__AUTHENTICATION && m_scram && rd_kafka_version() < scram_nonce_fixed_version)
             message =
                 msg("%1. If the password is right, the cause is librdkafka %2, whose SCRAM nonce newer Kafka brokers reject; use "
                     "librdkafka 2.6.1 or later, or sasl=plain with kafkas://",
