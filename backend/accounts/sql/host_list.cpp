@@ -4,11 +4,14 @@
 #include <algorithm>
 #include <array>
 
+#include "xa/databases/address.h"
+
 namespace indoubt::sql {
 
 std::vector<std::string> split_hosts(const std::string& address) {
     const auto has = [&](const char* part) { return address.find(part) != address.npos; };
-    if (!has("://") || std::ranges::any_of(std::array{"?host", "&host", "?port=", "&port="}, has)) return {address};
+    if (!has("://")) return {address};
+    if (std::ranges::any_of(std::array{"?host", "&host", "?port=", "&port="}, has)) return databases::postgres_hosts(address);
     const std::size_t authority = address.find("://") + 3, end = std::min(address.find_first_of("/?#", authority), address.size());
     const std::size_t user_end = address.rfind('@', end), begin = user_end == address.npos ? authority : user_end + 1;
     std::vector<std::string> addresses;
@@ -31,7 +34,13 @@ Result<std::unique_ptr<Session>> connect_to_primary(const adapter::Settings& set
         host %= addresses.size();
         opening.uri = addresses[host];
         auto session = (engine == databases::Engine::postgresql ? connect_postgres : connect_mysql)(opening, settings, install);
-        if (addresses.size() == 1 || (session && !(*session)->is_read_only())) return session;
+        if (session && !(*session)->is_read_only()) return session;
+        if (engine == databases::Engine::postgresql && (session || session.error().code == base::ErrorCode::failed_precondition)) {
+            // A service file or PGHOST may list further hosts, which only libpq knows.
+            opening.uri = databases::with_parameter(opening.uri, "target_session_attrs", "read-write");
+            if (auto primary = connect_postgres(opening, settings, install)) return primary;
+        }
+        if (addresses.size() == 1) return session;
         const Text why = session ? msg("the database is read-only; connect to the primary or turn off %1", "default_transaction_read_only")
                                  : session.error().message;
         failures[host] = msg("host %1: %2", host + 1, why);

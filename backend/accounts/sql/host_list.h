@@ -8,7 +8,7 @@
 
 namespace indoubt::sql {
 
-// One address for each host. A list that also uses the parameters `host` or `port` is left to libpq.
+// One address for each host that the address itself lists.
 std::vector<std::string> split_hosts(const std::string& address);
 
 // Tries the hosts in turn, beginning with `host`, and sets it to the first one that is a primary. It blocks.

@@ -92,6 +92,32 @@ std::string escaped(const std::string& text) {
     return result;
 }
 
+std::string with_parameter(const std::string& uri, const std::string& name, const std::string& value) {
+    const char* const separator = uri.ends_with('?') || uri.ends_with('&') ? "" : uri.find('?') == std::string::npos ? "?" : "&";
+    return uri + separator + name + "=" + escaped(value);
+}
+
+std::vector<std::string> postgres_hosts(const std::string& uri) {
+    const Options options(PQconninfoParse(uri.c_str(), nullptr), PQconninfoFree);
+    std::vector<std::string> uris;
+    bool has_host_list = false;
+    for (const PQconninfoOption* option = options.get(); option && option->keyword; ++option) {
+        const std::string name = option->keyword, list = option->val ? option->val : "";
+        if ((name != "host" && name != "hostaddr" && name != "port") || list.find(',') == std::string::npos) continue;
+        const auto count = static_cast<std::size_t>(std::ranges::count(list, ',')) + 1;
+        if (uris.empty()) uris.assign(count, uri);
+        if (uris.size() != count) return {uri};
+        has_host_list |= name != "port";
+        std::istringstream entries(list);
+        for (std::string& one : uris) {
+            std::string entry;
+            std::getline(entries, entry, ',');
+            one = with_parameter(one, name, entry);
+        }
+    }
+    return has_host_list ? uris : std::vector{uri};
+}
+
 Result<MariadbAddress> mariadb_address(const std::string& uri) {
     if (behind_server(uri, "/?#").find('@') != std::string_view::npos) return cut_password();
     const std::unique_ptr<CURLU, void (*)(CURLU*)> url(curl_url(), curl_url_cleanup);

@@ -24,6 +24,11 @@ std::string uri_of_service(const std::string& name);
 std::string uri_of_option_file(const std::string& file, const std::string& group);
 std::vector<std::string> known_services();  // as libpq finds them
 
+// Splits a PostgreSQL URI by its lists of hosts, addresses and ports, wherever they stand. An invalid URI is returned as it is.
+std::vector<std::string> postgres_hosts(const std::string& uri);
+// Appends a parameter, which overrides the earlier parts of a PostgreSQL URI.
+std::string with_parameter(const std::string& uri, const std::string& name, const std::string& value);
+
 std::string escaped(const std::string& text);  // for a part of a URI; slashes stay as they are
 
 }  // namespace indoubt::databases

@@ -325,11 +325,29 @@ def a_read_only_host_is_passed_over(site):
     site.has(alice=-901, bob=901)
 
 
+def every_form_of_a_list_finds_the_primary(site):
+    primary, standby = start_pair(site)
+    site.open()
+    user, parameters = re.match(r"\w+://([^@]*)@[^?]*\?(.*)", site.b.address()).groups()
+    ports, services = f"{standby.port},{primary.port}", site.directory / "services"
+    services.write_text(f"[pair]\nhost=127.0.0.1,127.0.0.1\nport={ports}\n")
+    site.environment["PGSERVICEFILE"] = str(services)
+    forms = [("", f"host=127.0.0.1,127.0.0.1&port={ports}"), ("127.0.0.1,127.0.0.1", f"port={ports}"),
+             ("", f"hostaddr=127.0.0.1%2C127.0.0.1&port={ports}"), ("", "service=pair")]
+    for number, (hosts, listed) in enumerate(forms):
+        site.stop()
+        site.start(f"--accounts=B=postgresql://{user}@{hosts}/{site.b.name}?{listed}&{parameters}")
+        matches(f":{primary.port}/", site.wait_for_state("in-step")["server"])
+        site.pay(f"form{number}", 1)
+    site.has(alice=-len(forms), bob=len(forms))
+
+
 if __name__ == "__main__":
     run_cases(__doc__, {
         "": [compare_looks_up_every_commit, a_restarted_server_is_audited, pruning_past_a_repair_is_no_gap],
         "python": [the_background_audit_finds_a_gap, a_long_audit_runs_beside_payments],
         "mariadb": [a_dump_omits_prepared_branches],
         "postgresql|mariadb|mysql": [an_outdated_server_ends_no_branch, a_silent_host_is_passed_over],
-        "postgresql": [an_outdated_server_behind_pgbouncer_ends_no_branch, a_failover_behind_pgbouncer_is_audited, a_read_only_host_is_passed_over],
+        "postgresql": [an_outdated_server_behind_pgbouncer_ends_no_branch, a_failover_behind_pgbouncer_is_audited, a_read_only_host_is_passed_over,
+                       every_form_of_a_list_finds_the_primary],
     })
