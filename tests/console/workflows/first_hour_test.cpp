@@ -167,6 +167,12 @@ class FirstHourTest : public QObject {
         const QStringList command = QProcess::splitCommand(QString::fromUtf8(entry.readAll()).section("Exec=", 1));
         QVERIFY(QFileInfo(command.first()).isExecutable());
         QCOMPARE(command.mid(1), QStringList({"--data", m_directory}));
+        for (const char* disabled : {"Hidden=true\n", "X-GNOME-Autostart-enabled = false\n"}) {
+            QFile edited(entry.fileName());
+            QVERIFY(edited.open(QIODevice::Append) && edited.write(disabled) > 0 && edited.flush());
+            QVERIFY(!console::shell::startsAtLogin(m_directory));
+            QVERIFY(console::shell::setStartsAtLogin(m_directory, true) && console::shell::startsAtLogin(m_directory));
+        }
         console.find<QCheckBox>("settings.login")->click();
         QVERIFY(entries().isEmpty());
 

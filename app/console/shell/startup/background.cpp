@@ -3,6 +3,7 @@
 
 #include <QDeadlineTimer>
 #include <QDir>
+#include <QFile>
 #include <QProcess>
 #include <QRegularExpression>
 #include <QSettings>
@@ -92,8 +93,11 @@ base::Result<> stopDaemon(qint64 process, const std::stop_token& stop) {
 QString backgroundDirectory() { return QSettings().value(backgroundKey).toString(); }
 
 bool startsAtLogin(const QString& directory) {
-    std::error_code error;
-    return std::filesystem::exists(autostartEntry(directory), error);
+    // A desktop's settings turn an entry off with one of these keys, instead of deleting it.
+    static const QRegularExpression disabled(QStringLiteral(R"(^\s*(Hidden\s*=\s*true|X-GNOME-Autostart-enabled\s*=\s*false)\s*$)"),
+                                             QRegularExpression::MultilineOption);
+    QFile entry(autostartEntry(directory));
+    return entry.open(QIODevice::ReadOnly) && !QString::fromUtf8(entry.readAll()).contains(disabled);
 }
 
 base::Result<> setStartsAtLogin(const QString& directory, bool starts) {
