@@ -62,11 +62,13 @@ target_compile_options(rpc PRIVATE -w)
 # The sources of the OpenAPI description (backend/net/http/openapi.h). Generated code has no comments, so it needs its own descriptors.
 set(embed_file ${PROJECT_SOURCE_DIR}/packaging/cmake/embed_file.cmake)
 set(embed ${CMAKE_COMMAND} -Dscope=indoubt::http)
-add_custom_command(OUTPUT descriptors_with_comments.cpp openapi_base.cpp VERBATIM
-                   DEPENDS ${message_protos} ${service_protos} openapi_base.json ${embed_file} protobuf::protoc
+add_custom_command(OUTPUT descriptors_with_comments.cpp openapi_base.cpp feed_schema.cpp VERBATIM
+                   DEPENDS ${message_protos} ${service_protos} openapi_base.json indoubt/v1/feed.schema.json ${embed_file} protobuf::protoc
                    COMMAND protobuf::protoc -I ${CMAKE_CURRENT_SOURCE_DIR} --include_imports --include_source_info -o api.descriptors indoubt/v1/operator_service.proto
                    COMMAND ${embed} -Dfile=api.descriptors -Dname=descriptors_with_comments -P ${embed_file}
-                   COMMAND ${embed} -Dfile=${CMAKE_CURRENT_SOURCE_DIR}/openapi_base.json -Dname=openapi_base -P ${embed_file})
-add_library(api_descriptors STATIC ${CMAKE_CURRENT_BINARY_DIR}/descriptors_with_comments.cpp ${CMAKE_CURRENT_BINARY_DIR}/openapi_base.cpp)
+                   COMMAND ${embed} -Dfile=${CMAKE_CURRENT_SOURCE_DIR}/openapi_base.json -Dname=openapi_base -P ${embed_file}
+                   COMMAND ${embed} -Dfile=${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/feed.schema.json -Dname=feed_schema -P ${embed_file})
+add_library(api_descriptors STATIC ${CMAKE_CURRENT_BINARY_DIR}/descriptors_with_comments.cpp ${CMAKE_CURRENT_BINARY_DIR}/openapi_base.cpp
+                                   ${CMAKE_CURRENT_BINARY_DIR}/feed_schema.cpp)
 set_target_properties(api_descriptors PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
 target_compile_features(api_descriptors PRIVATE cxx_std_20)

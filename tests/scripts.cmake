@@ -117,6 +117,8 @@ indoubt_script(brokers.publish.benchmark brokers/publish_benchmark.py ${bin} LAB
 # JSON over HTTP.
 indoubt_script(http.daemon service/http/http_test.py ${bin} daemon)
 indoubt_script(http.connect_client service/http/http_test.py ${bin} connect_client)
+indoubt_script(http.description service/http/description_test.py ${bin} daemon LABELS long)
+indoubt_script(http.linter service/http/description_test.py ${bin} linter)
 indoubt_script(http.hosts service/http/http_test.py ${bin} hosts LABELS nightly HOSTS)
 foreach(part replies webhook)
   indoubt_script(http.${part}.daemon service/http/${part}_test.py ${bin} daemon)

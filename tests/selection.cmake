@@ -9,7 +9,7 @@ indoubt_label(outside
   "hosts\\.(commands|client|backup|fence|guards|lease|operations|jepsen\\.short|model\\.short)" "growth\\.(move|hosts)"
   "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)\\..*" "notifications\\.daemon" "access\\.metrics\\.daemon"
   "docs\\.(build-a-shop|install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
-  "http\\.(connect_client|shop|webhook\\.cloudevents)" "lessons\\.html_export_test" "classroom\\.browser" "packaging\\.(bundle|completion|hidden_packages|package)_test")
+  "http\\.(connect_client|linter|shop|webhook\\.cloudevents)" "lessons\\.html_export_test" "classroom\\.browser" "packaging\\.(bundle|completion|hidden_packages|package)_test")
 
 # Without `--all`, test.sh leaves out the tests that take more than about five seconds, except a few that are central to their layer.
 indoubt_label(long

@@ -30,6 +30,7 @@ install_for_all_tests() {
   install_test_servers
   install_node_packages resources/examples/accounts/node node-example
   install_node_packages tests/service/http connect-client
+  install_node_packages tests/service/http/linter openapi-linter
   install_node_packages resources/examples/shop shop-example
 }
 

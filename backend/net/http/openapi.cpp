@@ -3,10 +3,13 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
 #include <google/protobuf/descriptor.pb.h>
 
+#include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "base/check.h"
 #include "rpcs/table.h"
@@ -107,12 +110,68 @@ std::string policy_text(const rpcs::Policy& policy) {
 void describe(const pb::MethodDescriptor& method, Schemas& schemas, Json& operation) {
     operation["tags"] = Json::array({operation.is_null() ? "Operations" : "Payments"});
     operation["operationId"] = method.name();
-    operation["description"] = comment_of(method) + "\n\n" + policy_text(*rpcs::policy_of(method.name()));
+    const std::string comment = comment_of(method);
+    operation["summary"] = comment.substr(0, std::min(comment.find(". "), comment.size()) + 1);
+    operation["description"] = comment + "\n\n" + policy_text(*rpcs::policy_of(method.name()));
     operation["requestBody"]["required"] = true;
     operation["requestBody"]["content"]["application/json"]["schema"] = schemas.reference(*method.input_type());
     operation["responses"]["200"]["description"] = comment_of(*method.output_type());
     operation["responses"]["200"]["content"]["application/json"]["schema"] = schemas.reference(*method.output_type());
-    operation["responses"]["default"]["$ref"] = "#/components/responses/CallError";
+    for (const char* status : {"4XX", "default"}) operation["responses"][status]["$ref"] = "#/components/responses/CallError";
+}
+
+// Turns "account_change" or "payment.committed" into the name of a schema, such as "EventAccountChange".
+std::string event_schema_name(const std::string& words) {
+    std::string name = "Event";
+    for (const absl::string_view word : absl::StrSplit(words, absl::ByAnyChar("._"), absl::SkipEmpty()))
+        name += absl::ascii_toupper(static_cast<unsigned char>(word.front())) + std::string(word.substr(1));
+    return name;
+}
+
+// Rewrites a JSON Schema of draft 2020-12 in the older dialect of OpenAPI 3.0.
+Json in_openapi_dialect(const Json& schema) {
+    Json result = Json::object();
+    for (const auto& [keyword, value] : schema.items()) {
+        if (keyword == "$ref") {
+            const std::string path = value;
+            result["allOf"].push_back({{"$ref", "#/components/schemas/" + event_schema_name(path.substr(path.rfind('/') + 1)) + "Data"}});
+        } else if (keyword == "const" || keyword == "enum") {
+            result["type"] = "string";
+            result["enum"] = value.is_array() ? value : Json::array({value});
+        } else if (keyword == "examples") {
+            result["example"] = value.front();
+        } else if (keyword == "properties") {
+            for (const auto& [name, property] : value.items()) result[keyword][name] = in_openapi_dialect(property);
+        } else {
+            result[keyword] = value.is_object() ? in_openapi_dialect(value) : value;
+        }
+    }
+    return result;
+}
+
+// The feed's schema selects the data by `if` and `then`, which become the alternatives of "AnyEvent".
+void describe_events(Json& schemas) {
+    const auto add = [&](const std::string& name, Json schema) {
+        INDOUBT_CHECK(!schemas.contains(name), "the schemas of events and messages have different names");
+        schemas[name] = std::move(schema);
+        return Json{{"$ref", "#/components/schemas/" + name}};
+    };
+    Json feed = Json::parse(feed_schema());
+    for (const auto& [name, schema] : feed["$defs"].items()) add(event_schema_name(name) + "Data", in_openapi_dialect(schema));
+    const Json cases = feed["allOf"];
+    for (const char* keyword : {"$schema", "$comment", "$defs", "allOf"}) feed.erase(keyword);
+    const Json envelope = add("CloudEvent", in_openapi_dialect(feed));
+    Json any{{"description", "An event of a known type. Ignore other types."}, {"discriminator", {{"propertyName", "type"}}}};
+    for (const Json& one : cases) {
+        const std::string type = one["if"]["properties"]["type"]["const"];
+        Json own = one["then"];
+        own["properties"].update(one["if"]["properties"]);
+        const Json reference =
+            add(event_schema_name(type.substr(type.find('.'))), {{"allOf", Json::array({envelope, in_openapi_dialect(own)})}});
+        any["oneOf"].push_back(reference);
+        any["discriminator"]["mapping"][type] = reference["$ref"];
+    }
+    add("AnyEvent", any);
 }
 
 std::string generate_description() {
@@ -134,7 +193,14 @@ std::string generate_description() {
     for (int i = 0; i < service->method_count(); ++i)
         if (const auto& method = *service->method(i); !method.client_streaming() && !method.server_streaming())
             describe(method, schemas, operation(method.name()));
-    for (const auto& [name, schema] : schemas.all()) document["components"]["schemas"][name] = schema;
+    operation("SetSubscription")["callbacks"]["event"] = document["components"]["callbacks"]["Webhook"];
+    document["components"].erase("callbacks");
+    Json& all = document["components"]["schemas"];
+    for (const auto& [name, schema] : schemas.all()) {
+        const Json constraints = std::exchange(all[name], schema);
+        if (!constraints.is_null()) all[name].merge_patch(constraints);
+    }
+    describe_events(all);
     return document.dump(1) + "\n";
 }
 
