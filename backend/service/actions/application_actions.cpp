@@ -72,7 +72,7 @@ Result<> require_unused_prefix(Host& host, const std::string& name) {
 
 // The audit log cuts a long text, so the accounts come last.
 Text grant_summary(const rpcs::Application& application) {
-    std::vector<Text> parts{application.role == rpcs::Application::Role::pay ? msg("pay") : msg("collect")};
+    std::vector<Text> parts{application.role == rpcs::Application::Role::pay ? msg("pays") : msg("collects")};
     if (!application.limit.currency.empty()) parts.push_back(msg("%1 a payment", base::text(application.limit, true)));
     if (!application.daily.currency.empty()) parts.push_back(msg("%1 a day", base::text(application.daily, true)));
     if (application.rate != rpcs::application_rate_default) parts.push_back(msg("%1 calls a second", application.rate));

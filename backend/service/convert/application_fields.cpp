@@ -30,7 +30,7 @@ constexpr PermittedFields application_sends[] = {
 constexpr PermittedFields application_receives[] = {
     {"SubmitReply", "xid outcome refusal text text_ids duplicate applied parked_until held status id"},
     {"Xid", "coordinator incarnation counter cluster"},
-    {"GetPaymentReply", "payment follow_ups status id"},
+    {"GetPaymentReply", "payment follow_ups status id has_every_payment"},
     {"Transaction", "xid payment refusal reason reason_ids begun_hlc ended_hlc whole"},
     {"PaymentFacts", "status captured_minor refunded_minor"},
     {"Payment", "idempotency_key type debtor creditor amount refs follows reason_code expires_at_ns metadata traceparent"},

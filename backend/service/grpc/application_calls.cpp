@@ -55,6 +55,7 @@ Result<> get_own_payment(Host& host, const Call& call, const v1::GetPaymentReque
     for (const view::Transaction& follow_up : story->follow_ups)
         if (!events::key_for_application(application.name, follow_up.payment->idempotency_key).empty())
             fill_own_payment(view, application, follow_up, story->now_hlc, *reply.add_follow_ups());
+    reply.set_has_every_payment(story->has_every_payment);
     reply.set_id(story->payment->xid.text());
     reply.set_status(reply.payment().whole().status());
     return base::Ok{};

@@ -170,7 +170,7 @@ std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback p
 }  // namespace
 
 TypeRegistry::TypeRegistry(Host& host, NextStep next)
-    : m_host(host), m_users{std::move(next)}, m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {
+    : m_host(host), m_usual_submitter{std::move(next)}, m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {
     reload();  // now, because the file was compared with the logs just before
 }
 
@@ -237,7 +237,7 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
 
 void TypeRegistry::expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
                           const Submitter* submitter) {
-    if (!submitter) submitter = &m_users;
+    if (!submitter) submitter = &m_usual_submitter;
     const auto valid = m_host.settings().check(storage::types_file);
     const auto current = shared_book();
     if (!current) return progress(failed_with(current.error()));

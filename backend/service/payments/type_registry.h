@@ -75,8 +75,8 @@ class TypeRegistry {
     Result<types::Book> read();  // requires m_mutex
 
     Host& m_host;
-    const Submitter m_users;   // and the service itself
-    const std::string m_path;  // empty: nothing is stored
+    const Submitter m_usual_submitter;  // and the service itself
+    const std::string m_path;           // empty: nothing is stored
     const std::int64_t m_started_ns;
     std::mutex m_mutex;
     std::optional<types::Book> m_loaded;       // guarded by m_mutex; empty if not read yet, or unreadable

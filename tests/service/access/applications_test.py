@@ -183,6 +183,7 @@ def replies_and_errors_reveal_nothing_about_the_customer(bank):
     equal({name: story["payment"]["payment"].get(name) for name in ("idempotencyKey", "metadata", "debtor")},
           {"idempotencyKey": "order", "metadata": {"cart": "17"}, "debtor": None})
     equal((story["payment"]["payment"]["creditor"]["account"], story["status"]), ("SHOP", "PAYMENT_STATUS_PARTLY_REFUNDED"))
+    assert story["hasEveryPayment"]
     equal([(row["payment"]["idempotencyKey"], row["payment"]["follows"]) for row in story["followUps"]], [("order/after/1", "order")])
     equal(shop("GetPayment", idempotency_key="foreign"), shop("GetPayment", idempotency_key="missing"))
     equal([row["account"] for row in shop("ListAccounts")["accounts"]], ["SHOP"])
