@@ -11,6 +11,7 @@
 #include "events/display_text.h"
 #include "events/likeness.h"
 #include "events/notes.h"
+#include "events/token_changes.h"
 
 namespace indoubt::events {
 
@@ -394,6 +395,20 @@ NoteFacts facts_of_request(OrderKind action, std::string_view reason) {
     if (action == OrderKind::note) return remark_facts(reason);
     if (action == OrderKind::force_commit || action == OrderKind::force_rollback) return forced_facts(reason);
     return {.kind = note_kind(action), .comment = base::verbatim(reason)};
+}
+
+std::optional<TokenChange> token_change_of(std::string_view action) {
+    using enum TokenChange::Kind;
+    const auto begins = [&action](std::string_view words) {
+        if (!action.starts_with(words)) return false;
+        action.remove_prefix(words.size());
+        return true;
+    };
+    if (begins("add person ")) return TokenChange{added, std::string(action.substr(0, action.rfind(": ")))};
+    if (begins("add application ")) return TokenChange{added, std::string(action.substr(0, action.find_first_of(" :")))};
+    if (begins("remove person ") || begins("remove application ")) return TokenChange{removed, std::string(action)};
+    if (begins("new token for application ") || begins("new token for ")) return TokenChange{replaced, std::string(action)};
+    return std::nullopt;
 }
 
 }  // namespace indoubt::events

@@ -71,6 +71,25 @@ def accepting_the_users_file_names_the_removed_user(bank):
     assert bank.connect(bank.read_token("ben.token")).call("GetInfo").nodes
 
 
+def applications_and_users_that_were_added_again_are_named(bank):
+    def change(kind, name):
+        grant = {"name": name, "role": "ROLE_PAY", "accounts": [{"account": "payer"}]}
+        bank.client.call("ChangeApplication", change=kind, application=grant, adopt=kind == "CHANGE_ADD", actor="Mara")
+    for name in "gone", "renewed":
+        change("CHANGE_ADD", name)
+    bank.ctl("user", "add", "ben", "--token-file", "ben.token")
+    older = (bank.data / "people.json").read_bytes()
+    for kind, name in ("CHANGE_REMOVE", "gone"), ("CHANGE_REMOVE", "renewed"), ("CHANGE_ADD", "renewed"):
+        change(kind, name)
+    bank.ctl("user", "remove", "ben")
+    bank.ctl("user", "add", "ben", "--token-file", "ben-new.token")
+    bank.stop()
+    (bank.data / "people.json").write_bytes(older)
+    bank.start()
+    equal({user["name"]: user["standing"] for user in bank.open_items()["people.json"]["users"]},
+          {"ben": "replaced", "gone": "removed", "renewed": "replaced"})
+
+
 def the_json_lists_each_lifted_item(bank):
     bank.ctl("risk", "load", "early.risk", *WHY)
     equal(bank.submit("rent", "payer", "shop", 32, "--execution-date", "2056-03-01").exit_code, 0)
@@ -208,6 +227,7 @@ def a_journal_that_cannot_be_written_alerts_until_it_can(bank):
 
 
 CASES = [accepting_the_users_file_names_the_removed_user, the_json_lists_each_lifted_item, an_option_that_is_left_in_warns_at_every_start,
+         applications_and_users_that_were_added_again_are_named,
          a_loss_that_the_option_accepts_alerts_until_it_is_acknowledged, a_right_recovery_by_hand_raises_nothing,
          an_opening_balance_that_would_have_been_overdrawn_is_reported, an_opening_balance_that_is_too_high_is_reported,
          a_contradiction_that_was_not_noticed_at_entry_fails_the_verification,

@@ -4,12 +4,11 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
-#include <utility>
 
 #include "base/limits.h"
 #include "base/spelling.h"
 #include "base/utf8.h"
+#include "events/token_changes.h"
 #include "service/history/payment_history.h"
 #include "storage/disk/directory_files.h"
 #include "storage/read_model/actions.h"
@@ -18,27 +17,7 @@ namespace indoubt::operators {
 namespace {
 
 using TokenStanding = rpcs::ReadmittedUser::Standing;
-
-// The audit log has no typed facts for these actions. Their names are fixed words, followed by the name as the administrator spelled it.
-struct TokenChange {
-    enum class Kind : std::uint8_t { added, removed, replaced } kind;
-    std::string name;
-};
-
-std::optional<TokenChange> token_change_of(const std::string& action) {
-    using enum TokenChange::Kind;
-    for (const auto& [words, kind] : {std::pair<std::string_view, TokenChange::Kind>("add person ", added),
-                                      {"add application ", added},
-                                      {"remove person ", removed},
-                                      {"remove application ", removed},
-                                      {"new token for application ", replaced},
-                                      {"new token for ", replaced}}) {
-        if (!action.starts_with(words)) continue;
-        const std::string rest = action.substr(words.size());
-        return TokenChange{kind, kind == added ? rest.substr(0, rest.rfind(": ")) : rest};
-    }
-    return std::nullopt;
-}
+using events::TokenChange;
 
 // The log cuts long actions, so only the beginning of a name is compared.
 std::string audited_name_key(const std::string& name) {
@@ -56,7 +35,7 @@ std::vector<rpcs::ReadmittedUser> readmitted_users(Host& host, const Users& user
     const auto take = [&found](const events::Event& event) {  // newest first
         const auto& note = event.record()->order;
         const auto change =
-            note && note->facts.kind != events::NoteKind::rejection ? token_change_of(note->action.english()) : std::nullopt;
+            note && note->facts.kind != events::NoteKind::rejection ? events::token_change_of(note->action.english()) : std::nullopt;
         if (!change) return true;
         const auto own = change->kind == TokenChange::Kind::added     ? TokenStanding::unchanged
                          : change->kind == TokenChange::Kind::removed ? TokenStanding::removed
