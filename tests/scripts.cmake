@@ -139,6 +139,8 @@ indoubt_script(cli.account_list cli/account_list_test.py ${bin} daemon)
 # Subscriptions, alerts, permissions and metrics.
 indoubt_script(access.applications.daemon service/access/applications_test.py ${bin} daemon LABELS long)
 indoubt_script(access.applications.hosts service/access/applications_test.py ${bin} hosts LABELS nightly HOSTS)
+indoubt_script(access.application_calls.daemon service/access/application_calls_test.py ${bin} daemon)
+indoubt_script(access.application_calls.hosts service/access/application_calls_test.py ${bin} hosts LABELS nightly HOSTS)
 indoubt_script(access.sharing service/access/sharing_test.py ${bin} daemon)
 foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "notifications;alerts/notifications/end_to_end_test.py;slow"
               "on_call;alerts/on_call_test.py;restarts" "access.metrics;service/access/metrics_test.py;prometheus"
@@ -184,6 +186,7 @@ indoubt_script(model.service_model_long_test ${model} --coverage --seed 100 --se
 indoubt_script(model.controls_model_test ${model} --controls --coverage --seed 3 --steps 65)
 indoubt_script(model.controls_model_long_test ${model} --controls --coverage --seed 100 --sequences 8 --steps 130 ${one_sequence} --steps 50 LABELS nightly)
 indoubt_script(model.trades_model_test ${model} --trades --coverage --new-seed --steps 42)
+indoubt_script(model.applications_model_test ${model} --applications --coverage --new-seed --steps 44)
 indoubt_script(model.simulated_model_test ${model} --simulated --seed 1 --steps 90)
 indoubt_script(model.simulated_model_long_test ${model} --coverage --simulated --seed 26 --steps 170 LABELS nightly)
 indoubt_script(model.history_oracle_test model/history_oracle_test.py ${bin})

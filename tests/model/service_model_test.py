@@ -63,6 +63,14 @@ def labels(table):
     return [f"{kind}: {outcome}" for kind, outcomes in table.items() for outcome in outcomes.split(", ")]
 
 
+def required_outcomes(arguments):
+    if arguments.applications:
+        import applications  # Only some modes need the modules of gRPC.
+
+        return applications.OUTCOMES
+    return coverage.OUTCOMES if arguments.controls else OUTAGES if arguments.hosts else trades.OUTCOMES if arguments.trades else OUTCOMES
+
+
 def new_sequence(seed, arguments, directory):
     if arguments.controls:
         require_modules("grpc", "google.protobuf")  # for the example service
@@ -73,6 +81,10 @@ def new_sequence(seed, arguments, directory):
         from outages import OutageSequence, ThreeHosts
 
         return OutageSequence(seed, partial(ThreeHosts, arguments.bin, directory, arguments.hosts), arguments.patience)
+    if arguments.applications:
+        from applications import ApplicationSequence
+
+        return ApplicationSequence(seed, partial(Service, arguments.bin, directory), arguments.patience)
     service = partial(SimulatedService, seed=seed) if arguments.simulated else Service
     return (trades.TradeSequence if arguments.trades else Sequence)(seed, partial(service, arguments.bin, directory), arguments.patience)
 
@@ -89,7 +101,7 @@ def run_sequence(seed, arguments, wanted):
             print("The end of the log of indoubtd:", *Path(directory, "daemon.log").read_text().splitlines()[-10:], sep="\n    ")
             print(f"FAILED: seed {seed}, step {sequence.steps_begun}: {error if isinstance(error, Failure) else traceback.format_exc()}")
             replay = [sys.executable, "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
-            replay += ["--controls"] * arguments.controls + ["--trades"] * arguments.trades
+            replay += ["--controls"] * arguments.controls + ["--trades"] * arguments.trades + ["--applications"] * arguments.applications
             replay += ["--hosts", arguments.hosts, "--steps", arguments.steps] if arguments.hosts else []  # The outages depend on the steps.
             replay += [] if arguments.features is coverage.FEATURES else ["--features", *arguments.features]
             print("Replay:", shlex.join(map(str, replay + ["--simulated"] * arguments.simulated)))
@@ -104,6 +116,7 @@ def main():
     mode.add_argument("--simulated", action="store_true", help="run the service over a simulated cluster and clock")
     mode.add_argument("--controls", action="store_true", help="generate risk rules, reviews, standing orders, loans and external accounts")
     mode.add_argument("--trades", action="store_true", help="generate trades in securities")
+    mode.add_argument("--applications", action="store_true", help="pay as two applications and a user, with colliding keys")
     mode.add_argument("--hosts", choices=("etcd-2pc", "raft-2pc"), help="run on three hosts with this protocol, each host dead in turn")
     parser.add_argument(
         "--features", nargs="*", choices=coverage.FEATURES, default=coverage.FEATURES, help="with --controls, leave out the other features"
@@ -119,7 +132,7 @@ def main():
     parser.add_argument("--require", nargs="+", default=[], metavar="OUTCOME", help="fail unless these outcomes were seen")
     arguments = parser.parse_args()
 
-    required = labels(coverage.OUTCOMES if arguments.controls else OUTAGES if arguments.hosts else trades.OUTCOMES if arguments.trades else OUTCOMES)
+    required = labels(required_outcomes(arguments))
     seen = Counter()
     seeds = range(arguments.seed, arguments.seed + arguments.sequences)
     for seed in seeds:
