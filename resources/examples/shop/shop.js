@@ -7,17 +7,28 @@ import { Webhook } from "standardwebhooks";
 import { Api } from "./api.js";
 
 const read = (path) => fs.readFileSync(path, "utf8").trim();
-const { payments } = new Api({
+const connect = (tokenFile) => new Api({
   baseUrl: process.env.INDOUBT_URL ?? "http://127.0.0.1:8472",
-  securityWorker: () => ({ headers: { Authorization: `Bearer ${read("shop.token")}` } }),
-});
+  securityWorker: () => ({ headers: { Authorization: `Bearer ${read(tokenFile)}` } }),
+}).payments;
+const payments = connect("shop.token");
 const timeout = () => ({ signal: AbortSignal.timeout(5000) });
 const stateOf = (reply) => (reply.status ?? "unknown").replace("PAYMENT_STATUS_", "").toLowerCase();
 const isOwnKey = (key = "") => /^[a-zA-Z0-9-]+$/.test(key);
 const isUnfinished = (state) => ["unknown", "in_progress", "stuck", "forced", "damaged"].includes(state);
+const termsOf = ({ follows, creditor, amount }) => JSON.stringify([follows ?? creditor?.account, BigInt(amount.minor).toString(), amount.currency]);
 
+// These files stand for the tables of the shop's database. They survive a crash of the process, but not a power cut.
+const fileOf = (table, name) => `${table}/${Buffer.from(name).toString("base64url")}`;
+function store(table, name, value) {
+  fs.writeFileSync("row.tmp", value);
+  fs.renameSync("row.tmp", fileOf(table, name));
+}
+
+// An application cannot open accounts, so this needs a user's token.
 async function open(node, account, holder, postedMinor) {
-  const reply = await payments.openAccounts({ node, lines: [{ account, holder, currency: "EUR", postedMinor }] }, timeout());
+  const office = fs.existsSync("office.token") ? connect("office.token") : payments;
+  const reply = await office.openAccounts({ node, lines: [{ account, holder, currency: "EUR", postedMinor }] }, timeout());
   if (reply.warnings) throw new Error(reply.warnings[0].text);
   console.log(account, "is open");
 }
@@ -25,6 +36,7 @@ async function open(node, account, holder, postedMinor) {
 // Without an answer, the payment may have been made. Only the same request with the same key finds that out safely.
 async function submit(payment) {
   if (!isOwnKey(payment.idempotencyKey)) throw new Error("a key has only letters, digits and hyphens");
+  fs.appendFileSync(fileOf("requests", payment.idempotencyKey), termsOf(payment) + "\n");
   for (let attempt = 1; attempt <= 3; ++attempt) {
     try {
       const reply = await payments.submit({ payment, wait: "WAIT_APPLIED" }, timeout());
@@ -41,17 +53,15 @@ const begin = (type) => (idempotencyKey, customer, minor) =>
   submit({ idempotencyKey, type, debtor: { account: customer }, creditor: { account: "shop" }, amount: { minor, currency: "EUR" } });
 const followUp = (type) => (idempotencyKey, follows, minor) => submit({ idempotencyKey, type, follows, amount: { minor, currency: "EUR" } });
 
-// These files stand for the tables of the shop's database. They survive a crash of the process, but not a power cut.
-function store(table, name, value) {
-  fs.writeFileSync("row.tmp", value);
-  fs.renameSync("row.tmp", `${table}/${Buffer.from(name).toString("base64url")}`);
-}
-
 // An event says only that a payment has changed. Its state comes from the ledger, so repeated and late events do no harm.
+// A payment counts only if it has the payee and the amount that the shop asked for, because all users' tokens share their keys.
 async function refresh(idempotencyKey) {
+  const requests = fileOf("requests", idempotencyKey);
   const page = await payments.getPayment({ idempotencyKey }, timeout());
-  store("orders", idempotencyKey, `${idempotencyKey} ${stateOf(page)}`);
-  const { follows } = page.payment.payment;
+  const { payment } = page.payment;
+  if (fs.existsSync(requests))
+    store("orders", idempotencyKey, `${idempotencyKey} ${read(requests).split("\n").includes(termsOf(payment)) ? stateOf(page) : "foreign"}`);
+  const { follows } = payment;
   return page.hasEveryPayment && !isUnfinished(stateOf(page)) && (!follows || refresh(follows));
 }
 
@@ -83,6 +93,6 @@ const orders = async () => console.log(fs.readdirSync("orders").map((name) => re
 const commands = { open, listen, orders, pay: begin("transfer"), authorise: begin("card-authorise"), capture: followUp("card-capture"),
                    refund: followUp("refund"), return: followUp("return") };
 const [name, ...parameters] = process.argv.slice(2);
-for (const table of ["inbox", "orders"]) fs.mkdirSync(table, { recursive: true });
+for (const table of ["inbox", "orders", "requests"]) fs.mkdirSync(table, { recursive: true });
 if (commands[name]?.length === parameters.length) await commands[name](...parameters).catch(complain);
 else complain(new Error("usage: open NODE ACCOUNT HOLDER CENTS | pay|authorise KEY CUSTOMER CENTS | capture|refund|return KEY ORIGINAL CENTS | listen PORT | orders"));
