@@ -71,7 +71,7 @@ indoubt_library(xa/takeover PART_OF recovery ARROWS recovery storage view)
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc
                 ARROWS rpcs outbox delivery subscriptions clearing risk statements types rules channels summary advice view wire rpc transport http runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
-indoubt_library(cluster LAYERS config node repair history control xa COLD config repair history xa
+indoubt_library(cluster LAYERS config node repair examine history control xa COLD config repair examine history xa
                 ARROWS hosts factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 

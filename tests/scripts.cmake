@@ -214,6 +214,10 @@ indoubt_script(bench.history_bench_test bench/history/history_bench_test.py ${bi
 # Damaged files, restores and sick hosts.
 indoubt_script(cli.short_xids_in_lists cli/short_xids_in_lists_test.py ${bin})
 indoubt_script(recovery.known_faults recovery/every_file_test.py ${bin} --known --seed 1)
+indoubt_script(recovery.released_steps recovery/every_file_test.py ${bin} --known --seed 1 --manual)
+indoubt_script(recovery.doctor recovery/doctor_test.py ${bin})
+indoubt_script(recovery.doctor_on_hosts recovery/doctor_hosts_test.py ${bin} LABELS nightly HOSTS)
+indoubt_script(recovery.doctor_time recovery/doctor_benchmark.py ${bin} LABELS bench)
 indoubt_script(recovery.sample recovery/every_file_test.py ${bin} --sample 12)
 indoubt_script(recovery.every_file recovery/every_file_test.py ${bin} --jobs 2 SHORTER --sample 40 LABELS nightly)
 indoubt_script(recovery.steps recovery/steps_test.py ${bin})

@@ -33,7 +33,7 @@ indoubt_label(sources "sources\\..*" "packaging\\.source_checks_test")
 
 # Besides the short tests and the source checks, the gate always runs these. All others are in one of its slices.
 indoubt_label(core
-  "model\\.(service_model_test|controls_model_test|simulated_model_test|forced_keys|forced_results)" "forced\\.(closing|settlement|bulk)" "recovery\\.(known_faults|sample)"
+  "model\\.(service_model_test|controls_model_test|simulated_model_test|forced_keys|forced_results)" "forced\\.(closing|settlement|bulk)" "recovery\\.(known_faults|released_steps|sample)"
   "compatibility\\..*" "formats\\.older_data_test"
   "cluster\\.kill_test" "diagnosis\\.sample" "simulation\\.seeds_nightly_.*"
   "accounts\\.kills" "xa\\.psycopg\\.postgresql"

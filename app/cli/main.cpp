@@ -19,6 +19,7 @@
 #include "base/version.h"
 #include "cli/accounts/statement_commands.h"
 #include "cli/admin/application_commands.h"
+#include "cli/admin/doctor_command.h"
 #include "cli/admin/silence_commands.h"
 #include "cli/common/context.h"
 #include "cli/payments/business_commands.h"
@@ -99,7 +100,7 @@ int main(int argc, char** argv) {
     add_job("Commands to monitor", {add_status_command, add_alerts_command, add_rule_commands, add_silence_commands, add_report_commands, add_audit_command, add_event_commands});
     add_job("Commands to connect brokers", {add_subscription_commands, add_publish_command, add_consume_command});
     add_job("Commands to recover XA transactions", {add_database_commands, add_branch_commands});
-    add_job("Commands to administer a cluster", {add_context_commands, add_cluster_commands, add_participant_commands, add_person_commands, add_application_commands, add_backup_commands, add_recovery_commands, add_log_commands, add_node_commands});
+    add_job("Commands to administer a cluster", {add_context_commands, add_cluster_commands, add_participant_commands, add_person_commands, add_application_commands, add_backup_commands, add_doctor_command, add_recovery_commands, add_log_commands, add_node_commands});
     add_job("Commands to teach and test", {add_traffic, add_lesson_commands, add_simulate_command, add_explore_command, add_cost_command, add_ready_command, add_bench_commands});
     app.get_subcommand("fault")->group("Commands to teach and test");
     add_job("Commands for help", {add_manual_commands});

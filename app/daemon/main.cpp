@@ -20,6 +20,7 @@
 #include "base/version.h"
 #include "client/api/sharing.h"
 #include "cluster/cluster.h"
+#include "daemon/findings.h"
 #include "daemon/huge_pages.h"
 #include "daemon/option_file.h"
 #include "daemon/ready_line.h"
@@ -130,6 +131,8 @@ int main(int argc, char** argv) {
     app.add_flag("--no-story-accounts", no_story)->group("");  // the name in earlier releases, hidden from the help
     auto* accepted = app.add_option("--accept-loss", accept_loss, "Start these nodes although some of their log records are lost")->type_name("NODE");
     app.add_option("--reason", options.accept_note.reason, "The reason for accepting the loss, recorded in the nodes' logs")->needs(accepted);
+    bool examine = false;
+    app.add_flag("--examine", examine)->group("");  // for `indoubtctl doctor`
     app.add_flag("--hidden", hidden, "Do not add this cluster to the registry of running clusters");
     app.add_flag("--json", json, "Print the ready line as JSON");
     app.add_option("--log-level", log_level, "The log level")
@@ -162,6 +165,16 @@ int main(int argc, char** argv) {
     const auto refuse = [&](const Text& why) {
         std::cerr << "indoubtd: " << base::shown(why.english()) << "\n";
         return 2;
+    };
+    const auto own_directory = [&] { return several->count() > 0 && place->count() == 0 ? std::string() : data; };
+    if (examine) {
+        std::cout << backup::examination_line(examine_own_directory(own_directory(), host.cluster_file)) << std::endl;
+        return 0;
+    }
+    // The reason stays the last line, which scripts read.
+    const auto refuse_start = [&](const Text& why) {
+        if (!databases) std::cerr << findings_after_refusal(own_directory(), host.cluster_file);
+        return refuse(why);
     };
     auto level = cluster::parse_trace_level(trace);
     if (!level) return refuse(level.error().message);
@@ -198,14 +211,14 @@ int main(int argc, char** argv) {
             if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));
         if (place->count() == 0) options.data_directory.clear();
         const auto ran = run_host(host, std::move(options), json, signals);
-        return ran ? 0 : refuse(ran.error().message);
+        return ran ? 0 : refuse_start(ran.error().message);
     }
     if (databases)
         if (const auto opened = open_xa_recovery(options); !opened) return refuse(opened.error().message);
 
     const bool metrics_tls = !options.metrics_tls.empty();
     auto started = cluster::Cluster::start(std::move(options));
-    if (!started) return refuse(started.error().message);
+    if (!started) return refuse_start(started.error().message);
     auto running = std::move(started).value();
     if (!share.empty()) {
         const auto owner = client::connect({{running->address(), running->token_file().string()}});

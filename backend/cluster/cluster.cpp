@@ -8,7 +8,7 @@
 #include "cluster/config/copies.h"
 #include "cluster/config/known_clusters.h"
 #include "cluster/payment_host.h"
-#include "cluster/plan.h"
+#include "cluster/config/plan.h"
 #include "cluster/xa/xa_host.h"
 #include "engine/commit/declared.h"
 #include "storage/disk/directory_files.h"

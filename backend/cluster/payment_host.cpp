@@ -8,6 +8,7 @@
 #include "cluster/config/copies.h"
 #include "cluster/config/known_clusters.h"
 #include "cluster/config/memory.h"
+#include "cluster/examine/running_cluster.h"
 #include "view/queries/demo_accounts.h"
 
 extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();  // of the programs' allocator; sanitizers have none
@@ -130,6 +131,8 @@ std::int64_t PaymentHost::view_complete_since() const {
     }
     return since;
 }
+
+void PaymentHost::examine_files(rpcs::Findings& findings) { examine_one_process(*this, m_members, m_lost_records, findings); }
 
 void PaymentHost::stop() {
     if (m_stopped) return;

@@ -36,6 +36,7 @@ class PaymentHost final : public RoutingHost {
 
     base::Result<std::int64_t> cut_logs() override { return journalled(cut_of(m_members, m_clock)); }
     std::int64_t view_complete_since() const override;
+    void examine_files(std::vector<rpcs::Finding>& findings) override;
 
   private:
     base::Result<> prepare();  // shape, token, nodes; nothing runs yet

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Damages each file of a data directory in each way, running and stopped, and takes each step of resources/docs/operating/backup-and-restore.md.
+"""Damages each file of a data directory in each way, running and stopped, and follows the commands that `indoubtctl doctor` prints.
 
-A case is named FILE:DAMAGE:running|stopped:STEP. The steps are alternatives, and only a cluster that asks for a recovery takes them.
+A case is named FILE:DAMAGE:running|stopped:STEP. A step says which copies the operator has, and only a cluster that asks for a recovery needs one.
+With --manual, the operator takes the steps of the released manual instead, as a recovery script does.
 """
 import itertools
 import random
@@ -16,6 +17,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from recovery import damage
+from recovery.doctor import Operator
 from recovery.history import FIRST_START, LATE_CONTROLS, LATE_FORBIDDEN, LATE_SETTINGS, WHY, Bank
 from support.api import grpc
 from support.cases import NEW_SEED, argument_parser, report
@@ -47,6 +49,8 @@ def make_copies(bank):
 
 
 class Case(Bank):
+    """The recovery of the released versions, which have no doctor."""
+
     def __init__(self, options, copies, name):
         super().__init__(options.bin)
         self.copies, self.patience_s, self.dice = copies, options.patience, random.Random(f"{options.seed} {name.rpartition(':')[0]}")
@@ -193,11 +197,17 @@ class Case(Bank):
             return False
         if self.mode == "running":
             with suppress(MappingLost):
-                if self.node:
-                    self.recover()
-                if self.node or self.answers():
-                    self.check_controls()
+                self.recover_while_running()
             self.kill()
+        return self.recover_and_check()
+
+    def recover_while_running(self):
+        if self.node:
+            self.recover()
+        if self.node or self.answers():
+            self.check_controls()
+
+    def recover_and_check(self):
         interrupted = dict(self.unanswered) if self.crashed else {}
         self.set_day(1)
         self.recover()
@@ -221,13 +231,52 @@ class Case(Bank):
         return bool(damage.files_in(self.data))
 
 
+class DoctorCase(Case, Operator):
+    """The operator repeats changes and payments only if doctor has said that they are lost."""
+
+    def find_copies(self):
+        if self.step == "restore":
+            self.kill()
+            shutil.rmtree(self.data)
+            self.values["BACKUP"], self.restored = self.copies / "backup", True
+            self.expect_only_early_history()
+        elif self.step == "backup-copy":
+            self.ctl("restore", self.copies / "backup", "--data", "backup-copy")
+        if self.step.endswith("-copy") and self.step != "no-copy":
+            self.values["COPY"] = self.copies / "rehearsed" if self.step == "rehearsed-copy" else self.directory / self.step
+
+    def recover(self, all_records=True):
+        if not self.took_step and self.examine(*["--all-records"] * all_records):
+            self.took_step = True
+            self.find_copies()
+        self.follow_doctor(accepts=False, all_records=all_records)
+
+    def recover_while_running(self):
+        self.recover(all_records=False)
+        self.check_controls()
+
+    def review(self):
+        if self.open_items():
+            eventually(lambda: self.reports("recovery"), self.patience_s)
+        self.follow_doctor()
+        if self.accepted:
+            eventually(lambda: {f"accept recovery: {item}" for item in self.accepted} <= {row["action"] for row in self.json("audit")["orders"]})
+        equal(self.open_items(), {})
+        if {"directory", "setting", "setting-damaged"} & set(self.losses.values()):
+            self.repeat_changes()
+        for key in self.scheduled.keys() - {"cancelled"}:
+            if {"T", "schedule"} & self.losses.keys() and (self.file, self.step) != ("T.db.lock", "no-copy"):
+                eventually(lambda: equal(self.schedule(key).exit_code, 0), self.patience_s, retrying=TRANSIENT)
+            self.book(*self.scheduled[key])
+
+
 def run_steps(options, copies, prefix, steps):
     """Returns the names of the cases that were run, each with whether it has passed."""
     results = {}
     for step in steps:
         name = f"{prefix}:{step}"
         try:
-            with Case(options, copies, name) as case:
+            with (Case if options.manual else DoctorCase)(options, copies, name) as case:
                 if case.run_case():
                     report(name)
                     results[name] = True
@@ -243,6 +292,7 @@ def main():
     parser = argument_parser(__doc__)
     parser.add_argument("--cases", nargs="+", help="run only these")
     parser.add_argument("--known", dest="cases", action="store_const", const=KNOWN_FAULTS, help="run only the cases that once failed")
+    parser.add_argument("--manual", action="store_true", help="take the steps of the released manual instead of asking doctor")
     parser.add_argument("--sample", type=int, help="run this many damages, each with one step")
     parser.add_argument("--seed", type=int, default=NEW_SEED)
     parser.add_argument("--jobs", type=int, default=1)
@@ -264,7 +314,7 @@ def main():
         with ThreadPoolExecutor(options.jobs) as pool:
             results = {name: passed for part in pool.map(lambda job: run_steps(options, original.directory, *job), work) for name, passed in part.items()}
     failed = [name for name, passed in results.items() if not passed]
-    assert not failed, f"{len(failed)} of {len(results)} cases have failed; repeat them with --seed {options.seed} --cases {' '.join(failed)}"
+    assert not failed, f"{len(failed)} of {len(results)} cases have failed; repeat them with --seed {options.seed}{' --manual' * options.manual} --cases {' '.join(failed)}"
     assert results and len(results) == len(options.cases or results), f"only these cases are possible: {list(results)}"
     report(f"All {len(results)} cases have passed.")
 

@@ -55,6 +55,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         using enum batch::StepAction::Kind;
         if (action.kind == remove_fault)
             commands.push_back(fmt::format("indoubtctl fault clear {} (active fault: {})", action.fault.id, action.fault.rule));
+        if (action.kind == run_doctor) commands.emplace_back("indoubtctl doctor");
         if (action.kind == restart || action.kind == resume)
             commands.push_back(fmt::format("indoubtctl node {} {}", batch::word(action.kind), full_name(action.node)));
     }

@@ -10,6 +10,7 @@
 #include "cli/common/context.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "client/maintenance/examination.h"
 #include "storage/backup/at_rest.h"
 #include "storage/backup/backup.h"
 #include "storage/backup/verify.h"
@@ -101,6 +102,19 @@ void report_verdict(Context& context, const backup::Verdict& verdict, const std:
     context.print(document);
 }
 
+// The logs have the digests of the settings. An older daemon cannot be asked, and a directory for XA servers has none.
+void add_setting_problems(const Context& context, const base::Result<rpcs::Findings>& findings, backup::Verdict& verdict) {
+    if (!findings) {
+        if (const auto code = findings.error().code; code != base::ErrorCode::unimplemented && code != base::ErrorCode::not_found)
+            context.message("The settings were not checked: " + findings.error().message.english());
+        return;
+    }
+    for (const rpcs::Finding& finding : *findings)
+        if (const auto kind = backup::kind_of(finding);
+            kind == backup::FindingKind::setting || kind == backup::FindingKind::setting_damaged)
+            verdict.problems.push_back(finding.problem.english() + "; run `indoubtctl doctor`");
+}
+
 void verify_logs(Context& context, const std::string& data) {
     const auto running = data.empty() ? std::nullopt : client::running_on(data);
     const auto progress = tell_progress(context, "verified");
@@ -109,9 +123,11 @@ void verify_logs(Context& context, const std::string& data) {
     const bool named = !context.connect.empty() && !rest && rest.error().code == base::ErrorCode::failed_precondition;
     if (data.empty() || running || named) {
         const auto targets = running ? std::vector{*running} : context.targets();
-        const auto verified = targets ? maintenance::verify(*targets, progress) : targets.error();
-        if (context.take(verified)) report_verdict(context, verified->verdict, verified->data_directory, true);
-        return;
+        auto verified = targets ? maintenance::verify(*targets, progress) : targets.error();
+        if (!context.take(verified)) return;
+        const auto client = client::connect(*targets);
+        add_setting_problems(context, client ? maintenance::examine_cluster(**client) : client.error(), verified->verdict);
+        return report_verdict(context, verified->verdict, verified->data_directory, true);
     }
     if (!context.take(rest)) return;
     std::vector<backup::LogFile> files;
@@ -123,7 +139,11 @@ void verify_logs(Context& context, const std::string& data) {
         files = backup::logs_in(data);
     }
     if (files.empty()) return context.fail(base::not_found("no node log found in " + data + ": not a data directory"));
-    const backup::Verdict verdict = backup::verify(files, {std::nullopt, progress});
+    backup::Verdict verdict = backup::verify(files, {std::nullopt, progress});
+    if (!backup::is_backup(data)) {
+        const auto examination = maintenance::examine_directory(data, {});
+        add_setting_problems(context, examination ? base::Result<rpcs::Findings>(examination->findings) : examination.error(), verdict);
+    }
     std::error_code ignored;
     if (context.take(rest->still()))
         report_verdict(context, verdict, std::filesystem::absolute(data, ignored).lexically_normal().string(), false);
@@ -133,7 +153,7 @@ void verify_logs(Context& context, const std::string& data) {
 
 void add_log_commands(CLI::App& app, Context& context) {
     auto* log = add_group(app, "log", "inspect the node logs");
-    auto* command = log->add_subcommand("verify", "check every log record and the account totals; read-only");
+    auto* command = log->add_subcommand("verify", "check every log record, the account totals and the settings; read-only");
     auto data = std::make_shared<std::string>();
     command->add_option("--data", *data, "a data directory, in use or not, or a backup (default: the running cluster's data directory)")
         ->type_name("DIR");

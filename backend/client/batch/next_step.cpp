@@ -38,13 +38,20 @@ bool awaits_decision(const view::View& view, const view::Cause& cause) {
     });
 }
 
+// Another restart would fail in the same way.
+bool start_has_failed(const view::View& view, const view::Cause& cause) {
+    const view::NodeRow* row = cause.kind == CauseKind::node_down ? view.node(cause.node) : nullptr;
+    return row != nullptr && !row->why_not_started.empty();
+}
+
 Text step_for_kind(const view::View& view, const view::Cause& cause, const view::Transaction* first) {
     const std::string node = cause.node.name();
     if (view::disk_problem(view, cause).sync_ns != 0)
         return cause.kind == CauseKind::not_known ? msg("check the disks") : msg("check the disk of %1", node);
     switch (cause.kind) {
         case CauseKind::node_down:
-            return msg("restart %1", node);
+            return start_has_failed(view, cause) ? msg("run `indoubtctl doctor`, because %1 cannot start as it is", node)
+                                                 : msg("restart %1", node);
         case CauseKind::node_suspended:
             return msg("resume %1", node);
         case CauseKind::node_unreachable:
@@ -81,12 +88,13 @@ Text step_for_kind(const view::View& view, const view::Cause& cause, const view:
 }
 
 // What has to be brought back, apart from injected faults.
-std::vector<StepAction> repairs_of(const view::Cause& cause) {
+std::vector<StepAction> repairs_of(const view::View& view, const view::Cause& cause) {
     using enum StepAction::Kind;
     if (cause.repaired_hlc != 0) return {};
     if (view::is_etcd(cause.node) || cause.rule.starts_with("etcd.")) return {{restore_etcd}};
     if (cause.kind == CauseKind::external_accounts) return {{check_accounts, cause.node}};
     if (cause.kind == CauseKind::node_unreachable) return {{check_host, cause.node}};
+    if (start_has_failed(view, cause)) return {{run_doctor, cause.node}};
     if (!view::node_is_away(cause.kind)) return {};
     return {{cause.kind == CauseKind::node_down ? restart : resume, cause.node}};
 }
@@ -108,13 +116,15 @@ std::string_view word(StepAction::Kind kind) {
             return "check-accounts";
         case restore_etcd:
             return "restore-etcd";
+        case run_doctor:
+            return "run-doctor";
     }
     return {};
 }
 
 NextStep next_step(const view::View& view, const view::Cause& cause) {
     const bool repaired = cause.repaired_hlc != 0;
-    const std::vector<StepAction> repairs = repairs_of(cause);
+    const std::vector<StepAction> repairs = repairs_of(view, cause);
     // A fault goes first. Otherwise it would stop the node again, or keep the next payments waiting.
     if (const auto faults = view::faults_behind(view, cause); !faults.empty()) {
         NextStep step{faults.size() == 1 ? msg("remove the fault") : msg("remove the %1 faults", faults.size())};

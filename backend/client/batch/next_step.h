@@ -12,7 +12,7 @@ namespace indoubt::batch {
 
 // One part of a next step, for a program that takes it.
 struct StepAction {
-    enum class Kind : std::uint8_t { remove_fault, restart, resume, check_host, check_accounts, restore_etcd };
+    enum class Kind : std::uint8_t { remove_fault, restart, resume, check_host, check_accounts, restore_etcd, run_doctor };
     Kind kind = Kind::remove_fault;
     base::NodeId node = {};
     view::FaultRow fault = {};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The options of a cluster's start. Those that are empty, or 0, default to the stored configuration (cluster/plan.h).
+// The options of a cluster's start. Those that are empty, or 0, default to the stored configuration (plan.h).
 #pragma once
 #include <cstdint>
 #include <filesystem>

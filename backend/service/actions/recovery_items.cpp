@@ -81,10 +81,7 @@ void add_schedule_item(const Host& host, NodeId node, const Safeguard& loss, Wai
     rows.add_if(
         [&](const auto& row) { return row.node == node && events::hold_of(*row.scheduled, &loss, nullptr, shape, 0) == Hold::loss; },
         item.shown);
-    const commit::Declared& protocol = commit::declared_of(shape.protocol.name);
-    const bool is_only_schedule =
-        node == shape.coordinator && (shape.managers().size() == 1 || (!protocol.replicates && !protocol.uses_store));
-    if (item.shown.payment_count > 0 || (is_only_schedule && loss.accepted_ns == 0)) items.push_back(std::move(item));
+    if (item.shown.payment_count > 0 || must_review_schedule(shape, node, loss)) items.push_back(std::move(item));
 }
 
 void add_restore_items(const Host& host, const Safeguard& restore, WaitingRows& rows, std::vector<OpenItem>& items) {
@@ -143,6 +140,13 @@ OpenItem setting_item(const std::string& name, const Text& evidence, WaitingRows
 }
 
 }  // namespace
+
+bool must_review_schedule(const events::ClusterShape& shape, NodeId node, const Safeguard& loss) {
+    const commit::Declared& protocol = commit::declared_of(shape.protocol.name);
+    const bool is_only_schedule =
+        node == shape.coordinator && (shape.managers().size() == 1 || (!protocol.replicates && !protocol.uses_store));
+    return is_only_schedule && loss.accepted_ns == 0;
+}
 
 std::vector<OpenItem> recovery_items(Host& host, std::size_t payments_max) {
     const events::ClusterShape& shape = host.facts().shape;

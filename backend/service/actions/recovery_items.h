@@ -15,6 +15,8 @@ struct OpenItem {
 
 // Each item lists at most `payments_max` payments.
 std::vector<OpenItem> recovery_items(Host& host, std::size_t payments_max);
+// Whether a coordinator's unsettled loss is an item even if no payment waits, because no other node has its schedule.
+bool must_review_schedule(const events::ClusterShape& shape, NodeId node, const events::Safeguard& loss);
 Text recovery_summary(Host& host);  // for the alert; empty if nothing is open
 
 }  // namespace indoubt::operators

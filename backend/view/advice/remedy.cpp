@@ -174,9 +174,11 @@ std::string next_command(const view::View& view, const view::Transaction& transa
         return "indoubtctl tx close " + payment + (transaction.decision == events::Outcome::commit ? " --as paid" : " --as unpaid") +
                " --reason TEXT";
     if (!forced_at_risk(transaction, advice).empty()) return {};
-    if (const auto node = start_first(view, advice); !node.empty())
+    if (const auto node = start_first(view, advice); !node.empty()) {
+        if (!view.node(node)->why_not_started.empty()) return "indoubtctl doctor";
         return (view.node(node)->state == view::NodeState::suspended ? "indoubtctl node resume " : "indoubtctl node restart ") +
                node.name();
+    }
     const auto remedy = remedy_of(advice);
     if (!remedy || view::only_awaits_booking(view, transaction)) return {};
     return "indoubtctl tx " + std::string(events::word(remedy->order)) + " " + payment +

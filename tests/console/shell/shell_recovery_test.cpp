@@ -29,6 +29,7 @@ class ShellRecoveryTest : public QObject {
         QTRY_VERIFY(console.text("recoveryDetails").contains("feed.key is not the version that was saved last"));
         QVERIFY(console.text("recoveryDetails").contains("If you accept it: the event feed continues with this key"));
         QCOMPARE(console.find<QTableView>("recoveryItems")->model()->rowCount(), 1);
+        QTRY_VERIFY(console.text("findings.result").contains("indoubtctl recovery accept feed.key --reason TEXT"));
         tests::keepPicture(console.window().grab().toImage(), "recovery-page");
         QVERIFY(console.press("recovery.accept") && tests::appears(console, "recoveryDialog"));
         QTRY_COMPARE(tests::pageFaults(*console.find<QWidget>("recoveryDialog")).join('\n'), QString());
@@ -40,6 +41,17 @@ class ShellRecoveryTest : public QObject {
         QTRY_COMPARE(console.text("recoverySummary"), QString("Nothing waits for a review."));
         QVERIFY(console.text("recoveryLifted").startsWith("Accepted feed.key: the event feed continues with this key"));
         QVERIFY(client::get_recovery(live.client(), 1).value().items.empty());
+        QTRY_COMPARE(console.text("findings.result"), QString("Nothing is wrong."));
+    }
+
+    void a_refused_start_shows_the_findings() {
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        live.stop();
+        QVERIFY(QFile::resize(QString::fromStdString(live.path() + "/configuration.json"), 3));
+        tests::ConsoleUnderTest console(QStringList{"--data", QString::fromStdString(live.path())});
+        QTRY_VERIFY(console.text("startPage.advice").contains("install -m 600 COPY/configuration.json"));
+        tests::keepPicture(console.window().grab().toImage(), "refused-start");
     }
 };
 

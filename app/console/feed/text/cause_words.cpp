@@ -85,8 +85,10 @@ QString majorityRemark(const view::LostMajority& lost) {
 
 void fillDown(CauseDraft& words, const view::View& view, const view::Cause& cause, const QString& id) {
     const view::NodeRow* row = view.node(cause.node);
-    if (row && !row->why_not_started.empty()) words.setRemark(Causes::tr("Start failed: %1.").arg(localized(row->why_not_started)));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
+    if (!row || row->why_not_started.empty()) return;
+    words.setRemark(Causes::tr("Start failed: %1.").arg(localized(row->why_not_started)));
+    words.steps.prepend(SafeStep{Causes::tr("Show findings"), QStringLiteral("recovery.review")});
 }
 
 // One vote was lost on its way. Nobody is silent, and nothing decided is there to be passed on.

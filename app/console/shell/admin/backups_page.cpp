@@ -5,14 +5,17 @@
 #include <QCoreApplication>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QScrollArea>
 #include <QVBoxLayout>
 #include <algorithm>
 
 #include "client/api/recovery_calls.h"
+#include "client/maintenance/examination.h"
 #include "client/maintenance/logs.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/clusters/backup_dialogs.h"
+#include "shell/startup/findings_text.h"
 #include "ui/theme/metrics.h"
 
 namespace indoubt::console::shell {
@@ -107,11 +110,42 @@ BackupsPage::BackupsPage(const feed::Context& context, const ClusterConnection& 
     m_verdict = addWords("verify.result");
     m_verdict->setText(tr("This reads every record, compares the nodes' logs and checks the totals. It changes nothing."));
     addRecovery();
-    column()->addStretch();
+    addFindings();
 }
 
 BackupsPage::~BackupsPage() {
     if (m_verification) m_verification->stop.request_stop();
+}
+
+void BackupsPage::addFindings() {
+    addHead(tr("Findings"))->setRemark(tr("what is wrong with the cluster's files, and the next commands"));
+    addButton(
+        QStringLiteral("findings.examine"), tr("Examine again"), [this] { examine(); }, [] { return QString(); });
+    m_findings = addWords("findings.result");
+    m_findings->setText(tr("Examining the cluster..."));
+    m_findings->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    auto* room = new QScrollArea(this);
+    room->setFrameShape(QFrame::NoFrame);
+    room->setWidgetResizable(true);
+    room->setFocusPolicy(Qt::NoFocus);
+    column()->removeWidget(m_findings);
+    room->setWidget(m_findings);
+    column()->addWidget(room, 1);
+}
+
+void BackupsPage::showEvent(QShowEvent* event) {
+    AdminPage::showEvent(event);
+    examine();
+}
+
+// It reads the logs of the nodes that are down, so it is not repeated every second.
+void BackupsPage::examine() {
+    const auto ask = [](client::OperatorClient& client) { return maintenance::examine_cluster(client); };
+    context().executor->run(this, {}, ask, [this](const base::Result<rpcs::Findings>& findings) {
+        m_findings->setText(!findings           ? feed::errorText(findings.error())
+                            : findings->empty() ? tr("Nothing is wrong.")
+                                                : findingsText(*findings));
+    });
 }
 
 void BackupsPage::addRecovery() {
@@ -120,6 +154,7 @@ void BackupsPage::addRecovery() {
         auto* dialog = new AcceptRecoveryDialog(context(), *selected(), window());
         connect(dialog, &QDialog::finished, this, [this, dialog] {
             m_poller.replace();
+            examine();
             if (dialog->lifted().isEmpty()) return;
             m_lifted->setText(m_lifted->isHidden() ? dialog->lifted() : m_lifted->text() + u'\n' + dialog->lifted());
             m_lifted->show();

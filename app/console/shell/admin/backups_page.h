@@ -16,6 +16,9 @@ class BackupsPage : public AdminPage {
     void verify();  // does nothing while a verification runs
 
   private:
+    void showEvent(QShowEvent* event) override;
+    void addFindings();
+    void examine();
     void addRecovery();
     void refresh() override;
     void readRecovery();
@@ -26,7 +29,7 @@ class BackupsPage : public AdminPage {
     const ClusterConnection& m_cluster;
     std::shared_ptr<feed::Job> m_verification;  // null while none runs
     QPushButton* m_verify;
-    widgets::TextLabel *m_verdict, *m_lifted = nullptr, *m_summary = nullptr, *m_details = nullptr;
+    widgets::TextLabel *m_verdict, *m_lifted = nullptr, *m_findings = nullptr, *m_summary = nullptr, *m_details = nullptr;
     rpcs::Recovery m_recovery;
     List m_items, m_payments;
     feed::Poller m_poller{feed::Poller::pauseMostMs, [this] { readRecovery(); }};

@@ -114,7 +114,7 @@ void ClusterConnection::showProgress() {
     };
     const QString target = m_options.remote();
     if (m_failure)
-        m_page->showFailure(*m_failure, target, m_host->dataDirectory(), m_host->heldBy().has_value());
+        m_page->showFailure(*m_failure, target, m_host->dataDirectory(), m_host->heldBy().has_value(), m_host->findings());
     else if (choosing())
         m_page->showChoices(*m_choices, std::ranges::any_of(m_choices->list, usesOurData));
     else if (m_afterHandOver)

@@ -2,6 +2,7 @@
 #include "shell/startup/cluster_host.h"
 
 #include "cluster/cluster.h"
+#include "cluster/examine/stopped_cluster.h"
 #include "feed/text/wording.h"
 #include "shell/startup/background.h"
 #include "shell/startup/known_clusters.h"
@@ -68,9 +69,12 @@ void ClusterHost::start(const Options& options, const std::shared_ptr<recovery::
     m_pool.start([this, options, xa, dataDirectory = m_dataDirectory] {
         auto up = std::make_shared<base::Result<std::shared_ptr<Up>>>(bring(options, dataDirectory, xa));
         const auto heldBy = up->ok() || !options.remote().isEmpty() ? std::nullopt : client::running_on(dataDirectory.toStdString());
-        QMetaObject::invokeMethod(this, [this, up, heldBy] {
+        const bool examines = !up->ok() && options.remote().isEmpty() && !heldBy && !xa;
+        const auto findings = examines ? cluster::examine_directory(dataDirectory.toStdString()).findings : rpcs::Findings();
+        QMetaObject::invokeMethod(this, [this, up, heldBy, findings] {
             m_busy = false;
             m_heldBy = heldBy;
+            m_findings = findings;
             if (!up->ok()) {
                 emit failed(up->error());
                 return;

@@ -9,6 +9,7 @@
 
 #include "client/api/operator_client.h"
 #include "feed/session/serial_queue.h"
+#include "rpcs/examination.h"
 #include "shell/startup/options.h"
 
 namespace indoubt::cluster {
@@ -35,6 +36,7 @@ class ClusterHost : public QObject {
     QString dataDirectory() const { return m_dataDirectory; }
     // After `failed`: the running cluster that holds our data instead. None: that was not why.
     const std::optional<client::Connection>& heldBy() const { return m_heldBy; }
+    const rpcs::Findings& findings() const { return m_findings; }  // after `failed`: what is wrong with the data directory
 
   signals:
     void started();
@@ -55,6 +57,7 @@ class ClusterHost : public QObject {
     Up m_up;
     QString m_dataDirectory;
     std::optional<client::Connection> m_heldBy;
+    rpcs::Findings m_findings;
     bool m_busy = false;
 };
 

@@ -10,6 +10,7 @@
 #include "events/event.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "shell/startup/findings_text.h"
 #include "shell/startup/options.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
@@ -224,7 +225,8 @@ void StartPage::showChoices(const KnownClusters& clusters, bool hasSandbox) {
     order.first()->setFocus();
 }
 
-void StartPage::showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running) {
+void StartPage::showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running,
+                            const rpcs::Findings& findings) {
     const auto failure = startFailure(error, target, dataDirectory, running);
     endChoice();
     m_oneMore->hide();
@@ -234,7 +236,7 @@ void StartPage::showFailure(const base::Error& error, const QString& target, con
     m_glyph->setGlyph(theme::Glyph::Crash);
     m_title->setText(failure.title);
     m_words->setText(feed::errorText(error));
-    m_advice->setText(failure.advice);
+    m_advice->setText(findings.empty() ? failure.advice : failure.advice + QStringLiteral("\n\n") + findingsText(findings));
     m_elsewhere->setText(failure.elsewhere);
     m_watch->setVisible(failure.watch);
     m_retry->setVisible(failure.retry);

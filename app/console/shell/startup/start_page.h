@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "rpcs/examination.h"
 #include "shell/startup/known_clusters.h"
 #include "ui/widgets/fwd.h"
 
@@ -28,7 +29,8 @@ class StartPage : public QWidget {
   public:
     explicit StartPage(QWidget* parent = nullptr);
     void showStarting(const QString& title, const QString& what);
-    void showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running = false);
+    void showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running = false,
+                     const rpcs::Findings& findings = {});
     void showChoices(const KnownClusters& clusters, bool hasSandbox);  // `hasSandbox`: one of them has the sandbox's data directory
     bool failed() const { return m_failed; }
 

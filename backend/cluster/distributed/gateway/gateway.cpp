@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/distributed/gateway/gateway.h"
 
+#include "cluster/examine/running_cluster.h"
+
 namespace indoubt::cluster {
 
 using namespace std::chrono_literals;
@@ -74,6 +76,8 @@ base::Result<std::vector<events::EarlierPayment>> Gateway::paid_like(base::NodeI
     const auto synced = sync_mirrors();
     return synced ? RoutingHost::paid_like(payer, rows) : synced.error();
 }
+
+void Gateway::examine_files(rpcs::Findings& findings) { examine_at_gateway(*this, findings); }
 
 std::vector<view::HostFacts> Gateway::hosts() const {
     const Primacy primacy = m_setup.terms.current();

@@ -33,6 +33,7 @@ class Gateway final : public RoutingHost {
     std::optional<base::Error> mirror_failure() const;  // The gateway cannot continue after one.
 
     std::vector<view::HostFacts> hosts() const override;
+    void examine_files(std::vector<rpcs::Finding>& findings) override;
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                           operators::ProgressCallback progress) override;
     void keep_trace(const base::Xid& xid) override;

@@ -244,7 +244,8 @@ class WatchClusterTest : public QObject {
         QVERIFY(!causes.empty());
         const auto words = feed::wordsOf(s.feed->view(), causes.front(), s.feed->nowHlc(), *s.context().session);
         QCOMPARE(words.remark, QStringLiteral("Start failed: the database /srv/A.db is missing."));
-        QCOMPARE(words.steps.front().command, QStringLiteral("node.restart.A"));
+        QCOMPARE(words.steps.front().command, QStringLiteral("recovery.review"));
+        QCOMPARE(words.steps.back().command, QStringLiteral("node.restart.A"));
     }
 
     void a_link_that_is_cut_is_drawn_broken() {

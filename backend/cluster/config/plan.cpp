@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cluster/plan.h"
+#include "cluster/config/plan.h"
 
 #include <algorithm>
 

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/backup/findings.h"
+
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+
+#include "base/shown_text.h"
+#include "base/utf8.h"
+#include "storage/disk/directory_files.h"
+#include "wire/decoder.h"
+#include "wire/encoder.h"
+
+namespace indoubt::backup {
+
+template <class V>
+constexpr void visit_fields(V& v, base::In<V, DirectoryExamination>& x) {
+    v.list(1, "findings", x.findings, rpcs::rows_max);
+    v.text(2, "data_directory", x.data_directory);
+    v.flag(3, "running", x.running);
+    v.text(4, "cluster_file", x.cluster_file);
+    v.texts(5, "unreached_hosts", x.unreached_hosts);
+    v.text(6, "refusal", x.refusal);
+}
+
+FindingKind kind_of(const rpcs::Finding& finding) {
+    const auto index = std::ranges::find(finding_kinds, finding.kind) - finding_kinds.begin();
+    return std::min(static_cast<FindingKind>(index), FindingKind::records);
+}
+
+static void insert_finding(rpcs::Findings& findings, rpcs::Finding finding) {
+    const auto is_about_files = [](const rpcs::Finding& one) {
+        return kind_of(one) <= FindingKind::node_down && kind_of(one) >= FindingKind::log_removed;
+    };
+    const auto repeats = [&](const rpcs::Finding& other) {
+        return other.subject == finding.subject && (other.kind == finding.kind || (is_about_files(other) && is_about_files(finding)));
+    };
+    if (std::ranges::any_of(findings, repeats)) return;
+    const auto place = std::ranges::upper_bound(findings, kind_of(finding), {}, kind_of);
+    findings.insert(place, std::move(finding));
+}
+
+// An error may quote any number of damaged bytes, and the reply must still be readable.
+void add_finding(rpcs::Findings& findings, FindingKind kind, std::string subject, const Text& problem, std::vector<rpcs::Remedy> remedies) {
+    constexpr std::size_t problem_bytes_max = 3000;
+    const Text valid = base::valid_utf8(problem.english()) ? problem : base::verbatim(base::shown(problem.english()));
+    insert_finding(findings, {std::string(finding_kinds.at(static_cast<std::size_t>(kind))), std::move(subject),
+                              valid.substr(0, base::beginning(valid.english(), problem_bytes_max).size()), std::move(remedies)});
+}
+
+void add_findings(rpcs::Findings& findings, const rpcs::Findings& more) {
+    for (const rpcs::Finding& finding : more) insert_finding(findings, finding);
+}
+
+Commands operator+(Commands first, const Commands& second) {
+    first.insert(first.end(), second.begin(), second.end());
+    return first;
+}
+
+std::string shell_word(const std::string& text) {
+    const auto is_plain = [](unsigned char c) {
+        return (c < 128 && std::isalnum(c) != 0) || std::string_view("/._-+:@").find(c) != std::string_view::npos;
+    };
+    if (!text.empty() && std::ranges::all_of(text, is_plain)) return text;
+    std::string word = "'";
+    for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return word + "'";
+}
+
+Site Site::of_host(const std::filesystem::path& data, bool running) {
+    return {data, data.filename() == "data" ? (data.parent_path() / "cluster.json").string() : "FILE", running};
+}
+
+// The second command returns once the daemon has released its lock.
+Commands Site::stop() const {
+    if (!running) return {};
+    const std::string lock = shell_word(data / storage::cluster_lock_file);
+    return {"kill " + (process != 0 ? std::to_string(process) : "\"$(cat " + lock + ")\""), "flock " + lock + " true"};
+}
+
+Commands Site::start(const std::string& options) const {
+    return {"indoubtd" + (is_host() ? " --cluster " + shell_word(cluster_file) : "") + " --data " + shell_word(data) + options};
+}
+
+Commands Site::start_accepting(const std::vector<base::NodeId>& nodes) const {
+    std::string options;
+    for (const base::NodeId node : nodes) options += " --accept-loss " + node.name();
+    return start(options + " --reason TEXT");
+}
+
+// A pattern that matches nothing is no error to `find`.
+Commands Site::set_aside(const std::vector<std::string>& names) const {
+    const std::string folder = shell_word(data / "set-aside");
+    std::string tests;
+    for (const std::string& name : names) tests += (tests.empty() ? "-name " : " -o -name ") + shell_word(name);
+    if (names.size() > 1) tests = "\\( " + tests + " \\)";
+    return {"mkdir -p " + folder,
+            "find " + shell_word(data / "") + " -maxdepth 1 " + tests + " -exec mv --backup=numbered -t " + folder + " {} +"};
+}
+
+std::string examination_line(const DirectoryExamination& examination) {
+    std::string bytes, line;
+    wire::Encoder(bytes).body(examination);
+    constexpr std::string_view digits = "0123456789abcdef";
+    for (const unsigned char byte : bytes) line += {digits[byte >> 4U], digits[byte & 15U]};
+    return line;
+}
+
+base::Result<DirectoryExamination> parse_examination_line(std::string_view line) {
+    const base::Error unreadable = base::invalid_argument(msg("indoubtd could not examine the directory: %1", line));
+    std::string bytes;
+    for (std::size_t at = 0; at < line.size(); at += 2) {
+        unsigned char byte = 0;
+        const char* digits = line.data() + at;
+        if (at + 1 == line.size() || std::from_chars(digits, digits + 2, byte, 16).ptr != digits + 2) return unreadable;
+        bytes += static_cast<char>(byte);
+    }
+    DirectoryExamination examination;
+    if (wire::Failure failure; !wire::Decoder(bytes, failure, true).body(examination)) return unreadable;
+    return examination;
+}
+
+Text findings_text(const rpcs::Findings& findings) {
+    Text text;
+    for (const rpcs::Finding& finding : findings) {
+        text += (text.empty() ? "" : "\n") + finding.kind + " " + base::shown(finding.subject) + ": " + finding.problem + "\n";
+        for (const rpcs::Remedy& remedy : finding.remedies) {
+            text += "  - " + remedy.advice + "\n";
+            for (const std::string& command : remedy.commands) text += "      " + base::shown(command) + "\n";
+            if (!remedy.loss.empty()) text += "    " + msg("Lost: %1", remedy.loss) + "\n";
+        }
+    }
+    return text;
+}
+
+}  // namespace indoubt::backup
