@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// The Admin place on a live cluster: its shortcut and tabs, banks, payment types and invitations.
+// The Admin place on a live cluster: its shortcut and tabs, banks, payment types, invitations and applications.
+#include <QClipboard>
+#include <QCryptographicHash>
 #include <QFile>
 
+#include "client/api/application_calls.h"
 #include "client/api/sharing.h"
 #include "client/api/type_calls.h"
 #include "console/support/desktop.h"
 #include "console/support/pictures.h"
+#include "console/support/usability.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -141,6 +145,59 @@ class AdminPlaceTest : public QObject {
         keep("peopleTable");
         QVERIFY(m_console->client().change_users({view::UserChange::Change::token, {"Chen"}, {}, "test", {}, "token"}).ok());
         QTRY_COMPARE(m_console->row("peopleTable", "Chen"), QString("Chen | view | has access"));
+    }
+
+    void an_application_is_added_changed_and_removed() {
+        m_console.reset();
+        m_console = std::make_unique<tests::ConsoleUnderTest>(QStringList{"--data", m_home.file("cluster")});
+        QVERIFY(m_console->untilLive());
+        const QString shop = "LU289990000000471200", customer = "DE37900000010000471108";
+        const auto isStored = [&](const QString& token) {
+            QFile file(m_home.file("cluster/people.json"));
+            return file.open(QIODevice::ReadOnly) &&
+                   file.readAll().contains(QCryptographicHash::hash(token.toUtf8(), QCryptographicHash::Sha256).toHex());
+        };
+        const auto shownToken = [&] {
+            return tests::appears(*m_console, "application.token") ? m_console->find<QLineEdit>("application.token")->text() : QString();
+        };
+        QVERIFY(open("people.rights") && tests::appears(*m_console, "applications.empty"));
+        QVERIFY(!m_console->find<QWidget>("applications.set")->isEnabled());
+        keep("applications.empty");
+
+        QVERIFY(m_console->press("applications.add") && tests::appears(*m_console, "application"));
+        QVERIFY(!m_console->find<QWidget>("application.consent"));
+        m_console->find<QComboBox>("application.role")->setCurrentIndex(1);
+        QVERIFY(m_console->text("application.consent").contains("consent"));
+        QTRY_COMPARE(tests::pageFaults(*m_console->find<QDialog>("application")), QStringList());
+        QVERIFY(m_console->type("application.name", "shop") && m_console->type("application.accounts", shop) &&
+                m_console->type("application.limit", "500") && tests::confirm(*m_console, "application"));
+        QVERIFY2(tests::resultOf(*m_console).contains("both limits"), qPrintable(tests::resultOf(*m_console)));
+        keep("application");
+        QVERIFY(m_console->type("application.daily", "20000") && tests::confirm(*m_console, "application"));
+        const QString first = shownToken();
+        QVERIFY(isStored(first) && tests::confirm(*m_console, "application"));
+        QCOMPARE(QGuiApplication::clipboard()->text(), first);
+        keep("application.token");
+        QTRY_COMPARE(tests::dialogFaults(*m_console->find<QDialog>("application")), QStringList());
+        QVERIFY(m_console->press("dialog.safe"));
+        QTRY_COMPARE(m_console->rows("applicationsTable"), QStringList{"shop | collects | 500.00 EUR | 20,000.00 EUR | 100 | " + shop});
+        keep("applicationsTable");
+        QTRY_COMPARE(tests::pageFaults(m_console->window()), QStringList());
+
+        QVERIFY(m_console->click("applicationsTable", "shop") && m_console->press("applications.set") &&
+                tests::appears(*m_console, "application"));
+        m_console->find<QLineEdit>("application.accounts")->setText(shop + ", NOBODY");
+        QVERIFY(tests::confirm(*m_console, "application") && tests::resultOf(*m_console).contains("NOBODY"));
+        m_console->find<QLineEdit>("application.accounts")->setText(shop + ", " + customer);
+        QVERIFY(tests::confirm(*m_console, "application"));
+        QTRY_VERIFY(m_console->row("applicationsTable", "shop").contains(customer));
+        QVERIFY(m_console->row("applicationsTable", "shop").startsWith("shop | collects | 500.00 EUR | 20,000.00 EUR | 100 | "));
+        QVERIFY(isStored(first));
+
+        QVERIFY(m_console->press("applications.token") && tests::confirm(*m_console, "application"));
+        QVERIFY(isStored(shownToken()) && !isStored(first) && m_console->press("dialog.safe"));
+        QVERIFY(m_console->press("applications.remove") && tests::confirm(*m_console, "application"));
+        QVERIFY(tests::appears(*m_console, "applications.empty") && client::list_applications(m_console->client()).value().empty());
     }
 
     void an_invitation_opens_from_the_command_line() {

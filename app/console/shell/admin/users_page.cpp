@@ -8,8 +8,10 @@
 #include <algorithm>
 
 #include "base/written_amount.h"
+#include "client/api/application_calls.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "shell/admin/application_dialog.h"
 #include "shell/admin/user_dialog.h"
 
 namespace indoubt::console::shell {
@@ -99,6 +101,7 @@ UsersPage::UsersPage(const feed::Context& context, QWidget* parent) : AdminPage(
     addUserButton(UserDialog::Change::remove, "users.remove", tr("Remove the user..."));
     m_users = addList("peopleTable", tr("Users and their permissions"),
                       {{"person", tr("user"), 220}, {"may", tr("permissions"), 380}, {"state", tr("state"), -1}});
+    addApplications();
     addHead(tr("Four-eyes approval"));
     const auto set = [this] { (new ThresholdDialog(this->context(), window()))->open(); };
     addButton(QStringLiteral("users.threshold"), tr("Set threshold..."), set, [this] { return whyNotAdminister(); });
@@ -126,6 +129,7 @@ const view::Person* UsersPage::selectedUser() const {
 
 void UsersPage::refresh() {
     if (!context().session->people().people.empty()) m_poller.poll();
+    m_applicationPoller.poll();
     showUsers();
 }
 
@@ -157,6 +161,76 @@ void UsersPage::showUsers() {
         limits.isEmpty()
             ? tr("Four-eyes approval is off: any user with the resolve or act permission can force an outcome of any amount.")
             : tr("Forced outcomes above %1 require four-eyes approval. Other currencies require none.").arg(feed::listed(limits)));
+}
+
+void UsersPage::addApplications() {
+    using Change = ApplicationDialog::Change;
+    m_applicationsHead = addHead(tr("Applications"));
+    const auto addChange = [this](Change change, const char* name, const QString& text) {
+        const bool adds = change == Change::add;
+        const auto open = [this, change, adds] {
+            auto* dialog = new ApplicationDialog(context(), change, adds ? rpcs::Application{} : *selectedApplication(), window());
+            connect(dialog, &ApplicationDialog::saved, this, [this] { m_applicationPoller.replace(); });
+            dialog->open();
+        };
+        addButton(QLatin1String(name), text, open, [this, adds] {
+            const QString why = whyNotAdminister();
+            return !why.isEmpty() || adds || selectedApplication() ? why : tr("Select an application first");
+        });
+    };
+    addChange(Change::add, "applications.add", tr("Add an application..."));
+    addChange(Change::set, "applications.set", tr("Change the application..."));
+    addChange(Change::token, "applications.token", tr("Replace its token..."));
+    addChange(Change::remove, "applications.remove", tr("Remove the application..."));
+    m_applications = addList("applicationsTable", tr("Applications"),
+                             {{"name", tr("application"), 220},
+                              {"role", tr("role"), 110},
+                              {"limit", tr("per payment"), 135, Qt::AlignRight},
+                              {"daily", tr("per day"), 135, Qt::AlignRight},
+                              {"rate", tr("calls a second"), 120, Qt::AlignRight},
+                              {"accounts", tr("accounts"), -1}});
+    m_noApplications = new widgets::EmptyState(m_applications.table->viewport());
+    m_noApplications->setObjectName(QStringLiteral("applications.empty"));
+    m_noApplications->followParent(8, 90);
+    m_noApplications->hide();
+}
+
+const rpcs::Application* UsersPage::selectedApplication() const {
+    const auto found = std::ranges::find(m_knownApplications, m_applications.selected().toStdString(), &rpcs::Application::name);
+    return found == m_knownApplications.end() ? nullptr : &*found;
+}
+
+void UsersPage::readApplications() {
+    context().executor->run(this, {}, &client::list_applications,
+                            m_applicationPoller.call([this](const base::Result<std::vector<rpcs::Application>>& answer) {
+                                if (answer) m_knownApplications = *answer;
+                                showApplications(answer ? QString() : feed::errorText(answer.error()));
+                            }));
+}
+
+void UsersPage::showApplications(const QString& problem) {
+    const auto limitCell = [](const events::Amount& limit) {
+        return limit.currency.empty() ? widgets::Cell{tr("no limit"), widgets::Tone::Muted} : widgets::Cell{limitText(limit)};
+    };
+    QList<widgets::CellRow> rows;
+    for (const rpcs::Application& each : m_knownApplications) {
+        QStringList accounts;
+        for (const std::string& name : client::account_names(each)) accounts << qs(name);
+        const QString role = each.role == rpcs::Application::Role::pay ? tr("pays") : tr("collects");
+        rows << widgets::CellRow{
+            {{qs(each.name)}, {role}, limitCell(each.limit), limitCell(each.daily), {feed::countText(each.rate)}, {feed::listed(accounts)}},
+            {},
+            feed::exact(each.name)};
+    }
+    m_applications.rows->setRows(rows);
+    m_applicationsHead->setRemark(problem.isEmpty() || rows.isEmpty() ? QString() : tr("last known state; cannot refresh"));
+    m_noApplications->setVisible(rows.isEmpty());
+    if (problem.isEmpty())
+        m_noApplications->setText(tr("No applications."),
+                                  tr("An application's token opens only its own accounts, such as those of a shop."));
+    else
+        m_noApplications->setText(tr("Cannot list the applications."), problem);
+    showButtons();
 }
 
 }  // namespace indoubt::console::shell

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows the cluster's users, their permissions and the four-eyes approval threshold for forced outcomes. Every user can read it, and an
-// administrator changes the users and the threshold of each currency.
+// Shows the cluster's users and applications, and the four-eyes approval threshold for forced outcomes. Every user can read it, and an
+// administrator changes it.
 #pragma once
 #include "client/api/sharing.h"
 #include "feed/session/poller.h"
+#include "rpcs/applications.h"
 #include "shell/admin/admin_page.h"
+#include "ui/widgets/cards.h"
 
 namespace indoubt::console::shell {
 
@@ -20,11 +22,19 @@ class UsersPage : public AdminPage {
     void readInvitations();
     void showUsers();
     widgets::Cell stateOf(const view::Person& user) const;
+    void addApplications();
+    const rpcs::Application* selectedApplication() const;
+    void readApplications();
+    void showApplications(const QString& problem);
 
-    List m_users;
+    List m_users, m_applications;
+    std::vector<rpcs::Application> m_knownApplications;
+    widgets::PaneHead* m_applicationsHead = nullptr;
+    widgets::EmptyState* m_noApplications = nullptr;
     widgets::TextLabel* m_limits;
     std::optional<client::OpenInvitations> m_invitations;  // empty while they are unknown
     feed::Poller m_poller{feed::Poller::pauseMostMs, [this] { readInvitations(); }};
+    feed::Poller m_applicationPoller{1000, [this] { readApplications(); }};
 };
 
 }  // namespace indoubt::console::shell
