@@ -152,6 +152,14 @@ foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "no
   endforeach()
 endforeach()
 
+foreach(part files daemon)
+  indoubt_script(monitoring.${part} alerts/monitoring_test.py ${bin} ${part})
+endforeach()
+indoubt_script(monitoring.hosts alerts/monitoring_test.py ${bin} hosts LABELS nightly HOSTS)
+indoubt_script(recovery.snapshots.daemon recovery/snapshots_test.py ${bin} daemon)
+indoubt_script(recovery.snapshots.long_log recovery/snapshots_test.py ${bin} long_log LABELS nightly)
+indoubt_script(recovery.snapshots.hosts recovery/snapshots_test.py ${bin} hosts LABELS nightly HOSTS)
+
 indoubt_script(requests.daemon alerts/requests_test.py ${bin} daemon)
 indoubt_script(requests.idle alerts/requests_test.py ${bin} idle LABELS nightly)
 indoubt_script(requests.hosts alerts/requests_test.py ${bin} hosts LABELS nightly HOSTS)

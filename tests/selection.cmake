@@ -8,7 +8,8 @@ indoubt_label(outside
   "cli\\.(branches_.*|database_.*|xa_advice_test)"
   "hosts\\.(commands|client|backup|fence|guards|lease|operations|jepsen\\.short|model\\.short)" "growth\\.(move|hosts)"
   "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)\\..*" "notifications\\.daemon" "access\\.metrics\\.daemon"
-  "docs\\.(build-a-shop|install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
+  "docs\\.(build-a-shop|data-protection|install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
+  "monitoring\\..*" "recovery\\.snapshots\\..*"
   "http\\.(connect_client|linter|shop|webhook\\.cloudevents)" "lessons\\.html_export_test" "classroom\\.browser" "packaging\\.(bundle|completion|hidden_packages|package)_test")
 
 # Without `--all`, test.sh leaves out the tests that take more than about five seconds, except a few that are central to their layer.
@@ -51,7 +52,7 @@ indoubt_label(slice-7 "hosts\\.model\\.unknown_account")
 # `test.sh --folder` runs the tests in the matching folder of tests/, and these.
 indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series)\\..*" "cluster\\.(kill|power).*")
 indoubt_label(backend/storage "(formats|compatibility|recovery)\\..*" "cluster\\.(backup|kill|power|lost).*")
-indoubt_label(backend/storage/backup ".*\\.backup(_test)?")
+indoubt_label(backend/storage/backup ".*\\.backup(_test)?" "recovery\\.snapshots\\..*")
 indoubt_label(backend/cluster/repair "recovery\\..*")
 indoubt_label(backend/client "(cli|growth|mapping|securities|series|statements|workbook)\\..*")
 indoubt_label(backend/service "(model|forced)\\..*")
@@ -68,6 +69,7 @@ indoubt_label(app/daemon "cli\\..*")
 indoubt_label(app/console "xa_window\\..*")
 indoubt_label(packaging "(packaging|sources)\\..*")
 indoubt_label(resources/docs "docs\\..*")
+indoubt_label(resources/monitoring "monitoring\\..*")
 
 # The gate runs the short tests of the first area under AddressSanitizer, and sanitize.sh runs all three.
 set(engine "(base|events|wire|commit|ledger|runtime|view|storage|read_model)\\..*_test")

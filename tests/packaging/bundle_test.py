@@ -88,6 +88,8 @@ class BundleTest(unittest.TestCase):
 
     def test_the_manual_and_the_licences_are_included(self):
         self.assertTrue((self.bundle / "share/doc/indoubt-server/manual/tour.md").is_file())
+        for name in "indoubt-rules.yml", "indoubt-rules.test.yml", "indoubt-dashboard.json":
+            self.assertTrue((self.bundle / "share/indoubt/monitoring" / name).is_file(), name)
         self.assertIn("GNU GENERAL PUBLIC LICENSE", (self.bundle / "LICENSE").read_text())
         for package in ("libqt6core6", "libmariadb3", "zlib1g", "fonts-inter"):
             self.assertTrue(list(self.bundle.glob(f"share/doc/third-party/{package}*/copyright")), package)

@@ -114,6 +114,14 @@ class PackageTest : public QObject {
         QVERIFY2(loaded.code == 0, loaded.text());
     }
 
+    void the_installed_alert_rules_pass_their_tests() {
+        const QString folder = at("opt/share/indoubt/monitoring");
+        QVERIFY(QFile::exists(folder + "/indoubt-dashboard.json"));
+        if (!has_tool("promtool")) QSKIP("promtool is not installed (prometheus)");
+        const ToolResult tested = run_tool("promtool", {"test", "rules", folder + "/indoubt-rules.test.yml"});
+        QVERIFY2(tested.code == 0, tested.text());
+    }
+
     void the_desktop_entry_is_valid() {
         if (!has_tool("desktop-file-validate")) QSKIP("desktop-file-validate is not installed (desktop-file-utils)");
         const ToolResult checked = run_tool("desktop-file-validate", {in_source("packaging/indoubt.desktop")});

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the metrics with the test's own sums, its clock, du and statvfs, and runs the manual's configuration on a real Prometheus."""
-import http.client
 import json
 import os
 import re
@@ -8,31 +7,18 @@ import subprocess
 import sys
 import time
 from pathlib import Path
-from urllib.parse import quote
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from fixture import DaemonWithUsers, add_cluster_user
 from hosts.harness import running_cluster
 from hosts.workload import Transfer
-from support.cases import ROOT, run_parts
-from support.checks import PATIENCE_S, equal, eventually
+from support.cases import run_parts
+from support.checks import equal, eventually
 from support.failures import TRANSIENT
-from support.process import Process
+from support.prometheus import MANUAL, Prometheus, address_of, get
 from support.requirements import require
 
 AGE = "indoubt_oldest_open_payment_age_seconds"
-MANUAL = (ROOT / "resources/docs/operating/monitoring.md").read_text()
-
-
-def get(address, path, headers):
-    connection = http.client.HTTPConnection(address, timeout=PATIENCE_S)
-    connection.request("GET", path, headers=headers)
-    response = connection.getresponse()
-    return response.status, response.read().decode()
-
-
-def address_of(ready):
-    return ready["metrics"].split("/")[2]
 
 
 def scrape(ready, token):
@@ -151,35 +137,19 @@ def the_token_lasts_until_it_is_revoked(daemon):
 def prometheus_scrapes_across_a_restart(daemon):
     target = address_of(daemon.ready)
     daemon.ctl(re.search("indoubtctl (user add prometheus .*)", MANUAL)[1])
-    for name, text in re.findall(r'```yaml title="(.*?)"\n(.*?)```', MANUAL, re.S):
-        (daemon.directory / name).write_text(text.replace("127.0.0.1:9464", target))
-    config = daemon.directory / "prometheus.yml"
-    config.write_text("global: {scrape_interval: 1s, evaluation_interval: 1s}\n" + config.read_text())
-    subprocess.run(["promtool", "check", "config", config], check=True)
-    server = Process(["prometheus", "--config.file", config, "--web.listen-address", "127.0.0.1:0", "--storage.tsdb.path", daemon.directory / "tsdb"],
-                     daemon.directory / "prometheus.log")
-    try:
-        address = eventually(lambda: re.search(r'"Listening on" address=(\S+)\n', server.output()))[1]
-
-        def query(expression):
-            status, body = get(address, f"/api/v1/query?query={quote(expression)}", {})
-            equal(status, 200)
-            return [row["value"][1] for row in json.loads(body)["data"]["result"]]
-
-        euros = 'sum(indoubt_money_on_hold_minor_units{currency="EUR"})'
-        eventually(lambda: equal(query(euros), ["0"]))
-        daemon.serve_metrics_at(target)
-        daemon.restart()
-        drop_decisions(daemon)
-        leave_in_doubt(daemon, 0, "A", "999999999.21", "EUR")
-        eventually(lambda: equal(query(euros), ["99999999921"]))
-        daemon.ctl("node crash B")
-        eventually(lambda: equal(query(euros), ["NaN"]))
-        eventually(lambda: query('ALERTS{alertname="IndoubtNodeDown",node="B"}'))
-        eventually(lambda: query('ALERTS{alertname="IndoubtPaymentStuck"}'))
-        eventually(lambda: query("indoubt_disk_available_bytes / indoubt_disk_size_bytes <= 1"))
-    finally:
-        server.kill()
+    query = Prometheus(daemon, target).query
+    euros = 'sum(indoubt_money_on_hold_minor_units{currency="EUR"})'
+    eventually(lambda: equal(query(euros), ["0"]))
+    daemon.serve_metrics_at(target)
+    daemon.restart()
+    drop_decisions(daemon)
+    leave_in_doubt(daemon, 0, "A", "999999999.21", "EUR")
+    eventually(lambda: equal(query(euros), ["99999999921"]))
+    daemon.ctl("node crash B")
+    eventually(lambda: equal(query(euros), ["NaN"]))
+    eventually(lambda: query('ALERTS{alertname="IndoubtNodeDown",node="B"}'))
+    eventually(lambda: query('ALERTS{alertname="IndoubtPaymentStuck"}'))
+    eventually(lambda: query("indoubt_disk_available_bytes / indoubt_disk_size_bytes <= 1"))
 
 
 def every_gateway_accepts_the_token_and_measures_its_host(cluster):
