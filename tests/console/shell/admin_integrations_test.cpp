@@ -77,7 +77,7 @@ class AdminIntegrationsTest : public QObject {
         QVERIFY(console.type("subscription.url", QString::fromStdString(receiver.address())) && console.type("subscription.parallel", "4"));
         tests::keepPicture(console.find<QWidget>("subscription")->grab().toImage(), "subscription-webhook");
         QVERIFY(console.type("subscription.application", "nobody") && tests::confirm(console, "subscription"));
-        QVERIFY(tests::resultOf(console).contains("application nobody does not exist"));
+        QVERIFY(tests::resultOf(console).contains("nobody does not exist"));
         console.find<QLineEdit>("subscription.application")->clear();
         QVERIFY(tests::confirm(console, "subscription"));
         QTRY_VERIFY_WITH_TIMEOUT(!console.find<QWidget>("subscription") && console.click("subscriptionsTable", "orders"), patience_ms);

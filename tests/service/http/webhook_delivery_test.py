@@ -222,7 +222,7 @@ def an_application_receives_only_its_own(daemon):
     shop.pay("order-7", metadata={"cart": "42"})
     shop.pay("too-much", amount={"minor": 10**8, "currency": "EUR"})
     shop.call("Submit", follow_up("back", "order-7"))
-    by_operator = follow_up("app~shop/order-7/after/2", "app~shop/order-7")
+    by_operator = follow_up("app~shop/order-7/after/1", "app~shop/order-7")
     by_operator["payment"]["metadata"] = {"note": "planted"}
     daemon.ok("Submit", **by_operator)
     assert listed(daemon, "idle")["lag_ns"] > 0
@@ -232,7 +232,7 @@ def an_application_receives_only_its_own(daemon):
     seen = {event["subject"]: (event["type"].split(".")[2], event["data"].get("follows"), event["data"].get("metadata"))
             for event in map(json.loads, receiver.accepted)}
     equal(seen, {"order-7": ("committed", None, {"cart": "42"}), "too-much": ("aborted", None, None),
-                 "back": ("committed", "order-7", {"cart": "42"}), "order-7/after/2": ("committed", "order-7", None)})
+                 "back": ("committed", "order-7", {"cart": "42"}), "order-7/after/1": ("committed", "order-7", None)})
     equal([word for word in ("planted", "app~", "account_id", PAYER[:4], f' {PAYER[-4:]}"') if word.encode() in b"".join(receiver.accepted)], [])
     check_delivery(daemon.ctl("publish", "idle", "--once", "--to", "-").encode().splitlines(), sorted(receiver.accepted, key=lambda body: json.loads(body)["time"]))
 

@@ -192,7 +192,7 @@ def an_unreadable_file_and_an_unknown_position_fire_alerts(daemon):
     daemon.restart()
     daemon.pay("one")
     eventually(lambda: equal(sorted(daemon.alerts()), ["recovery.cluster", "subscription/*"]))
-    for content, cause in (b'"\xff', "invalid JSON"), (b'{"format": 3}', "newer version"), (b'{"format": 1, "subscriptions": []}', "cannot read"):
+    for content, cause in (b'"\xff', "invalid JSON"), (b'{"format": 4}', "newer version"), (b'{"format": 1, "subscriptions": []}', "cannot read"):
         file.write_bytes(content)
         matches(cause, daemon.error("subscription", "add", "other"))
         equal(file.read_bytes(), content)

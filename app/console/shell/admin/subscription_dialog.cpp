@@ -46,9 +46,11 @@ SubscriptionDialog::SubscriptionDialog(const feed::Context& context, Subscriptio
       m_change{action, action == SubscriptionAction::add ? "" : current.name} {
     if (action == SubscriptionAction::add) {
         m_name = addLine("name", tr("Name"));
-        m_types = addLine("types", tr("Event types"), tr("optional, e.g. payment.committed"));
-        putSideBySide({m_name, m_types});
-        m_application = addLine("application", tr("Application"), tr("optional; only the events of its payments"));
+        m_application = addLine("application", tr("Application"), tr("optional"));
+        m_application->setToolTip(tr("The subscription gets only the events of this application's payments."));
+        m_types = addLine("types", tr("Event types"), tr("e.g. payment.committed"));
+        m_types->setToolTip(tr("Without a type, the subscription gets all of them."));
+        putSideBySide({m_name, m_application, m_types});
         m_full = addRow("full", tr("Data"), new QCheckBox(tr("Include names and full account numbers")));
         m_byPayment = addRow("partition", tr("Partitions"), new QCheckBox(tr("Keep a payment and its follow-ups in one partition")));
         connect(m_application, &QLineEdit::textChanged, this, [this] {
@@ -98,6 +100,7 @@ void SubscriptionDialog::addWebhook(const outbox::Subscription& current) {
                addWords(tr("Copy this new secret to the receiver, or paste the receiver's secret here. It cannot be shown again.")));
     m_parallel = addLine("parallel", tr("Requests at once"), tr("1, or %1 for an application").arg(outbox::application_parallel));
     m_cloudEvents = addRow("cloudEvents", tr("Content type"), new QCheckBox(tr("Use the type that CloudEvents SDKs expect")));
+    putSideBySide({m_parallel, m_cloudEvents});
     m_cloudEvents->setToolTip(feed::qs(std::string(outbox::content_type)));
     if (m_change.action == SubscriptionAction::set_webhook) {
         if (current.parallel != 0) m_parallel->setText(QString::number(current.parallel));
