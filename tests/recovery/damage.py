@@ -9,7 +9,7 @@ KINDS = {
     "journal": r"journal\.sqlite(-wal|-shm)?",
     "setting": r"configuration\.json|people\.json|rules\.json|subscriptions\.json|risk\.txt|types\.txt|feed\.key",
     "runtime": r"cluster\.lock|token|run/operator\.sock",
-    "left by a recovery": r"restored|set-aside/.*|.*\.(damaged|rehearsed).*",
+    "left by a recovery": r"restored|set-aside/.*|.*\.~\d+~|.*\.(damaged|rehearsed).*",
 }
 PAGE = 4096
 

@@ -9,7 +9,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 from hosts.checker import verify
 from hosts.harness import running_cluster
 from hosts.workload import pay
-from recovery.doctor import filled, fingerprint, shell
+from recovery.doctor import ALERT_NOT_DUE, filled, fingerprint, shell
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, wait_for
 from support.failures import TRANSIENT
@@ -40,7 +40,7 @@ def follow(cluster, host, finding, **values):
             host.daemon = cluster.spawn(host.name, [cluster.programs / "indoubtd", "--json", *shlex.split(command)[1:]])
             host.daemon.wait_for_line("{")
         else:
-            eventually(lambda: equal(cluster.run(shell(command, cluster.programs)).exit_code, 0), retrying=TRANSIENT)
+            eventually(lambda: equal(cluster.run(shell(command, cluster.programs)).exit_code, 0), retrying=[TRANSIENT, ALERT_NOT_DUE])
 
 
 def recover_from_mirrors(cluster, host):

@@ -24,7 +24,7 @@ const std::map<std::string, std::string>& examples() {
         {"account show", "account show DE37900000010000471108"},
         {"account statement", "account statement DE37900000010000471108 --day today --output statement.xml"},
         {"reconcile", "reconcile statement.xml --account DE37900000010000471108"},
-        {"doctor", "doctor /var/lib/indoubt/data"},
+        {"doctor", "doctor --all-records"},
         {"difference", "difference list"},
         {"difference list", "difference list --account DE37900000010000471108 --all"},
         {"difference resolve", "difference resolve 7c2e9a41db0e53 --reason 'the bank refunds its fee'"},

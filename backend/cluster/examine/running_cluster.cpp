@@ -129,8 +129,7 @@ void examine_one_process(operators::Host& host, const Members& members, const Lo
     examine_service(host, site, host.nodes(), findings);
 }
 
-void examine_at_gateway(operators::Host& host, rpcs::Findings& findings) {
-    const auto nodes = host.nodes();
+void examine_at_gateway(operators::Host& host, const std::vector<view::NodeFacts>& nodes, rpcs::Findings& findings) {
     for (const rules::Finding& found : rules::findings_of_hosts(host.hosts(), nodes, host.now_ns()))
         backup::add_finding(findings, FindingKind::host, found.name(), found.text,
                             {{"check",

@@ -8,6 +8,7 @@
 namespace indoubt::cluster {
 
 void examine_one_process(operators::Host& host, const Members& members, const LostRecords& lost_records, rpcs::Findings& findings);
-void examine_at_gateway(operators::Host& host, rpcs::Findings& findings);
+// The `database` of each node must be the path on its own host, and not that of its mirror, because the remedies replace those files.
+void examine_at_gateway(operators::Host& host, const std::vector<view::NodeFacts>& nodes, rpcs::Findings& findings);
 
 }  // namespace indoubt::cluster

@@ -35,7 +35,7 @@ base::Result<> check_setting_loads(const std::filesystem::path& path) {
 rpcs::Remedy put_back_setting(const std::filesystem::path& path) {
     return {"put-back",
             msg("If you have the latest version in the directory COPY, which may be a backup, put it back."),
-            {"install -m 600 COPY/" + path.filename().string() + " " + backup::shell_word(path)}};
+            {"install -m 600 COPY/" + path.filename().string() + " " + backup::shell_word(path) + " --backup=numbered"}};
 }
 
 Text loss_of_setting(const std::string& name) {

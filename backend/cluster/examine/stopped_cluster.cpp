@@ -137,7 +137,8 @@ void examine_stopped_cluster(const Site& site, backup::DirectoryExamination& exa
     const auto directory = DataDirectory::look(site.data);
     std::error_code code;
     if (directory.participants_found() + directory.managers_found() == 0 || std::filesystem::exists(site.data / "INDOUBT.db", code)) {
-        examination.refusal = msg("%1 contains no logs of a cluster that makes payments", site.data.string());
+        examination.refusal =
+            msg("%1 contains no logs of a cluster that makes payments; name the data directory of indoubtd", site.data.string());
         return;
     }
     const auto older_than_note = examine_note(site, findings);

@@ -77,7 +77,11 @@ base::Result<std::vector<events::EarlierPayment>> Gateway::paid_like(base::NodeI
     return synced ? RoutingHost::paid_like(payer, rows) : synced.error();
 }
 
-void Gateway::examine_files(rpcs::Findings& findings) { examine_at_gateway(*this, findings); }
+void Gateway::examine_files(rpcs::Findings& findings) {
+    std::vector<view::NodeFacts> own_files;
+    for (const auto& node : m_nodes) own_files.emplace_back(node->facts()).database = node->status()->facts.database;
+    examine_at_gateway(*this, own_files, findings);
+}
 
 std::vector<view::HostFacts> Gateway::hosts() const {
     const Primacy primacy = m_setup.terms.current();
