@@ -24,6 +24,9 @@ VALUES = {"node": "A", "account": PAYER, "reason": "test", "name": "one", "loan"
           "ControlNode.action": "NODE_ACTION_RESUME", "ChangePeople.change": "PEOPLE_CHANGE_ADD", "Settle.action": "SETTLE_ACTION_SETTLE",
           "ChangeApplication.change": "CHANGE_REMOVE", "application": {"name": "shop"},
           "SetSubscription.action": "SUBSCRIPTION_ACTION_PAUSE", "RecordReconciliation.result": {"account": PAYER, "node": "A"}}
+SETTINGS = {"SetAccount": {"alone": True}}  # It needs any one of several fields.
+# The daemon has no external store and no invitation, so it refuses these before it looks at the field.
+REFUSED_EARLIER = {("RepairStore", "reason"), ("AcceptInvitation", "secret"), ("AcceptInvitation", "token")}
 
 
 def schema_of(operation):
@@ -40,13 +43,13 @@ def required_fields_are_those_that_the_daemon_needs(daemon):
     for path, item in description["paths"].items():
         method = path.removeprefix(PATH)
         schema = description["components"]["schemas"][schema_of(item["post"])["$ref"].split("/")[-1]]
-        actor = {"actor": "ana"} if "actor" in schema["properties"] else {}
-        assert (daemon.post(method, **actor)[0] == 200) == is_valid(description, schema, actor), method
+        common = ({"actor": "ana"} if "actor" in schema["properties"] else {}) | SETTINGS.get(method, {})
+        assert (daemon.post(method, **common)[0] == 200) == is_valid(description, schema, common), method
         request = {name: values.get(f"{method}.{name}") or values[name] for name in schema.get("required", [])}
-        refusals = {name: daemon.post(method, **actor, **{other: request[other] for other in request if other != name}) for name in request}
-        complete = daemon.post(method, **actor, **request)
+        refusals = {name: daemon.post(method, **common, **{other: request[other] for other in request if other != name}) for name in request}
+        complete = daemon.post(method, **common, **request)
         for name, refusal in refusals.items():
-            assert refusal[0] != 200 and refusal != complete, (method, name, refusal)
+            assert refusal[0] != 200 and (refusal == complete) == ((method, name) in REFUSED_EARLIER), (method, name, refusal)
     keyless = json.loads(transfer("three"))
     submit = schema_of(description["paths"][PATH + "Submit"]["post"])
     assert is_valid(description, submit, {"payment": {"idempotencyKey": "three"}})
