@@ -28,7 +28,8 @@ Result<std::unique_ptr<Session>> connect_to_primary(const adapter::Settings& set
     constexpr int silent_host_ms = 2000;  // libpq's minimum
     const auto addresses = split_hosts(settings.address);
     databases::Opening opening{{}, static_cast<int>(settings.call_timeout_ms)};
-    if (settings.address.find(',') != std::string::npos) opening.connect_timeout_ms = std::min(opening.timeout_ms, silent_host_ms);
+    if (addresses.size() > 1 || settings.address.find(',') != std::string::npos)
+        opening.connect_timeout_ms = std::min(opening.timeout_ms, silent_host_ms);
     std::vector<Text> failures(addresses.size());
     for (std::size_t tried = 0; tried < addresses.size(); ++tried, ++host) {
         host %= addresses.size();
