@@ -51,7 +51,7 @@ Result<> accept_invitation(Host& host, Users& users, const std::string& secret, 
     const std::int64_t now_ns = host.now_ns();
     if (auto acceptable = check_acceptable(invited->invitation, secret, now_ns); !acceptable) return acceptable;
     const bool well_formed = token.size() == token_digits && token.find_first_not_of("0123456789abcdef") == std::string::npos;
-    if (!well_formed || token == secret || users.with_token(token))
+    if (!well_formed || token == secret || users.with_token(token) || users.application_with_token(token))
         return base::invalid_argument(msg("token: must be a new random number of 64 lower-case hexadecimal digits"));
     if (auto logged = log_access_change(host, {invited->person.name}, msg("accept invitation")); !logged) return logged;
     return users.update(invited->person.name, [&](Users::Known& user) -> Result<> {

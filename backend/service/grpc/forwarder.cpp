@@ -145,7 +145,7 @@ class RejectedPayments final : public grpc::ServerGenericBidiReactor {
         if (!payment) return;
         PaymentRequest request{.payment = std::move(payment).value(), .has_amount = given.has_amount()};
         if (!caller.owner) request.user = caller.person.name;
-        if (caller.application && !sign_for_application(request, *caller.application, m_host.now_ns())) return;
+        if (caller.application && !sign_for_application(request, *caller.application, m_host.machine_ns())) return;
         if (validate_and_sign(request, &m_gate.users()))
             m_host.count_rejected(std::make_shared<const events::Payment>(std::move(request.payment)), msg("there was no primary gateway"));
     }

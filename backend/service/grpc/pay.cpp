@@ -123,7 +123,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
         m_shared->slot = std::move(admitted.slot);
         auto asked = payment_request(request, admitted.caller, request.allow_duplicate());
         if (asked && admitted.caller.application)
-            if (auto valid = sign_for_application(*asked, *admitted.caller.application, host.now_ns()); !valid) asked = valid.error();
+            if (auto valid = sign_for_application(*asked, *admitted.caller.application, host.machine_ns()); !valid) asked = valid.error();
         if (asked) m_shared->key = asked->payment.idempotency_key;
         m_shared->for_application = asked && asked->by_application;
         if (asked && asked->payment.traceparent.empty()) asked->payment.traceparent = std::move(traceparent);

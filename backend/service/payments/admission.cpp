@@ -153,8 +153,8 @@ Result<> validate_and_sign(PaymentRequest& request, const Users* users) {
     return start_series(payment);
 }
 
-Result<> sign_for_application(PaymentRequest& request, const rpcs::Application& application, std::int64_t now_ns) {
-    if (auto valid = qualify_request(application, request.payment, now_ns); !valid) return valid;
+Result<> sign_for_application(PaymentRequest& request, const rpcs::Application& application, std::int64_t machine_ns) {
+    if (auto valid = qualify_request(application, request.payment, machine_ns); !valid) return valid;
     request.by_application = true;
     PaymentRequest copy = request;
     return validate_and_sign(copy);
@@ -194,7 +194,8 @@ PaymentAdmission::PaymentAdmission(Host& host, std::function<bool()> overloaded,
                      [this](const events::Payment& request) {
                          const auto application = application_of(request);
                          return application ? check_own_side(m_host, **application, request) : application.error();
-                     }},
+                     },
+                     authorisation_days_default},
       m_types(host, admission_of(LegsBy::service)),
       m_duplicates(host, admission_of(LegsBy::client), std::bind_front(&PaymentAdmission::check_preview, this)) {}
 

@@ -40,7 +40,7 @@ struct PaymentRequest {
 // Without `users`, no key is reserved for an application.
 Result<> validate_and_sign(PaymentRequest& request, const Users* users = nullptr);
 // It precedes that step for an application, and moves the request into its namespace. An error concerns only the request itself.
-Result<> sign_for_application(PaymentRequest& request, const rpcs::Application& application, std::int64_t now_ns);
+Result<> sign_for_application(PaymentRequest& request, const rpcs::Application& application, std::int64_t machine_ns);
 
 // Calls `submit`, and waits for the final answer. After the timeout, it returns the latest answer, which may be empty.
 Progress await_payment(const std::function<Result<>(ProgressCallback)>& submit, std::chrono::nanoseconds timeout);

@@ -24,9 +24,7 @@ namespace {
 using ApplicationRole = rpcs::Application::Role;
 
 constexpr std::string_view authorisation_type = "card-authorise";
-constexpr std::chrono::days authorisation_days_default{7}, authorisation_days_max{30};
-
-std::int64_t days_after(std::int64_t now_ns, std::chrono::days days) { return now_ns + std::chrono::nanoseconds(days).count(); }
+constexpr std::chrono::days authorisation_days_max{30};
 
 base::Error outside_grant() {
     return {base::ErrorCode::permission_denied, msg("the role or the accounts of the application do not permit this payment"),
@@ -107,7 +105,7 @@ Result<> check_granted_amount(const rpcs::Application& application, const events
 
 }  // namespace
 
-Result<> qualify_request(const rpcs::Application& application, events::Payment& payment, std::int64_t now_ns) {
+Result<> qualify_request(const rpcs::Application& application, events::Payment& payment, std::int64_t machine_ns) {
     const std::string& key = payment.idempotency_key;
     if (key.empty() || key.size() > events::application_key_bytes_max || key.find('/') != std::string::npos)
         return base::invalid_argument(
@@ -123,10 +121,8 @@ Result<> qualify_request(const rpcs::Application& application, events::Payment& 
         return outside_grant();
     if (payment.debtor.account.empty() || payment.creditor.account.empty() || payment.amount.minor <= 0 || payment.amount.currency.empty())
         return base::invalid_argument(msg("payment: a debtor's account, a creditor's account and a positive amount are required"));
-    if (payment.expires_at_ns > days_after(now_ns, authorisation_days_max))
+    if (payment.expires_at_ns > machine_ns + std::chrono::nanoseconds(authorisation_days_max).count())
         return base::invalid_argument(msg("payment.expires_at_ns: must be within %1 days", authorisation_days_max.count()));
-    if (payment.type == authorisation_type && payment.expires_at_ns == 0)
-        payment.expires_at_ns = days_after(now_ns, authorisation_days_default);
     return base::Ok{};
 }
 

@@ -2,6 +2,7 @@
 // What an application may pay, and the keys that are reserved for it. daily_totals.h has the one limit that needs state. These functions
 // never wait.
 #pragma once
+#include <chrono>
 #include <cstdint>
 #include <string_view>
 
@@ -10,8 +11,10 @@
 
 namespace indoubt::operators {
 
-// Moves the request into the application's namespace, and fills in the default type and expiry. An error concerns only the request itself.
-Result<> qualify_request(const rpcs::Application& application, events::Payment& payment, std::int64_t now_ns);
+inline constexpr std::chrono::days authorisation_days_default{7};
+
+// Moves the request into the application's namespace, and fills in the default type. An error concerns only the request itself.
+Result<> qualify_request(const rpcs::Application& application, events::Payment& payment, std::int64_t machine_ns);
 
 // For everyone but applications. A follow-up of an application's payment must use the numbered key, and no other key may have its prefix.
 Result<> check_reserved_keys(const Users& users, const events::Payment& payment);

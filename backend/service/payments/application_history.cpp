@@ -62,6 +62,9 @@ Result<PaymentsOfDay> payments_of_day(Host& host, const rpcs::Application& appli
     // The view has the stored payments only of coordinators that it has heard from.
     const auto is_away = [](const view::NodeRow& node) { return node.coordinator && node.state != view::NodeState::up; };
     PaymentsOfDay found{{}, reading->has_every_payment() && std::ranges::none_of(reading->view().nodes(), is_away)};
+    for (const auto& member : host.facts().shape.members)
+        if (host.facts().shape.participates(member.node)) banks.insert(member.node);
+    found.has_every_authorisation = reading->has_payments_at(banks);
     constexpr std::int64_t day_s = 86'400, margin_s = 7'200;  // Midnight is ambiguous where the clocks change at that time.
     const std::int64_t from_ns = (base::business_time_to_utc(day * day_s) - margin_s) * 1'000'000'000;
     const auto scanned =

@@ -20,7 +20,8 @@ struct CountedPayment {
 };
 struct PaymentsOfDay {
     std::vector<CountedPayment> payments;
-    bool complete = false;  // Otherwise only the banks of the application's accounts are known to be complete.
+    bool complete = false;                 // Otherwise only the banks of the application's accounts are known to be complete.
+    bool has_every_authorisation = false;  // That requires the logs of either all coordinators or all banks.
 };
 // The original payments that began on that day or later and may have paid, and those that are stored and waiting.
 Result<PaymentsOfDay> payments_of_day(Host& host, const rpcs::Application& application, events::Day day);

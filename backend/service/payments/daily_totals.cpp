@@ -13,6 +13,7 @@
 #include "base/reason_code.h"
 #include "base/text.h"
 #include "engine/runtime/digest.h"
+#include "service/host/authorisation_bounds.h"
 #include "service/host/barrier.h"
 #include "service/payments/admission_step.h"
 #include "service/payments/application_history.h"
@@ -23,6 +24,15 @@ namespace {
 // A submission without an answer can still begin for this long, so the history does not yet prove that it is unpaid.
 constexpr std::chrono::nanoseconds late_begin_max{2 * call_age_max_ns};
 constexpr std::chrono::seconds total_reread_interval{10};
+// The stored bound is ahead by one such part of the daily total, so that few authorisations wait for it. An outage withholds that much.
+constexpr std::int64_t bound_steps_per_day = 20;
+
+// The grant requires an expiry for every payment that reserves money.
+bool authorises_money(const events::Payment& payment) { return payment.expires_at_ns != 0; }
+
+std::int64_t saturated_sum(std::int64_t sum, std::int64_t added) {
+    return base::add_minor(sum, added) ? sum : std::numeric_limits<std::int64_t>::max();
+}
 
 std::size_t count_nodes_up(Host& host) {
     return host.hub().with_view([](const view::View& view) {
@@ -35,7 +45,9 @@ std::size_t count_nodes_up(Host& host) {
 // The total of one application in one currency. A coordinator may answer after the service is gone, so answers use no host.
 class DailyTotals::Total : public std::enable_shared_from_this<Total> {
   public:
-    Total(base::Clock& clock, base::Currency currency) : m_clock(clock), m_currency(currency) {}
+    enum class Fit : std::uint8_t { reserved, exceeds_total, unknown, exceeds_bound };
+
+    Total(Host& host, base::Currency currency) : m_clock(host.clock()), m_currency(currency), m_stores_bound(!host.hosts().empty()) {}
     base::Currency currency() const { return m_currency; }
 
     // Whether the history has been read for today. If it was incomplete, it is read again once it may have grown.
@@ -52,19 +64,27 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
     // On the worker. Payments that end meanwhile may be added twice, which has no effect.
     Result<> read(Host& host, const rpcs::Application& application) {
         const events::Day today = events::day_of_ns(host.now_ns());
+        bool is_first = false;
         if (const std::lock_guard lock(m_mutex); m_day != today) {
+            is_first = true;
             m_day.reset();
             m_paid.clear();
-            m_paid_minor = 0;
+            m_paid_minor = m_authorised_minor = m_hidden_minor = m_bound_minor = 0;
         }
         const std::size_t nodes_up = count_nodes_up(host);
         const auto found = payments_of_day(host, application, today);
+        Result<std::int64_t> bound_minor = std::int64_t{0};
+        if (is_first && found && !found->has_every_authorisation)
+            bound_minor = read_authorisation_bound(host, application.name, today, m_currency);
+        if (!bound_minor) return bound_minor.error();
         const std::lock_guard lock(m_mutex);
         if (!found && !m_day) return found.error();
         m_read_at = m_clock.now();
         m_nodes_up = nodes_up;
         if (!found) return base::Ok{};  // All payments since the earlier reading have passed through here.
         for (const CountedPayment& counted : found->payments) add(counted);
+        // Undecided authorisations are not subtracted, because the earlier primary may have known that they were aborted.
+        if (is_first || found->has_every_authorisation) m_hidden_minor = std::max<std::int64_t>(*bound_minor - m_authorised_minor, 0);
         m_day = today;
         m_complete = found->complete;
         return base::Ok{};
@@ -94,24 +114,41 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
         }
     }
 
+    // On the worker. Stores a bound that has room for the payment.
+    Result<> raise_bound(Host& host, const rpcs::Application& application, const events::Payment& payment) {
+        std::unique_lock lock(m_mutex);
+        const events::Day day = m_day.value_or(0);
+        const std::int64_t bound_minor = saturated_sum(authorised_with(payment), application.daily.minor / bound_steps_per_day);
+        if (bound_minor <= m_bound_minor) return base::Ok{};
+        lock.unlock();
+        if (auto saved = save_authorisation_bound(host, application.name, day, {bound_minor, m_currency}); !saved) return saved;
+        lock.lock();
+        m_bound_minor = bound_minor;
+        return base::Ok{};
+    }
+
     // Counts the payment if it fits. It must then be passed to submit().
-    bool reserve(const events::Payment& payment, std::int64_t daily_minor) {
+    Fit reserve(const events::Payment& payment, std::int64_t daily_minor) {
         INDOUBT_CHECK(payment.amount.currency == m_currency && payment.amount.minor > 0, "a counted payment is within the grant");
         const std::string& key = payment.idempotency_key;
         const std::lock_guard lock(m_mutex);
-        if (!m_day) return false;
+        if (!m_day) return Fit::unknown;
         const auto earlier = m_open.find(key);
         const std::int64_t added_minor = payment.amount.minor - (earlier == m_open.end() ? 0 : earlier->second.counted_minor());
         if (added_minor > 0 && !is_paid(key)) {
             std::int64_t total_minor = m_paid_minor;
             for (const auto& [other, open] : m_open)
-                if (!open.is_paid && !base::add_minor(total_minor, open.counted_minor())) return false;
-            if (!base::add_minor(total_minor, added_minor) || total_minor > daily_minor) return false;
+                if (!open.is_paid && !base::add_minor(total_minor, open.counted_minor())) return Fit::exceeds_total;
+            if (!base::add_minor(total_minor, added_minor) || total_minor > daily_minor) return Fit::exceeds_total;
+            if (m_hidden_minor > daily_minor - total_minor) return Fit::unknown;
         }
+        if (m_stores_bound && authorises_money(payment) && !is_paid(key) && authorised_with(payment) > m_bound_minor)
+            return Fit::exceeds_bound;
         Open& open = m_open[key];
+        open.authorises = open.authorises || authorises_money(payment);
         open.is_paid = is_paid(key);
         open.submitted.insert(payment.amount.minor);
-        return true;
+        return Fit::reserved;
     }
 
     Result<> submit(const events::PaymentPtr& payment, ProgressCallback progress, const Next& next) {
@@ -134,6 +171,7 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
         std::uint64_t doubt = 0;                // identifies the latest reason for doubtful_minor
         base::Clock::Time look_up_at;
         bool is_paid = false;  // The key is in m_paid, so this adds nothing.
+        bool authorises = false;
         std::int64_t counted_minor() const { return std::max(doubtful_minor, submitted.empty() ? 0 : *submitted.rbegin()); }
     };
 
@@ -154,19 +192,32 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
 
     // These require m_mutex.
     bool is_paid(const std::string& key) const { return m_paid.contains(runtime::key_digest(key)); }
+    // The most that today's authorisations can amount to, with this one.
+    std::int64_t authorised_with(const events::Payment& payment) const {
+        std::int64_t others_minor = saturated_sum(m_authorised_minor, m_hidden_minor), own_minor = payment.amount.minor;
+        for (const auto& [key, open] : m_open) {
+            if (key == payment.idempotency_key)
+                own_minor = std::max(own_minor, open.counted_minor());
+            else if (open.authorises && !open.is_paid)
+                others_minor = saturated_sum(others_minor, open.counted_minor());
+        }
+        return saturated_sum(others_minor, own_minor);
+    }
     void add(const CountedPayment& counted, base::Clock::Duration look_up_after = {}) {
         const std::string& key = counted.payment->idempotency_key;
         const base::Amount amount = counted.payment->amount;
         if (amount.currency != m_currency || amount.minor <= 0 || is_paid(key)) return;
         Open& open = m_open[key];
         if (!counted.final) {
+            open.authorises = open.authorises || authorises_money(*counted.payment);
             open.doubtful_minor = std::max(open.doubtful_minor, amount.minor);
             open.doubt = ++m_doubts;
             open.look_up_at = std::max(open.look_up_at, m_clock.now() + look_up_after);
             return;
         }
         m_paid.insert(runtime::key_digest(key));
-        if (!base::add_minor(m_paid_minor, amount.minor)) m_paid_minor = std::numeric_limits<std::int64_t>::max();
+        m_paid_minor = saturated_sum(m_paid_minor, amount.minor);
+        if (authorises_money(*counted.payment)) m_authorised_minor = saturated_sum(m_authorised_minor, amount.minor);
         open.doubtful_minor = 0;
         open.is_paid = true;
         if (open.submitted.empty()) m_open.erase(key);
@@ -174,6 +225,7 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
 
     base::Clock& m_clock;
     const base::Currency m_currency;
+    const bool m_stores_bound;
     std::mutex m_mutex;
     std::optional<events::Day> m_day;  // empty until the history has been read
     bool m_complete = false;
@@ -181,7 +233,10 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
     std::size_t m_nodes_up = 0;  // at that time
     std::set<base::Digest128> m_paid;
     std::int64_t m_paid_minor = 0;
-    std::map<std::string, Open> m_open;  // by key
+    std::int64_t m_authorised_minor = 0;  // the part of it that authorisations have reserved
+    std::int64_t m_hidden_minor = 0;      // the most that an earlier primary can have authorised beyond what the history shows
+    std::int64_t m_bound_minor = 0;       // as this primary has stored it
+    std::map<std::string, Open> m_open;   // by key
     std::uint64_t m_doubts = 0;
 };
 
@@ -202,19 +257,29 @@ Result<> DailyTotals::count(const ApplicationPtr& application, const events::Pay
         return next(std::nullopt, std::move(progress));
     }
     std::shared_ptr<Total>& known = m_totals[application->name];
-    if (!known || known->currency() != daily.currency) known = std::make_shared<Total>(m_host.clock(), daily.currency);
+    if (!known || known->currency() != daily.currency) known = std::make_shared<Total>(m_host, daily.currency);
     const std::shared_ptr<Total> total = known;
     Worker& worker = m_workers.try_emplace(application->name, "operator-daily").first->second;
     lock.unlock();
 
-    if (total->is_current(m_host) && total->reserve(*payment, daily.minor)) return total->submit(payment, std::move(progress), next);
+    using Fit = Total::Fit;
+    if (total->is_current(m_host) && total->reserve(*payment, daily.minor) == Fit::reserved)
+        return total->submit(payment, std::move(progress), next);
     const bool queued = worker.run([&host = m_host, total, application, payment, progress = std::move(progress), next = std::move(next)] {
         const auto reserve = [&]() -> Result<> {
             if (!total->is_current(host))
                 if (auto read = total->read(host, *application); !read) return base::unavailable(read.error().message);
-            if (total->reserve(*payment, application->daily.minor)) return base::Ok{};
-            total->resolve_doubts(host);
-            if (total->reserve(*payment, application->daily.minor)) return base::Ok{};
+            Fit fit = total->reserve(*payment, application->daily.minor);
+            if (fit == Fit::exceeds_total || fit == Fit::unknown) {
+                total->resolve_doubts(host);
+                fit = total->reserve(*payment, application->daily.minor);
+            }
+            // Concurrent payments may use up the new room, but only until the daily total is reached.
+            for (; fit == Fit::exceeds_bound; fit = total->reserve(*payment, application->daily.minor))
+                if (auto raised = total->raise_bound(host, *application, *payment); !raised)
+                    return base::unavailable(raised.error().message);
+            if (fit == Fit::reserved) return base::Ok{};
+            if (fit == Fit::unknown) return base::unavailable(msg("the daily total is unknown while a bank is unreachable; try again"));
             return base::Error{base::ErrorCode::permission_denied, msg("the payment would exceed the application's daily total"),
                                base::ReasonCode::daily_total_exceeded};
         };

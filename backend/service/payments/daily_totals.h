@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The step of payment admission that keeps each application within its daily total. Nothing is stored for it: the total is read from the
-// history at an application's first payment of the day, which includes the first one after a restart or a failover.
+// The step of payment admission that keeps each application within its daily total. The total is read from the history at an application's
+// first payment of the day, which includes the first one after a restart or a failover. On several hosts, a stored bound stands for the
+// authorisations that an outage hides (service/host/authorisation_bounds.h).
 //
 // A payment is counted under its key before it is submitted, so concurrent payments cannot exceed the total and a retry adds nothing. It
 // stops counting only when it is known to be unpaid. Thread-safe.

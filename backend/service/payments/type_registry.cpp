@@ -305,6 +305,8 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
                              std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress, const Submitter& submitter) {
     const types::Type* type = types.find(payment.type);
     if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
+    const bool expires_by_default =
+        payment.expires_at_ns == 0 && submitter.default_expiry.count() != 0 && type->reserves() && release_type(types, type->name);
     // If the history is incomplete, the coordinator still rejects a used key.
     const auto known =
         key_is_unused ? Result<view::TransactionPtr>(view::TransactionPtr()) : payment_with_key(m_host, payment.idempotency_key);
@@ -314,7 +316,8 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
             return (!type->asks_payer() || is_party_of(view, payment.debtor, made, made.debtor)) &&
                    (!type->asks_payee() || is_party_of(view, payment.creditor, made, made.creditor));
         });
-        if (same_parties && is_repeated(*type, payment, **known, std::nullopt) && has_same_expiry(payment, **known, m_host.now_ns())) {
+        if (same_parties && is_repeated(*type, payment, **known, std::nullopt) &&
+            (expires_by_default || has_same_expiry(payment, **known, m_host.now_ns()))) {
             auto again = std::make_shared<events::Payment>(made);
             again->queued = payment.queued;
             again->recurrence = payment.recurrence;
@@ -324,6 +327,7 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
     }
     if (submitter.check_new && known && (!*known || !view::may_have_paid(**known)))
         if (auto allowed = submitter.check_new(payment); !allowed) return allowed;
+    if (expires_by_default) payment.expires_at_ns = m_host.machine_ns() + submitter.default_expiry.count();
     if (payment.expires_at_ns != 0 && payment.expires_at_ns <= expiry_time_ns(m_host))
         return base::invalid_argument(msg("payment.expires_at_ns: the expiry is in the past"));
     types::Asked asked;

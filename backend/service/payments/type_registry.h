@@ -4,6 +4,7 @@
 //
 // Follow-ups are expanded one at a time, so that each counts all earlier ones against what is left of the payment. Thread-safe.
 #pragma once
+#include <chrono>
 #include <future>
 #include <map>
 #include <mutex>
@@ -27,6 +28,7 @@ class TypeRegistry {
     struct Submitter {
         NextStep next;
         std::function<Result<>(const events::Payment&)> check_new = {};  // for an original request whose key has not paid
+        std::chrono::nanoseconds default_expiry{0};                      // of an authorisation that has none; a retry keeps the first
     };
 
     TypeRegistry(Host& host, NextStep next);

@@ -24,7 +24,7 @@ from support.checks import equal, eventually, matches
 from support.connect import PATH, post
 from support.failures import TRANSIENT, UNKNOWN_TOKEN
 
-TODAY, TOMORROW, NEXT_WEEK = "2056-01-31", "2056-02-01", "2056-02-08"
+TODAY, TOMORROW, NEXT_WEEK, NEXT_YEAR = "2056-01-31", "2056-02-01", "2056-02-08", "2057-01-31"
 OVER_TOTAL, OUTSIDE = "DAILY_TOTAL_EXCEEDED", "OUTSIDE_GRANT"
 
 
@@ -214,6 +214,21 @@ def an_authorisation_expires_by_default_and_can_be_captured(bank):
     eventually(lambda: equal(shop("GetPayment", idempotency_key="forgotten")["status"], "PAYMENT_STATUS_RELEASED"))
 
 
+def expiries_follow_the_machines_clock_when_the_logs_are_ahead(bank):
+    shop = bank.add(collector())
+    bank.restart(NEXT_YEAR)
+    equal(Caller(bank).pay("moves-the-logs", 1), "PAID")
+    bank.restart(TODAY)
+    equal(shop.pay("card", 40, type="card-authorise"), "AUTHORISED")
+    expiry = int(shop("GetPayment", idempotency_key="card")["payment"]["payment"]["expiresAtNs"])
+    equal(time.strftime("%F", time.gmtime(expiry / 1e9)), "2056-02-07")
+    equal(shop.pay("long", 1, type="card-authorise", expires_at_ns=expiry + 24 * 86_400 * 10**9), "INVALID_ARGUMENT")
+    bank.restart(TOMORROW)
+    equal([shop.pay("card", 40, type="card-authorise"), shop.pay("card", 40, type="card-authorise", expires_at_ns=expiry + 3600 * 10**9)],
+          ["AUTHORISED", "KEY_REUSED"])
+    bank.expect_balances({"A/reserved": 4000})
+
+
 def nobody_else_can_use_the_prefix(bank):
     owner, shop = Caller(bank), bank.add(collector())
     equal([shop.pay("order", 9), owner.pay("order", 1), owner.pay("app~shopping/order", 1)], ["PAID"] * 3)
@@ -262,6 +277,14 @@ def invalid_grants_are_refused(bank):
     matches("name of an application", bank.error("user", "add", "STORE", "--token-file", "other.token"))
 
 
+def an_invited_user_cannot_take_an_applications_token(bank):
+    shop = bank.add(collector())
+    bank("user", "add", "ben", "--token-file", "ben.token")
+    secret = Caller(bank)("InviteUser", name="ben", actor="ana")["secret"]
+    equal([shop("GetInfo")["error"], Caller(bank)("AcceptInvitation", secret=secret, token=shop.token).get("error"), shop("GetInfo").get("error")],
+          ["PERMISSION_DENIED", "INVALID_ARGUMENT", "PERMISSION_DENIED"])
+
+
 def the_users_file_has_version_2_only_while_it_has_applications(bank):
     def version():
         return json.loads((bank.data / "people.json").read_text())["version"]
@@ -302,35 +325,65 @@ def one_application_cannot_starve_the_others(bank):
     assert "accounts" in slow("ListAccounts")
 
 
-def the_daily_total_holds_across_a_takeover(cluster):
-    def pay(gateway, key, amount):
+class HostedShop:
+    """A collector on several hosts, with a daily total of 100."""
+
+    def __init__(self, primary, bank):
+        self.account = f"{bank}-000001"
+        request = {"change": "CHANGE_ADD", "application": collector(accounts=[self.account]), "actor": "ana", "idempotency_key": "add"}
+        self.token = eventually(lambda: primary.client.call("ChangeApplication", **request).token, retrying=TRANSIENT)
+
+    def pay(self, gateway, key, amount, bank, **fields):
         try:
-            reply = Client(gateway.client.channel, token).call("Submit", payment=transfer(key, amount, payer, payee), wait="WAIT_APPLIED")
+            payment = transfer(key, amount, f"{bank}-000001", self.account, **fields)
+            reply = Client(gateway.client.channel, self.token).call("Submit", payment=payment, wait="WAIT_APPLIED")
             return "paid" if reply.outcome == events.OUTCOME_COMMIT else reply.text
         except grpc.RpcError as error:
             return error.details()
 
-    def expect(gateway, key, amount, answer):
-        eventually(lambda: matches(answer, pay(gateway, key, amount)), retrying=[TRANSIENT, UNKNOWN_TOKEN, answer])
+    def expect(self, answer, *arguments, **fields):
+        eventually(lambda: matches(answer, self.pay(*arguments, **fields)), retrying=[TRANSIENT, UNKNOWN_TOKEN, answer])
 
+
+def the_daily_total_holds_across_a_takeover(cluster):
     primary, standby = cluster.primary(), cluster.standby()
-    payer, payee = (f"{bank}-000001" for bank in "ABC" if bank not in primary.nodes)
-    request = {"change": "CHANGE_ADD", "application": collector(accounts=[payee]), "actor": "ana", "idempotency_key": "add"}
-    token = eventually(lambda: primary.client.call("ChangeApplication", **request).token, retrying=TRANSIENT)
-    expect(standby, "first", 60, "^paid$")
-    expect(standby, "second", 60, "daily total")
+    payer, payee = (bank for bank in "ABC" if bank not in primary.nodes)
+    shop = HostedShop(primary, payee)
+    shop.expect("^paid$", standby, "first", 60, payer)
+    shop.expect("daily total", standby, "second", 60, payer)
     primary.kill()
     successor = cluster.primary()
-    expect(successor, "second", 60, "daily total")
-    expect(successor, "first", 60, "^paid$")
-    expect(successor, "rest", 40, "^paid$")
-    expect(successor, "more", 1, "daily total")
+    shop.expect("daily total", successor, "second", 60, payer)
+    shop.expect("^paid$", successor, "first", 60, payer)
+    shop.expect("^paid$", successor, "rest", 40, payer)
+    shop.expect("daily total", successor, "more", 1, payer)
+
+
+def an_authorisation_that_only_a_dead_host_knows_still_counts(cluster):
+    primary, standby = cluster.primary(), cluster.standby()
+    third, = (host for host in cluster.hosts.values() if host not in (primary, standby))
+    hidden, payer, payee = (next(bank for bank in "ABC" if bank in host.nodes) for host in (primary, standby, third))
+    shop = HostedShop(primary, payee)
+    cluster.activate(next(node for node in primary.nodes if node.startswith("T")))
+    standby.stop()  # Its mirrors therefore lack the authorisation.
+    shop.expect("^paid$", primary, "card", 60, hidden, type="card-authorise")
+    primary.kill()
+    standby.start()
+    shop.expect("^paid$", standby, "small", 30, payer)
+    matches("cannot answer now", shop.pay(standby, "large", 60, payer))
+    primary.start()
+    shop.expect("daily total", standby, "large", 60, payer)
+    shop.expect("^paid$", standby, "rest", 10, payer, type="card-authorise")
+    shop.expect("daily total", standby, "more", 1, payer)
 
 
 if __name__ == "__main__":
-    run_parts(__doc__, hosts=(running_cluster, [the_daily_total_holds_across_a_takeover]), daemon=(market, [
+    on_hosts = [the_daily_total_holds_across_a_takeover, an_authorisation_that_only_a_dead_host_knows_still_counts]
+    run_parts(__doc__, hosts=(running_cluster, on_hosts), daemon=(market, [
         concurrent_payments_and_retries_fill_the_daily_total_exactly, held_and_undecided_payments_count_until_they_are_unpaid,
         capturing_a_held_authorisation_says_so, a_retry_is_answered_after_the_grant_has_shrunk, every_debit_obeys_the_role,
         replies_and_errors_reveal_nothing_about_the_customer, an_authorisation_expires_by_default_and_can_be_captured,
-        nobody_else_can_use_the_prefix, a_recreated_application_must_adopt_its_keys, invalid_grants_are_refused,
-        the_users_file_has_version_2_only_while_it_has_applications, one_application_cannot_starve_the_others]))
+        expiries_follow_the_machines_clock_when_the_logs_are_ahead, nobody_else_can_use_the_prefix,
+        a_recreated_application_must_adopt_its_keys, invalid_grants_are_refused,
+        an_invited_user_cannot_take_an_applications_token, the_users_file_has_version_2_only_while_it_has_applications,
+        one_application_cannot_starve_the_others]))
