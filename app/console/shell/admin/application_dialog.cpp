@@ -2,10 +2,8 @@
 #include "shell/admin/application_dialog.h"
 
 #include <QCheckBox>
-#include <QClipboard>
 #include <QComboBox>
 #include <QFormLayout>
-#include <QGuiApplication>
 #include <QLineEdit>
 #include <QPushButton>
 #include <utility>
@@ -15,6 +13,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::shell {
 
@@ -135,7 +134,7 @@ void ApplicationDialog::showToken(const std::string& token) {
     disconnect(this, &DialogFrame::acted, this, &ApplicationDialog::save);
     setActButton(tr("Copy the token"), false);
     connect(this, &DialogFrame::acted, this, [this, field] {
-        QGuiApplication::clipboard()->setText(field->text());
+        widgets::copyText(field->text());
         showResult(tr("The token is on the clipboard."));
     });
     setSafeButton(tr("Close"));
