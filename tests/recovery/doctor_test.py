@@ -11,10 +11,11 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from recovery.damage import copy_data, overwrite
+from recovery.doctor import Operator
 from recovery.doctor_hosts_test import KINDS as KINDS_ON_HOSTS
 from recovery.every_file_test import DoctorCase, make_copies
 from recovery.history import WHY, Bank
-from support.cases import argument_parser, report
+from support.cases import ROOT, argument_parser, report
 from support.checks import PATIENCE_S, equal, eventually, matches
 
 SMALL_DISK = r"""
@@ -219,6 +220,17 @@ def the_commands_reach_the_examined_cluster(bank):
     bank.stop()
 
 
+def check_released_directories(programs):
+    """In one of them, an earlier version has accepted the loss of B's log, and the opening balances are still missing."""
+    for name, kinds in ("three-managers", []), ("waiting", [("review", "B")]):
+        with Operator(programs) as bank:
+            bank.execute(["tar", "-xzf", ROOT / f"tests/formats/4/{name}.tar.gz", "--no-same-owner"])
+            bank.data = bank.directory / name
+            equal(found(bank), kinds)
+            bank.start()
+            eventually(lambda: (("opening-balance", "B") in found(bank)) == bool(kinds))
+
+
 def main():
     parser = argument_parser(__doc__, CASES)
     parser.set_defaults(seed=1, patience=PATIENCE_S)
@@ -226,6 +238,7 @@ def main():
     with Bank(options.bin) as original:
         listed = re.search(r"kinds of findings are: ([^.]*)", original.ctl("doctor", "--help"))[1]
         equal({kind for kinds in CASES.values() for kind in kinds} | KINDS_ON_HOSTS, set(re.split(r",\s+", listed)))
+        check_released_directories(options.bin)
         make_copies(original)
         for case in options.only or CASES:
             report(case.__name__)

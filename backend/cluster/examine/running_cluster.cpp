@@ -78,18 +78,15 @@ void add_lost_openings(const view::View& view, base::NodeId node, rpcs::Findings
                             msg("accounts at %1 have lost their opening balance (accounts: %2)", node.name(), count), {open});
 }
 
-void add_recovery_findings(operators::Host& host, const view::NodeFacts& node, rpcs::Findings& findings) {
+void add_recovery_findings(const operators::Host& host, const view::View& view, const view::NodeFacts& node, rpcs::Findings& findings) {
     const auto table = host.safeguards(node.node);
-    if (!table || !table->find(events::Safeguard::Kind::loss)) return;
+    if (!table) return;
     const std::string name = node.node.name();
-    host.hub().with_view([&](const view::View& view) {
-        if (view.is_repairing(node.node) || table->loss_state() == events::Safeguard::State::restoring)
-            backup::add_finding(findings, FindingKind::repair, name,
-                                msg("%1 is still rebuilding its lost records from the other logs", name),
-                                {{"wait", msg("Keep all nodes running until it has finished."), {"sleep 1"}}});
-        else
-            add_lost_openings(view, node.node, findings);
-    });
+    if (view.is_repairing(node.node) || table->loss_state() == events::Safeguard::State::restoring)
+        backup::add_finding(findings, FindingKind::repair, name, msg("%1 is still rebuilding its lost records from the other logs", name),
+                            {{"wait", msg("Keep all nodes running until it has finished."), {"sleep 1"}}});
+    else
+        add_lost_openings(view, node.node, findings);
     if (table->unacknowledged_loss())
         backup::add_finding(findings, FindingKind::accepted_loss, name,
                             msg("the option --accept-loss has accepted a loss of records at %1", name),
@@ -101,11 +98,12 @@ void add_recovery_findings(operators::Host& host, const view::NodeFacts& node, r
 // `site` is where the service runs.
 void examine_service(operators::Host& host, const Site& site, const std::vector<view::NodeFacts>& nodes, rpcs::Findings& findings) {
     host.hub().refresh();
+    const view::View view = host.hub().snapshot();
     add_disk_findings(nodes, findings);
     add_clock_findings(site, operators::check_clock(host), findings);
     for (const view::NodeFacts& node : nodes) {
         add_idle_node(node, findings);
-        add_recovery_findings(host, node, findings);
+        add_recovery_findings(host, view, node, findings);
     }
     examine_setting_files(
         site, host.facts().data_directory,
