@@ -6,9 +6,12 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
 
 #include "base/wide_sum.h"
 #include "client/api/operator_client.h"
+#include "client/api/recovery_calls.h"
 #include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/queries/story_reader.h"
@@ -281,6 +284,7 @@ void MoneyPlace::refresh() {
     if (!m_dirty && feed().isPast()) return;
     m_dirty = false;
     if (page() == Books) {
+        m_openingsPoller.poll();
         m_waits->refresh();
         return showHolds();
     }
@@ -353,6 +357,19 @@ void MoneyPlace::showStores() {
     m_stores->setVisible(!nodes.empty());
 }
 
+// The view does not have the items of the review, so they are read while its alert fires.
+void MoneyPlace::readOpeningsReview() {
+    const auto setInDoubt = [this](bool inDoubt) {
+        if (std::exchange(m_openingsInDoubt, inDoubt) != inDoubt) showSums();
+    };
+    const auto isReview = [](const view::Cause& cause) { return cause.rule == "recovery.cluster" && !cause.over(); };
+    if (feed().isPast() || std::ranges::none_of(feed().view().causes(feed().nowHlc()), isReview)) return setInDoubt(false);
+    const auto ask = [](client::OperatorClient& client) { return client::get_recovery(client, 1); };
+    context().executor->run(this, {}, ask, m_openingsPoller.call([setInDoubt](const base::Result<rpcs::Recovery>& recovery) {
+        setInDoubt(!recovery || std::ranges::count(recovery->items, rpcs::RecoveryItem::Kind::openings, &rpcs::RecoveryItem::kind) > 0);
+    }));
+}
+
 void MoneyPlace::showSums() {
     fitColumns();
     const Sums& sums = m_accounts->sums();
@@ -385,6 +402,7 @@ void MoneyPlace::showSums() {
         line.cells = {{qs(currency.code()), Tone::Reference}, sumCell(posted), sumCell(value(sums.held)), sumCell(way), sumCell(off),
                       {off != 0 ? offText : way ? tr("partly posted") : tr("balanced"), off ? Tone::Strong : Tone::Text,
                        off ? theme::Glyph::Damage : way ? theme::Glyph::Committing : theme::Glyph::Check}};
+        if (m_openingsInDoubt && off == 0) line.cells.back() = {tr("opening balance in doubt"), Tone::Strong};
         if (sums.unopened.contains(currency)) line.cells.back() = {tr("unknown: data lost"), Tone::Strong};
         // Money also moves to and from the external accounts, so the difference from the opening balances proves nothing.
         if (external) line.cells[4] = {tr("unknown"), Tone::Muted};
@@ -392,7 +410,11 @@ void MoneyPlace::showSums() {
         lines.push_back(std::move(line));
     }
     m_sumsHead->setRemark(!absent.isEmpty() ? without : external ? tr("built-in ledger only") : tr("per currency, all participants"));
-    m_sumsHead->setRight(lines.empty() ? QString() : external || !absent.isEmpty() ? tr("not checked") : agree ? tr("balanced") : tr("not balanced"));
+    m_sumsHead->setRight(lines.empty()                   ? QString()
+                         : external || !absent.isEmpty() ? tr("not checked")
+                         : !agree                        ? tr("not balanced")
+                         : m_openingsInDoubt             ? tr("opening balance in doubt")
+                                                         : tr("balanced"));
     const QString whose = !feed().actable() ? (external ? tr("built-in ledger, as of %1") : tr("all participants, as of %1")).arg(feed::timeText(feed().nowHlc(), context().session->zone(), feed::Precision::Seconds)) : !absent.isEmpty() ? without : external ? tr("built-in ledger only") : tr("all participants");
     m_accountsHead->setRemark(m_accounts->standsStill() ? tr("%1; row order is paused").arg(whose) : whose);
     m_accountsHead->setRight(tr("%1 of %2").arg(feed::countText(static_cast<std::uint64_t>(m_accounts->rowCount())), feed::countText(sums.accounts)));

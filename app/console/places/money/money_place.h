@@ -3,6 +3,7 @@
 #pragma once
 #include <QCheckBox>
 
+#include "feed/session/poller.h"
 #include "feed/stream/tabbed_place.h"
 #include "places/imports/file_run.h"
 #include "ui/widgets/fwd.h"
@@ -41,6 +42,7 @@ class MoneyPlace : public feed::TabbedPlace {
     void showAccountMenu(const QModelIndex& index, QPoint at);
     void showStores();
     void showSums();
+    void readOpeningsReview();
     void setUnmasked(bool on);
     widgets::SegmentedControl* m_locks = nullptr;
     QWidget* m_trial = nullptr;
@@ -56,6 +58,8 @@ class MoneyPlace : public feed::TabbedPlace {
     widgets::EmptyState *m_noAccounts = nullptr, *m_noHolds = nullptr;
     QCheckBox* m_unmask = nullptr;
     bool m_dirty = true;
+    bool m_openingsInDoubt = false;  // A restored opening balance contradicts the records, or that could not be ruled out.
+    feed::Poller m_openingsPoller{feed::Poller::pauseMostMs, [this] { readOpeningsReview(); }};
     widgets::TextLabel* m_external = nullptr;  // says where external accounts are kept
     QWidget* m_stores = nullptr;               // the buttons for each of m_storeNodes
     std::vector<base::NodeId> m_storeNodes;
