@@ -83,6 +83,15 @@ def old_files_under_a_missing_mount_are_noticed(bank):
     bank.by_hand["mount"] = lambda: (shutil.rmtree(bank.data), volume.rename(bank.data))
 
 
+@finds("directory", "review")
+def old_files_are_replaced_by_a_backup(bank):
+    bank.step, bank.took_step = "restore", True
+    bank.find_copies()
+    copy_data(bank.copies / "older", bank.data)
+    equal([remedy["action"] for remedy in bank.examine()[0]["remedies"]], ["mount", "restore", "accept"])
+    bank.by_hand["restore"] = lambda: equal(bank.data.with_name(f"{bank.data.name}.set-aside").joinpath("A.db").exists(), True)
+
+
 @finds("permission")
 def a_setting_that_others_can_read(bank):
     bank.stop()

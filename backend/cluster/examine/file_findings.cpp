@@ -97,14 +97,19 @@ std::optional<std::map<base::NodeId, Text>> examine_note(const Site& site, rpcs:
     for (const auto& [node, what] : comparison.outdated) outdated[nodes.emplace_back(node)] = what;
     const auto current = check_not_outdated(site.data, comparison, {});
     if (current || site.is_host()) return outdated;
-    const rpcs::Remedy otherwise =
-        comparison.verdict == NoteComparison::Verdict::another_cluster
-            ? rpcs::Remedy{"accept",
-                           msg("If this cluster is meant to replace the other, delete the machine's note."),
-                           {"rm " + shell_word(comparison.note)}}
-            : rpcs::Remedy{"accept", msg("If the current files are gone and you have no newer backup, accept the loss."),
-                           site.start_accepting(nodes), msg("all payments and changes since these files were written")};
-    add_finding(findings, FindingKind::directory, site.data, current.error().message, {mount_volume(), otherwise});
+    std::vector remedies{mount_volume()};
+    if (comparison.verdict == NoteComparison::Verdict::another_cluster) {
+        remedies.push_back({"accept",
+                            msg("If this cluster is meant to replace the other, delete the machine's note."),
+                            {"rm " + shell_word(comparison.note)}});
+    } else {
+        backup::Commands& restore = remedies.emplace_back(restore_backup_here(site)).commands;  // It needs an empty directory.
+        restore.insert(restore.begin(),
+                       "mv -T --backup=numbered " + shell_word(site.data) + " " + shell_word(site.data.string() + ".set-aside"));
+        remedies.push_back({"accept", msg("If the current files are gone and you have no newer backup, accept the loss."),
+                            site.start_accepting(nodes), msg("all payments and changes since these files were written")});
+    }
+    add_finding(findings, FindingKind::directory, site.data, current.error().message, std::move(remedies));
     return std::nullopt;
 }
 
