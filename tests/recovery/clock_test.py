@@ -58,6 +58,8 @@ def a_start_far_ahead_harms_no_future_payment(bank):
     equal((item["kind"], item["payment_count"]), ("clock", 13))
     matches(f"from {TODAY} to {after(400)}", item["evidence"])
     eventually(lambda: matches("clock jumped", bank.alerts()))
+    equal(bank("recovery", "accept", *WHY)["accepted"], [])
+    equal([item.id for item in bank.client.call("AcceptRecovery", actor="Mara", reason="test").items], ["clock"])
     bank.pay("new", 1, payee="OTHER")
     bank.pay("dated-today", 1, "--execution-date", after(400), payee="OTHER")
     wrong_clock = dict(bank.environment)
@@ -137,7 +139,7 @@ def every_expiry_waits_while_a_running_clock_is_wrong(bank):
     expect_untouched(bank, scheduled, ["first"])
     set_clock(0)
     eventually(lambda: matches("set back", bank.items()["clock"]["advice"]))
-    bank("recovery", "accept", *WHY)  # The coordinator may not have noticed the new date yet.
+    bank("recovery", "accept", "clock", *WHY)  # The coordinator may not have noticed the new date yet.
     expect_untouched(bank, scheduled, ["first", "second"])
 
     bank("submit", "--type", "card-capture", "--of", "card")
@@ -154,7 +156,7 @@ def a_long_downtime_continues_after_its_acceptance(bank):
     expect_untouched(bank, scheduled, ["first"])
     bank.restart(after(85))  # The review takes longer than a payment may be late.
     expect_untouched(bank, scheduled, ["first", "second"])
-    bank("recovery", "accept", *WHY)
+    bank("recovery", "accept", "clock", *WHY)
     bank.expect_balances({"PAYEE": 200 + 2000, "BORROWER": 4000, "PAYER": 1000000 - 200 - 2200})
     eventually(lambda: equal(bank.waiting().get("order"), months_after(after(5), 3)))
     assert {"held", "late", "request"} <= set(bank.ended("expired"))

@@ -67,7 +67,8 @@ void print_correction_preview(const rpcs::RecoveryItem& item) {
 }
 
 bool must_be_named(const rpcs::RecoveryItem& item) {
-    return item.kind == rpcs::RecoveryItem::Kind::payment || item.kind == rpcs::RecoveryItem::Kind::correction;
+    using Kind = rpcs::RecoveryItem::Kind;
+    return item.kind == Kind::payment || item.kind == Kind::correction || item.kind == Kind::clock;
 }
 
 void print_readmitted_users(const rpcs::RecoveryItem& item) {
@@ -140,7 +141,7 @@ void accept_items(Context& context, client::OperatorClient& client, RecoveryOpti
     for (const rpcs::RecoveryItem& item : recovery->accepted) print_accepted_item(item);
     if (!options.as.empty()) say("The correction is booked, and the banks settle the payment as {}.\n", options.as);
     if (recovery->items.empty()) return say("Nothing waits for a review.\n");
-    say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment or a correction must be named to accept it.\n",
+    say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment, a correction or the clock must be named.\n",
         counted(recovery->items.size(), "item"));
 }
 
@@ -156,7 +157,8 @@ void add_recovery_commands(CLI::App& app, Context& context) {
     show->callback([&context, options] { context.connected(show_recovery, *options); });
     auto* accept = group->add_subcommand("accept", "accept items as they are, so that what waits for them continues");
     auto* items =
-        accept->add_option("item", options->items, "an item of `recovery show` (default: all but single payments and corrections)")
+        accept
+            ->add_option("item", options->items, "an item of `recovery show` (default: all but single payments, corrections and the clock)")
             ->type_name("ITEM");
     accept->add_option("--settle-as", options->as, "for a correction: whether the banks settle the dismissed payment as paid or as unpaid")
         ->check(CLI::IsMember({"paid", "unpaid"}))

@@ -80,7 +80,10 @@ Result<std::vector<rpcs::RecoveryItem>> RecoveryReview::accept(const std::vector
         if (std::ranges::none_of(items, [&id](const OpenItem& item) { return item.shown.id == id; }))
             return base::not_found(msg("\"%1\" is not an open item; `indoubtctl recovery show` lists them", id));
     std::erase_if(items, [&ids](const OpenItem& item) {
-        return ids.empty() ? item.shown.kind == rpcs::RecoveryItem::Kind::payment : std::ranges::count(ids, item.shown.id) == 0;
+        // Nothing can tell a wrong clock from a long downtime, and accepting a wrong one pays early.
+        using Kind = rpcs::RecoveryItem::Kind;
+        const bool must_be_named = item.shown.kind == Kind::payment || item.shown.kind == Kind::clock;
+        return ids.empty() ? must_be_named : std::ranges::count(ids, item.shown.id) == 0;
     });
     std::vector<rpcs::RecoveryItem> accepted;
     for (const OpenItem& item : items) {

@@ -20,7 +20,7 @@ class RecoveryReview {
     RecoveryReview(Host& host, bool primary, Reload reload);
     void stop();
 
-    // Without `ids`, it accepts all items but single payments. It waits for the nodes' disks, and returns what it has accepted.
+    // Without `ids`, it accepts all but single payments and the clock. It waits for the nodes' disks, and returns what it has accepted.
     Result<std::vector<rpcs::RecoveryItem>> accept(const std::vector<std::string>& ids, const Requester& by);
 
   private:
