@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "events/skipped_records.h"
+
 namespace indoubt::events {
 
 std::shared_ptr<Record> safeguard_record(Safeguard safeguard) {
@@ -39,8 +41,11 @@ Safeguard::State Safeguards::loss_state() const {
 }
 
 const Safeguard* Safeguards::unacknowledged_loss() const {
-    const Safeguard *loss = find(Safeguard::Kind::loss), *seen = find(Safeguard::Kind::loss_seen);
-    return loss && loss->unattended && (!seen || seen->found_ns != loss->found_ns) ? loss : nullptr;
+    for (const char* name : {"", skipped_records_name}) {
+        const Safeguard *loss = find(Safeguard::Kind::loss, name), *seen = find(Safeguard::Kind::loss_seen, name);
+        if (loss && loss->unattended && (!seen || seen->found_ns != loss->found_ns)) return loss;
+    }
+    return nullptr;
 }
 
 std::int64_t Safeguards::accepted_ns() const {

@@ -3,10 +3,13 @@
 import shutil
 import sqlite3
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
+from uuid import uuid4
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+from recovery.damage import overwrite
 from recovery.history import FIRST_START, WHY, Bank, read
 from support.cases import argument_parser, run_each
 from support.checks import PATIENCE_S, equal, eventually, matches
@@ -47,6 +50,13 @@ class SmallBank(Bank):
 
     def verify(self, exit_code):
         return self.run("log", "verify", codes=(exit_code,)).output
+
+
+def fill_log_until_snapshot(bank):
+    """Returns whether the log of A has one."""
+    with ThreadPoolExecutor(32) as pool:
+        list(pool.map(lambda _: bank.send(uuid4().hex, "rich", "other", 1), range(500)))
+    return next(node for node in bank.attempt("log", "verify").json["nodes"] if node["node"] == "A")["snapshot_lsn"] > 0
 
 
 def outdate_the_users_file(bank):
@@ -135,6 +145,31 @@ def a_loss_that_the_option_accepts_alerts_until_it_is_acknowledged(bank):
     bank.stop()
     bank.start(*LEFT_IN)
     equal(bank.await_evaluation(), set())
+
+
+def old_records_that_the_option_skips_alert_too(bank):
+    """The snapshot covers them, so the node itself lacks nothing. Only the index of its payments does."""
+    bank.open("other", 0)
+    bank.open("rich", 1000000)
+    bank.stop()
+    bank.start("--memory", 200)  # for an early snapshot
+    eventually(lambda: fill_log_until_snapshot(bank), 10 * PATIENCE_S)
+    bank.stop()
+    with closing(sqlite3.connect(f"file:{bank.data / 'A.db'}?immutable=1", uri=True)) as log:
+        leaves = "SELECT pageno, pgsize FROM dbstat WHERE name = 'chunks' AND pagetype = 'leaf' ORDER BY path"
+        pages = log.execute(leaves).fetchall()
+    page, size = pages[len(pages) // 4]
+    overwrite(bank.data / "A.db", page * size - 20, b"damage")  # The page ends with the bytes of its first row.
+    for index in bank.data.glob("A.db-index*"):
+        index.unlink()
+    bank.start(*LEFT_IN)
+    eventually(lambda: "accepted-loss.A" in bank.firing())
+    assert not (bank.data / "A.db.damaged").exists()
+    bank.restart()
+    eventually(lambda: "accepted-loss.A" in bank.firing())
+    equal(bank.open_items(), {})
+    bank.ctl("alerts", "--acknowledge", "accepted-loss.A", *WHY)
+    eventually(lambda: "accepted-loss.A" not in bank.firing())
 
 
 def a_right_recovery_by_hand_raises_nothing(bank):
@@ -228,6 +263,7 @@ def a_journal_that_cannot_be_written_alerts_until_it_can(bank):
 
 CASES = [accepting_the_users_file_names_the_removed_user, the_json_lists_each_lifted_item, an_option_that_is_left_in_warns_at_every_start,
          applications_and_users_that_were_added_again_are_named,
+         old_records_that_the_option_skips_alert_too,
          a_loss_that_the_option_accepts_alerts_until_it_is_acknowledged, a_right_recovery_by_hand_raises_nothing,
          an_opening_balance_that_would_have_been_overdrawn_is_reported, an_opening_balance_that_is_too_high_is_reported,
          a_contradiction_that_was_not_noticed_at_entry_fails_the_verification,

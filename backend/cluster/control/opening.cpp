@@ -62,7 +62,7 @@ bool Opening::accepts_loss(const Node& node) const {
 
 base::Result<> Opening::open() {
     const std::vector<Node*> all = m_members.all();
-    const auto read = each(all, [&](Node& node) { return node.open(accepts_loss(node)); });
+    const auto read = each(all, [&](Node& node) { return node.open(accepts_loss(node), {}, accepts_loss(node)); });
     for (std::size_t i = 0; i < all.size(); ++i)
         if (!read[i] && storage::SqliteLog::is_newer(all[i]->facts().database)) return read[i];
     const auto known = opened();

@@ -15,6 +15,7 @@
 #include "events/fetch_ahead.h"
 #include "engine/runtime/repair_records.h"
 #include "engine/runtime/paid_reader.h"
+#include "events/skipped_records.h"
 #include "net/security/token.h"
 #include "storage/disk/directory_files.h"
 #include "storage/log/log_copy.h"
@@ -47,6 +48,7 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     callbacks.answered = [life](const ports::PaidAnswer& answer) { life->m_mailbox.push_unbounded(Input(runtime::DriverInput(answer))); };
     callbacks.kept = [life](const ports::PaidList& list) { life->m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::Kept{list}))); };
     callbacks.warn = [log_line = life->m_settings.log_line](const Text& what) { log_line(what.english()); };
+    if (life->m_settings.unattended) callbacks.skipped = [life] { life->log_skipped_records(); };
     callbacks.failed = [life](const base::Error& error) {
         {
             std::lock_guard lock(life->m_state_mutex);
@@ -66,6 +68,18 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     life->m_shape = LogShape::of(first && !first->empty() ? &first->front() : nullptr, life->m_opened.recovered);
     if (auto own = life->m_shape.is_of(life->m_settings.core.self, life->m_settings.database); !own) return own.error();
     return self;
+}
+
+// The node's state is complete, so this is no LOST record. The indexes that detect duplicates may lack payments, however.
+void Life::log_skipped_records() {
+    if (m_logged_skipped_records.exchange(true)) return;
+    const std::int64_t now_ns = m_settings.clock.host_ns();
+    const events::Safeguard loss{.kind = events::Safeguard::Kind::loss,
+                                 .name = events::skipped_records_name,
+                                 .at_ns = now_ns,
+                                 .found_ns = now_ns,
+                                 .unattended = true};
+    (void)request(runtime::RepairRecords{0, {events::safeguard_record(loss)}}, [](const runtime::OutAnswer&) {});
 }
 
 LogRecords Life::records() const {

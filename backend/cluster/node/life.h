@@ -55,6 +55,7 @@ struct LifeSettings {
     std::function<void(base::Incarnation incarnation, const Text& why, bool broken)> ended;
     std::function<void(const std::string&)> log_line;       // for the program's log; any thread
     bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
+    bool unattended = false;                                // The daemon's option stands for that decision.
     std::uint64_t snapshot_records = base::limits::snapshot_records;  // between two snapshots; a smaller value saves memory at a start
     const RemotePeers* remote = nullptr;                    // null: all nodes run in this process
     bool attach_accounts = false;                           // if its files are a copy, they replace the original
@@ -147,6 +148,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     void run();
     static void fetch_messages_ahead(std::span<const Input> rest);
     void snapshot_if_due();
+    void log_skipped_records();  // any thread
     bool process(runtime::DriverInput&& input);
     void tell_crash(const Text& why, events::NoteTopic topic);
     void stand_still(base::Turn& turn);
@@ -181,6 +183,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     base::Incarnation m_incarnation = 0;
     std::uint64_t m_skip_random = 0;
     bool m_skipped = false;
+    std::atomic<bool> m_logged_skipped_records{false};
     std::uint64_t m_snapshot_lsn = 0;  // loop thread
     std::thread m_thread;
     bool m_finished = false;

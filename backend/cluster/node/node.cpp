@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t wanted_max = 1024;  // of these, only what a crash kept from being read costs a look into the ring
 }  // namespace
 
-base::Result<> Node::open(bool accept_loss, std::optional<std::int64_t> foreign_after_hlc) {
+base::Result<> Node::open(bool accept_loss, std::optional<std::int64_t> foreign_after_hlc, bool unattended) {
     promote();
     const std::lock_guard log_lock(m_log_mutex);
     m_opening.reset();
@@ -19,6 +19,7 @@ base::Result<> Node::open(bool accept_loss, std::optional<std::int64_t> foreign_
     m_foreign_log.reset();
     LifeSettings settings = m_settings;
     settings.accept_loss = accept_loss;
+    settings.unattended = unattended;
     settings.foreign_after_hlc = foreign_after_hlc;
     settings.safeguards = &m_safeguards;
     {

@@ -25,7 +25,7 @@ class Node final : public Member {
     base::NodeId id() const override { return m_settings.core.self; }
 
     // From down, in two steps: its log is read, which tells whose it is; then it begins an incarnation, and does not run yet.
-    base::Result<> open(bool accept_loss = false, std::optional<std::int64_t> foreign_after_hlc = {});
+    base::Result<> open(bool accept_loss = false, std::optional<std::int64_t> foreign_after_hlc = {}, bool unattended = false);
     bool is_open() const { return m_opening != nullptr; }              // between the two
     Life& opening() { return *m_opening; }
     void put_away(const base::Error& why);                             // it does not begin

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <vector>
 
 #include "service/host/safeguard_logs.h"
 
@@ -35,11 +36,16 @@ Result<> acknowledge_accepted_loss(Host& host, const std::string& alert, const T
     if (std::ranges::none_of(host.nodes(), [&node](const NodeFacts& one) { return one.node == *node && one.state == "up"; }))
         return base::unavailable(msg("node %1 is down; start it first", node->name()));
     if (auto audited = audit(); !audited) return audited;
-    const events::Safeguard* earlier = table->find(events::Safeguard::Kind::loss_seen);
-    const events::Safeguard seen{.kind = events::Safeguard::Kind::loss_seen,
-                                 .at_ns = std::max(host.now_ns(), earlier ? earlier->at_ns + 1 : 0),
-                                 .found_ns = loss->found_ns};
-    if (auto written = write_safeguards(host, {*node}, {seen}, 1); !written) return written;
+    std::vector<events::Safeguard> seen;
+    for (const auto& [key, one] : table->all()) {
+        if (one->kind != events::Safeguard::Kind::loss || !one->unattended) continue;
+        const events::Safeguard* earlier = table->find(events::Safeguard::Kind::loss_seen, one->name);
+        seen.push_back({.kind = events::Safeguard::Kind::loss_seen,
+                        .name = one->name,
+                        .at_ns = std::max(host.now_ns(), earlier ? earlier->at_ns + 1 : 0),
+                        .found_ns = one->found_ns});
+    }
+    if (auto written = write_safeguards(host, {*node}, seen, 1); !written) return written;
 
     // The caller's next command should not see the alert again.
     const auto is_firing = [&alert](const view::View& view) {

@@ -120,6 +120,7 @@ base::Result<IndexPosition> Indexer::index_next(IndexPosition position, std::uin
         if (!added && added.error().code != base::ErrorCode::data_loss) indexed = added;
         position.broken = !added && !m_settings.accept_loss;
         if (!indexed || position.broken) return false;
+        if (!added && m_settings.skipped) m_settings.skipped();
         position = {lsn, event ? event->hlc : 0};
         entries += 1 + (event ? event->record()->accounts.size() : 0);
         return lsn < until_lsn && entries < batch_entries;

@@ -23,6 +23,7 @@ class Indexer {
         bool anew = false;         // The existing file cannot be trusted.
         std::uint64_t last_lsn = 0;
         std::function<void(const Text&)> warn = {};
+        std::function<void()> skipped = {};  // because of `accept_loss`
     };
     explicit Indexer(std::string log_path) : m_log_path(std::move(log_path)), m_index(m_log_path) {}
     ~Indexer() { stop(false); }

@@ -83,7 +83,7 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     writer->m_stats.snapshot_lsn = opened.recovered.snapshot_lsn;
     const LogOptions& own = writer->m_options;
     writer->m_indexer.start({own.node + "-index", writer->m_vfs->name(), own.accept_loss, opened.copied || opened.missing, opened.recovered.last_lsn,
-                             writer->m_callbacks.warn});
+                             writer->m_callbacks.warn, writer->m_callbacks.skipped});
     const auto unread = writer->start_paid();
     if (!unread.ok()) return unread.error();
     opened.paid_unread = *unread;
@@ -329,6 +329,7 @@ base::Result<std::uint64_t> SqliteLog::Writer::start_paid() {
     };
     settings.failed = [this](base::Error error) { fail(std::move(error)); };
     settings.warn = m_callbacks.warn;
+    settings.skipped = m_callbacks.skipped;
     m_paid.start(std::move(settings), static_cast<std::uint64_t>(*unread));
     return static_cast<std::uint64_t>(*unread);
 }

@@ -53,6 +53,7 @@ struct LogCallbacks {
     std::function<void(const ports::PaidAnswer&)> answered;  // on a thread of the index
     std::function<void(const ports::PaidList&)> kept;
     std::function<void(const Text&)> warn = {};      // for the program's log
+    std::function<void()> skipped = {};              // Because of `accept_loss`, an index has skipped unreadable records; on its thread.
 };
 
 struct LogStats {

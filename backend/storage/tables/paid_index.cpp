@@ -220,6 +220,9 @@ base::Result<> PaidIndex::read_old() {
                 "--accept-loss --reason TEXT",
                 what, put_back(m_settings.path), std::filesystem::path(m_settings.path).stem().string()));
     };
+    const auto report_skip = [this] {
+        if (!m_only_checks && m_settings.skipped) m_settings.skipped();
+    };
     std::size_t rows = 0;
     std::uint64_t damaged = 0;
     auto read = m_records.each(m_read_to + 1, [&](const StoredRecord& record) {
@@ -229,13 +232,16 @@ base::Result<> PaidIndex::read_old() {
         const auto event = whole ? wire::decode_event(record.event, wire::Origin::own) : base::Result<events::Event>(base::data_loss({}));
         if (event.ok())
             m_reader(*event, m_old);
-        else if (!may_skip)
+        else if (may_skip)
+            report_skip();
+        else
             damaged = record.lsn;
         return damaged == 0 && ++rows < records_at_once;
     });
     if (damaged != 0) return unread(msg("record %1 of %2 is damaged", damaged, m_settings.path));
     if (const auto lost = m_records.lost(); !read.ok() && lost.last_lsn != 0) {
         if (!may_skip) return unread(msg("records %1 to %2 of %3 cannot be read", lost.first_lsn, lost.last_lsn, m_settings.path));
+        report_skip();
         m_read_to = lost.last_lsn;
         return base::Ok{};
     }

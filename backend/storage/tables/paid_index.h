@@ -27,6 +27,7 @@ class PaidIndex {
         std::function<void(PaidJob&&)> write;  // must only enqueue
         std::function<void(base::Error)> failed;
         std::function<void(const Text&)> warn;
+        std::function<void()> skipped;  // because of `accept_loss`
     };
     PaidIndex() = default;
     ~PaidIndex() { stop(); }

@@ -91,7 +91,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
             Sampler(m_feed.add_source(id), m_options.trace, announce, share_out(m_options.memory_mb, shape.members.size()).trace_events)));
         Node& node = *m_members.find(id);
         const bool accepts_loss = std::ranges::count(m_options.accept_loss, id) > 0;
-        const auto opened = node.open(accepts_loss);
+        const auto opened = node.open(accepts_loss, {}, accepts_loss);
         if (opened) {
             if (node.opening().identity().value_or(shape.identity) != shape.identity) return of_another_cluster(settings.database);
             if (auto fits = node.opening().log_shape().fits(shape, settings.database, settings.moved); !fits) return fits;
