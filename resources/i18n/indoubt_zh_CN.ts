@@ -59,6 +59,10 @@
         <source>Payments that wait for this item: %1, totalling %2.</source>
         <translation>等待此事项的支付：%1 笔，合计 %2。</translation>
     </message>
+    <message>
+        <source>Accepted %1: %2.</source>
+        <translation>已接受 %1：%2。</translation>
+    </message>
 </context>
 <context>
     <name>ActivityLines</name>
@@ -699,6 +703,10 @@
     <message>
         <source>Review</source>
         <translation>复核</translation>
+    </message>
+    <message>
+        <source>Show findings</source>
+        <translation>显示检查结果</translation>
     </message>
 </context>
 <context>
@@ -12730,6 +12738,149 @@
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::ApplicationDialog</name>
+    <message>
+        <source>Add an application</source>
+        <translation>添加应用</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>修改 %1</translation>
+    </message>
+    <message>
+        <source>Create a new token for %1</source>
+        <translation>为 %1 创建新令牌</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>The application&apos;s current token stops working at once.</source>
+        <translation>该应用的当前令牌将立即失效。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>Add the application</source>
+        <translation>添加应用</translation>
+    </message>
+    <message>
+        <source>Save the application</source>
+        <translation>保存应用</translation>
+    </message>
+    <message>
+        <source>Replace the token</source>
+        <translation>更换令牌</translation>
+    </message>
+    <message>
+        <source>Remove the application</source>
+        <translation>移除应用</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>lower-case letters, digits or hyphens</source>
+        <translation>小写字母、数字或连字符</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>pays from its accounts</source>
+        <translation>从其账户付款</translation>
+    </message>
+    <message>
+        <source>collects into its accounts</source>
+        <translation>向其账户收款</translation>
+    </message>
+    <message>
+        <source>It can debit any customer, up to these limits. Their consent is not checked.</source>
+        <translation>它可以在这些限额内从任何客户扣款，系统不会检查客户是否同意。</translation>
+    </message>
+    <message>
+        <source>Accounts</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>separated by commas</source>
+        <translation>以逗号分隔</translation>
+    </message>
+    <message>
+        <source>Per payment</source>
+        <translation>单笔限额</translation>
+    </message>
+    <message>
+        <source>Per day</source>
+        <translation>每日限额</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Calls a second</source>
+        <translation>每秒调用数</translation>
+    </message>
+    <message>
+        <source>Adopt the payments and keys of an earlier application of this name</source>
+        <translation>接管先前同名应用的支付和幂等键</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>无限额</translation>
+    </message>
+    <message>
+        <source>An application that collects needs both limits.</source>
+        <translation>收款应用必须设置这两项限额。</translation>
+    </message>
+    <message>
+        <source>Enter the application&apos;s name.</source>
+        <translation>请输入应用名称。</translation>
+    </message>
+    <message>
+        <source>Enter at least one account.</source>
+        <translation>请至少输入一个账户。</translation>
+    </message>
+    <message>
+        <source>Enter a whole number of calls a second.</source>
+        <translation>请输入整数的每秒调用数。</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存…</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Copy the token now. It cannot be shown again.</source>
+        <translation>请立即复制令牌，之后无法再次显示。</translation>
+    </message>
+    <message>
+        <source>Copy the token</source>
+        <translation>复制令牌</translation>
+    </message>
+    <message>
+        <source>The token is on the clipboard.</source>
+        <translation>令牌已复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::ApprovalNotifier</name>
     <message>
         <source>%1 requests your approval to %2 for %3. Reason: %4</source>
@@ -12825,6 +12976,10 @@
     <message>
         <source>The built-in ledger is balanced in %1.</source>
         <translation>内置账本的 %1 借贷平衡。</translation>
+    </message>
+    <message>
+        <source>The log of %1 has no snapshot, so a restored node would load all of it into memory. Back up again later.</source>
+        <translation>%1 的日志没有快照，恢复后的节点会将整个日志载入内存。请稍后重新备份。</translation>
     </message>
 </context>
 <context>
@@ -12948,6 +13103,30 @@
     <message>
         <source>No item is selected.</source>
         <translation>未选择事项。</translation>
+    </message>
+    <message>
+        <source>If you accept it: %1.</source>
+        <translation>接受后：%1。</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>what is wrong with the cluster&apos;s files, and the next commands</source>
+        <translation>集群文件的问题，以及下一步的命令</translation>
+    </message>
+    <message>
+        <source>Examine again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>Examining the cluster...</source>
+        <translation>正在检查集群…</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong.</source>
+        <translation>未发现问题。</translation>
     </message>
 </context>
 <context>
@@ -14070,6 +14249,10 @@
     <message>
         <source>Cannot list the subscriptions.</source>
         <translation>无法列出订阅。</translation>
+    </message>
+    <message>
+        <source>Subscription %1 waits for %2.</source>
+        <translation>订阅 %1 正在等待%2。</translation>
     </message>
 </context>
 <context>
@@ -15914,10 +16097,6 @@
         <translation>事件类型</translation>
     </message>
     <message>
-        <source>optional, e.g. payment.committed</source>
-        <translation>可选，例如 payment.committed</translation>
-    </message>
-    <message>
         <source>Data</source>
         <translation>数据</translation>
     </message>
@@ -16004,6 +16183,54 @@
     <message>
         <source>Saving...</source>
         <translation>正在保存…</translation>
+    </message>
+    <message>
+        <source>Skip the event</source>
+        <translation>跳过事件</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>The subscription gets only the events of this application&apos;s payments.</source>
+        <translation>订阅只接收此应用的支付事件。</translation>
+    </message>
+    <message>
+        <source>e.g. payment.committed</source>
+        <translation>例如 payment.committed</translation>
+    </message>
+    <message>
+        <source>Without a type, the subscription gets all of them.</source>
+        <translation>不填写类型时，订阅接收所有类型的事件。</translation>
+    </message>
+    <message>
+        <source>The destination will not receive %1. Later events are then delivered.</source>
+        <translation>目标将不会收到%1。之后的事件会继续投递。</translation>
+    </message>
+    <message>
+        <source>Requests at once</source>
+        <translation>并行请求数</translation>
+    </message>
+    <message>
+        <source>1, or %1 for an application</source>
+        <translation>默认为 1，应用为 %1</translation>
+    </message>
+    <message>
+        <source>Content type</source>
+        <translation>内容类型</translation>
+    </message>
+    <message>
+        <source>Use the type that CloudEvents SDKs expect</source>
+        <translation>使用 CloudEvents SDK 所需的类型</translation>
+    </message>
+    <message>
+        <source>Enter a number of requests from 1 to %1.</source>
+        <translation>请输入 1 至 %1 之间的请求数。</translation>
+    </message>
+    <message>
+        <source>Enter a reason for the audit log.</source>
+        <translation>请输入理由，以记入审计日志。</translation>
     </message>
 </context>
 <context>
@@ -16349,6 +16576,78 @@
     <message>
         <source>Forced outcomes above %1 require four-eyes approval. Other currencies require none.</source>
         <translation>金额超过 %1 的强制结果需要双人审批，其他币种无需审批。</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Select an application first</source>
+        <translation>请先选择一个应用</translation>
+    </message>
+    <message>
+        <source>Add an application...</source>
+        <translation>添加应用…</translation>
+    </message>
+    <message>
+        <source>Change the application...</source>
+        <translation>修改应用…</translation>
+    </message>
+    <message>
+        <source>Replace its token...</source>
+        <translation>更换其令牌…</translation>
+    </message>
+    <message>
+        <source>Remove the application...</source>
+        <translation>移除应用…</translation>
+    </message>
+    <message>
+        <source>application</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>per payment</source>
+        <translation>单笔限额</translation>
+    </message>
+    <message>
+        <source>per day</source>
+        <translation>每日限额</translation>
+    </message>
+    <message>
+        <source>calls a second</source>
+        <translation>每秒调用数</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>无限额</translation>
+    </message>
+    <message>
+        <source>pays</source>
+        <translation>付款</translation>
+    </message>
+    <message>
+        <source>collects</source>
+        <translation>收款</translation>
+    </message>
+    <message>
+        <source>last known state; cannot refresh</source>
+        <translation>最后已知状态，无法刷新</translation>
+    </message>
+    <message>
+        <source>No applications.</source>
+        <translation>没有应用。</translation>
+    </message>
+    <message>
+        <source>An application&apos;s token opens only its own accounts, such as those of a shop.</source>
+        <translation>应用的令牌只能访问它自己的账户，例如某家商店的账户。</translation>
+    </message>
+    <message>
+        <source>Cannot list the applications.</source>
+        <translation>无法列出应用。</translation>
     </message>
 </context>
 <context>

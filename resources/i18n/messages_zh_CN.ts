@@ -32,6 +32,10 @@
         <translation>--secret-file 仅适用于 Webhook</translation>
     </message>
     <message>
+        <source>--parallel and --content-type apply only to a webhook</source>
+        <translation>--parallel 和 --content-type 仅适用于 Webhook</translation>
+    </message>
+    <message>
         <source>the broker address needs either ?exchange=NAME or ?queue=NAME</source>
         <translation>消息代理地址需要 ?exchange=NAME 或 ?queue=NAME 二者之一</translation>
     </message>
@@ -238,6 +242,10 @@
     <message>
         <source>cannot use %1: %2</source>
         <translation>无法使用 %1：%2</translation>
+    </message>
+    <message>
+        <source>Lost: %1</source>
+        <translation>损失：%1</translation>
     </message>
     <message>
         <source>the data directory %1 no longer exists</source>
@@ -744,6 +752,10 @@
         <translation>主机时钟相差超过 1 秒</translation>
     </message>
     <message>
+        <source>the logs are over a day ahead of the machine's clock</source>
+        <translation>日志时间比本机时钟快一天以上</translation>
+    </message>
+    <message>
         <source>a certificate expires within 30 days</source>
         <translation>证书将在 30 天内过期</translation>
     </message>
@@ -768,12 +780,20 @@
         <translation>支付历史落后超过 10 秒</translation>
     </message>
     <message>
+        <source>a file of the history cannot be written</source>
+        <translation>历史记录的某个文件无法写入</translation>
+    </message>
+    <message>
         <source>payments are held because the risk rules lack history</source>
         <translation>风控规则缺少历史，支付被转为待审核</translation>
     </message>
     <message>
         <source>something is unproved after a loss or a restore</source>
         <translation>数据丢失或还原后有事项未经证实</translation>
+    </message>
+    <message>
+        <source>the daemon's option --accept-loss has accepted a loss of records</source>
+        <translation>守护进程的 --accept-loss 选项接受了记录丢失</translation>
     </message>
     <message>
         <source>settlement in a currency is stopped or keeps failing</source>
@@ -822,6 +842,14 @@
     <message>
         <source>check the daemon's log and its disk</source>
         <translation>检查守护进程的日志及其磁盘</translation>
+    </message>
+    <message>
+        <source>check the file, its permissions and the free space</source>
+        <translation>检查该文件、其权限和剩余空间</translation>
+    </message>
+    <message>
+        <source>remove the option, run `indoubtctl log verify`, and then `indoubtctl alerts --acknowledge %1 --reason TEXT`</source>
+        <translation>移除该选项，运行 `indoubtctl log verify`，然后运行 `indoubtctl alerts --acknowledge %1 --reason TEXT`</translation>
     </message>
     <message>
         <source>restore the missing host or log, or review the held payments</source>
@@ -1556,6 +1584,10 @@
         <translation>守护进程版本过旧，订阅已添加但未设置 Webhook；请升级守护进程</translation>
     </message>
     <message>
+        <source>the webhook was set without its options, because this daemon is too old; upgrade it</source>
+        <translation>Webhook 已设置，但其选项未生效，因为此守护进程版本过旧；请升级</translation>
+    </message>
+    <message>
         <source>cannot read the whole log of %1: %2</source>
         <translation>无法完整读取 %1 的日志：%2</translation>
     </message>
@@ -1774,6 +1806,10 @@
     <message>
         <source>check the disk of %1</source>
         <translation>检查 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>run `indoubtctl doctor`, because %1 cannot start as it is</source>
+        <translation>运行 `indoubtctl doctor`，因为 %1 目前无法启动</translation>
     </message>
     <message>
         <source>restart %1</source>
@@ -2510,6 +2546,54 @@
     <message>
         <source>generated traffic needs the built-in ledger, but every participant has external accounts</source>
         <translation>生成流量需要内置账本，但所有参与者都使用外部账户</translation>
+    </message>
+    <message>
+        <source>indoubtd could not examine the directory: %1</source>
+        <translation>indoubtd 无法检查该目录：%1</translation>
+    </message>
+    <message>
+        <source>If your token is in another file, name it.</source>
+        <translation>如果令牌在其他文件中，请指定该文件。</translation>
+    </message>
+    <message>
+        <source>Otherwise, check the hosts.</source>
+        <translation>否则，请检查各主机。</translation>
+    </message>
+    <message>
+        <source>If the daemon was started with --hidden or --listen, name its address.</source>
+        <translation>如果守护进程以 --hidden 或 --listen 启动，请指定其地址。</translation>
+    </message>
+    <message>
+        <source>Otherwise, restart it, which creates its socket and its token again.</source>
+        <translation>否则，请重启它，以重新创建其套接字和令牌。</translation>
+    </message>
+    <message>
+        <source>a daemon runs here, but cannot be asked: %1</source>
+        <translation>此处有守护进程在运行，但无法向其查询：%1</translation>
+    </message>
+    <message>
+        <source>Otherwise, nothing can be done. The node's snapshot covers the damage, so it keeps working.</source>
+        <translation>否则无法补救。节点的快照已覆盖损坏部分，因此它可以继续工作。</translation>
+    </message>
+    <message>
+        <source>the unreadable records, for statements and the audit log</source>
+        <translation>对账单和审计日志所需的、无法读取的记录</translation>
+    </message>
+    <message>
+        <source>the records from the first unreadable one on, if there is one and no other log proves them</source>
+        <translation>从第一条无法读取的记录（如有）开始、且没有其他日志能证明的记录</translation>
+    </message>
+    <message>
+        <source>Stop the node's host, and read its own log there.</source>
+        <translation>请停止该节点的主机，并在那里读取节点自己的日志。</translation>
+    </message>
+    <message>
+        <source>Force the outcome of each blocked payment, and compensate each unproved booking.</source>
+        <translation>请强制决定每笔阻塞支付的结果，并补偿每笔未经证明的入账。</translation>
+    </message>
+    <message>
+        <source>the bookings that no log proves</source>
+        <translation>没有日志能证明的入账</translation>
     </message>
     <message>
         <source>the cluster's data directory %1 is not on this machine; run this command on the cluster's machine</source>
@@ -4156,8 +4240,28 @@
         <translation>%1。请更正该文件，或将其删除并重新指定集群的选项</translation>
     </message>
     <message>
+        <source>node %1: %2</source>
+        <translation>节点 %1：%2</translation>
+    </message>
+    <message>
+        <source>its log lacks record %1 of incarnation %2, which it has written on this machine</source>
+        <translation>其日志缺少它曾在本机写入的实例 %2 的记录 %1</translation>
+    </message>
+    <message>
         <source>%1 has no logs, but this machine has run the production cluster "%2" there. Mount its volume, or restore a backup. To create a new cluster instead, delete %3</source>
         <translation>%1 中没有日志，但本机曾在此运行生产集群“%2”。请挂载其存储卷或还原备份。若要改为创建新集群，请删除 %3</translation>
+    </message>
+    <message>
+        <source>%1 has the logs of another cluster than the production cluster "%2", which this machine has run there. Mount its volume. To use these logs instead, delete %3</source>
+        <translation>%1 中的日志不属于本机曾在此运行的生产集群“%2”。请挂载其存储卷。如需改用这些日志，请删除 %3</translation>
+    </message>
+    <message>
+        <source>%1 has older files than the production cluster "%2" last used there, so payments and account changes may be missing. Mount its volume. If the current files are gone, restore a backup, or continue without the later records by adding: %3</source>
+        <translation>%1 中的文件早于生产集群“%2”上次在此使用的文件，因此可能缺少支付和账户变更。请挂载其存储卷。如果当前文件已丢失，请还原备份，或添加以下选项，在缺少后续记录的情况下继续运行：%3</translation>
+    </message>
+    <message>
+        <source>the database %1 contains the log of node %2, not of %3, so its balances and votes would be counted twice; restore the original file</source>
+        <translation>数据库 %1 中是节点 %2 的日志，而不是 %3 的，其余额和投票会被重复计算；请恢复原文件</translation>
     </message>
     <message>
         <source>the database %1 belongs to a different cluster than the other databases in its directory; restore the original file</source>
@@ -4216,6 +4320,22 @@
         <translation>此生产集群含有余额为虚构的演示账户；请用 `indoubtctl account close` 关闭它们，或在创建集群时使用 --no-demo-accounts</translation>
     </message>
     <message>
+        <source>the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory</source>
+        <translation>目录 %1 中的集群有 %2 个参与者；请以 --participants %3 启动，或选择其他目录</translation>
+    </message>
+    <message>
+        <source>the directory %1 contains a cluster with dedicated coordinator nodes; start it without --colocated, or choose another directory</source>
+        <translation>目录 %1 中的集群使用独立的协调者节点；请不带 --colocated 启动，或选择其他目录</translation>
+    </message>
+    <message>
+        <source>the directory %1 contains a cluster of %2 coordinator nodes; start it with --faults %3, or choose another directory</source>
+        <translation>目录 %1 中的集群有 %2 个协调者节点；请以 --faults %3 启动，或选择其他目录</translation>
+    </message>
+    <message>
+        <source>the directory %1 contains a cluster of 1 coordinator node; start it with --faults 0, or choose another directory</source>
+        <translation>目录 %1 中的集群只有 1 个协调者节点；请以 --faults 0 启动，或选择其他目录</translation>
+    </message>
+    <message>
         <source>the limit of %1 fault rules is reached; remove some, then try again</source>
         <translation>故障规则已达 %1 条上限；请移除一些后重试</translation>
     </message>
@@ -4258,10 +4378,6 @@
     <message>
         <source>no replica is up</source>
         <translation>没有运行中的副本</translation>
-    </message>
-    <message>
-        <source>node %1: %2</source>
-        <translation>节点 %1：%2</translation>
     </message>
     <message>
         <source>node %1 is already down</source>
@@ -4548,6 +4664,10 @@
         <translation>%1。请放回其最新文件后重启其主机，或用网关中最新的镜像替换这些文件，并在启动时加上 --accept-loss %2 --reason TEXT</translation>
     </message>
     <message>
+        <source>its log was restored from an earlier backup than another host. Stop all hosts, and restore the same backup on each</source>
+        <translation>其日志所还原的备份早于另一台主机的备份。请停止所有主机，并在每台主机上还原同一份备份</translation>
+    </message>
+    <message>
         <source>the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's files with gateway/%2.db* from the data directory of %1, and start with the same --accept-loss options again</source>
         <translation>未接受记录丢失，因为网关 %1 上的镜像包含其日志缺少的记录。请停止两台主机，用 %1 数据目录中的 gateway/%2.db* 替换该节点的文件，然后再次以相同的 --accept-loss 选项启动</translation>
     </message>
@@ -4592,8 +4712,24 @@
         <translation>记录缺失：其日志止于记录 %1，但它曾向其他主机报告过记录 %2</translation>
     </message>
     <message>
+        <source>its log was restored from an earlier backup than another host</source>
+        <translation>其日志所还原的备份早于另一台主机的备份</translation>
+    </message>
+    <message>
         <source>its log was replaced and may lack its last records</source>
         <translation>其日志已被替换，可能缺少最后的记录</translation>
+    </message>
+    <message>
+        <source>If the machine's date is wrong, correct it before anything else.</source>
+        <translation>如果机器的日期有误，请首先更正。</translation>
+    </message>
+    <message>
+        <source>Copy the cluster file of another host, from the directory COPY.</source>
+        <translation>请从目录 COPY 复制另一台主机的集群文件。</translation>
+    </message>
+    <message>
+        <source>Check the files of this host.</source>
+        <translation>请检查此主机的文件。</translation>
     </message>
     <message>
         <source>the caller's certificate does not belong to a gateway of this cluster</source>
@@ -4610,6 +4746,222 @@
     <message>
         <source>a message between hosts cannot be read: %1 %2</source>
         <translation>无法读取主机之间的消息：%1 %2</translation>
+    </message>
+    <message>
+        <source>If the volume with the cluster's files is not mounted, mount it.</source>
+        <translation>如果存放集群文件的卷尚未挂载，请挂载它。</translation>
+    </message>
+    <message>
+        <source>If all hosts have lost their files, restore the same backup on each of them.</source>
+        <translation>如果所有主机都丢失了文件，请在每台主机上恢复同一份备份。</translation>
+    </message>
+    <message>
+        <source>If the files are gone, restore the newest backup.</source>
+        <translation>如果文件已丢失，请恢复最新的备份。</translation>
+    </message>
+    <message>
+        <source>all payments and changes since the backup</source>
+        <translation>备份之后的所有支付和更改</translation>
+    </message>
+    <message>
+        <source>Restore the backup to a new directory.</source>
+        <translation>请将备份恢复到新目录。</translation>
+    </message>
+    <message>
+        <source>Examine the hosts instead.</source>
+        <translation>请改为检查各主机。</translation>
+    </message>
+    <message>
+        <source>If only this cluster uses the directory, give it the right mode.</source>
+        <translation>如果只有此集群使用该目录，请为其设置正确的权限。</translation>
+    </message>
+    <message>
+        <source>Run this command, and the cluster, as the directory's owner.</source>
+        <translation>请以目录所有者的身份运行此命令和集群。</translation>
+    </message>
+    <message>
+        <source>Name the host's cluster file.</source>
+        <translation>请指定该主机的集群文件。</translation>
+    </message>
+    <message>
+        <source>If this cluster is meant to replace the other, delete the machine's note.</source>
+        <translation>如果确实要用此集群取代另一个集群，请删除本机的记录文件。</translation>
+    </message>
+    <message>
+        <source>If the current files are gone and you have no newer backup, accept the loss.</source>
+        <translation>如果当前文件已丢失且没有更新的备份，请接受损失。</translation>
+    </message>
+    <message>
+        <source>all payments and changes since these files were written</source>
+        <translation>这些文件写入之后的所有支付和更改</translation>
+    </message>
+    <message>
+        <source>If no other user has changed the file, give it the right owner and mode.</source>
+        <translation>如果没有其他用户改动过该文件，请为其设置正确的所有者和权限。</translation>
+    </message>
+    <message>
+        <source>Delete other files from this file system, or enlarge it. Do not delete files in the data directory.</source>
+        <translation>请删除此文件系统上的其他文件，或为其扩容。不要删除数据目录中的文件。</translation>
+    </message>
+    <message>
+        <source>%1 was deleted, emptied or replaced</source>
+        <translation>%1 已被删除、清空或替换</translation>
+    </message>
+    <message>
+        <source>Stop the node, so that it acknowledges nothing more, and its remaining files can be examined.</source>
+        <translation>请停止该节点，使其不再确认任何请求，并以便检查其剩余文件。</translation>
+    </message>
+    <message>
+        <source>Correct the cause, and start the node.</source>
+        <translation>请排除原因，然后启动节点。</translation>
+    </message>
+    <message>
+        <source>If a newer version of Indoubt has run here, install it again, and start that.</source>
+        <translation>如果此处运行过更新版本的 Indoubt，请重新安装并启动该版本。</translation>
+    </message>
+    <message>
+        <source>%1 has lost records, and its recovery is not finished</source>
+        <translation>%1 丢失了记录，且恢复尚未完成</translation>
+    </message>
+    <message>
+        <source>Start the cluster, which then lists the remaining steps.</source>
+        <translation>请启动集群，之后会列出剩余的步骤。</translation>
+    </message>
+    <message>
+        <source>node %1 is down</source>
+        <translation>节点 %1 已宕机</translation>
+    </message>
+    <message>
+        <source>node %1 is suspended</source>
+        <translation>节点 %1 已挂起</translation>
+    </message>
+    <message>
+        <source>Start the node.</source>
+        <translation>请启动节点。</translation>
+    </message>
+    <message>
+        <source>Before you accept this item, %1.</source>
+        <translation>接受此事项之前：%1。</translation>
+    </message>
+    <message>
+        <source>the changes that you do not repeat</source>
+        <translation>未重做的更改</translation>
+    </message>
+    <message>
+        <source>%1 Cancel each listed payment that must not be paid by its KEY.</source>
+        <translation>%1对于列出的每笔不应支付的款项，请用其 KEY 取消。</translation>
+    </message>
+    <message>
+        <source>%1. Waiting: %2</source>
+        <translation>%1。正在等待：%2</translation>
+    </message>
+    <message>
+        <source>Enter the amount that each account was opened with, not its last balance. That is 0 for loans and for the bank's own accounts. Only a payment can correct a wrong amount.</source>
+        <translation>请输入每个账户开户时的金额，而不是其最后的余额。贷款和银行自有账户为 0。金额输错后只能通过支付更正。</translation>
+    </message>
+    <message>
+        <source>accounts at %1 have lost their opening balance (accounts: %2)</source>
+        <translation>%1 的账户丢失了期初余额（账户数：%2）</translation>
+    </message>
+    <message>
+        <source>%1 is still rebuilding its lost records from the other logs</source>
+        <translation>%1 仍在根据其他日志重建丢失的记录</translation>
+    </message>
+    <message>
+        <source>Keep all nodes running until it has finished.</source>
+        <translation>请保持所有节点运行，直到其完成。</translation>
+    </message>
+    <message>
+        <source>the option --accept-loss has accepted a loss of records at %1</source>
+        <translation>选项 --accept-loss 已接受 %1 的记录丢失</translation>
+    </message>
+    <message>
+        <source>Remove the option if it is in a service file, check the balances, and acknowledge the alert.</source>
+        <translation>如果该选项在服务文件中，请将其删除，然后核对余额并确认告警。</translation>
+    </message>
+    <message>
+        <source>Check the hosts. If one is stopped, run `indoubtctl doctor DIRECTORY` there, and then start it.</source>
+        <translation>请检查各主机。如果某台已停止，请在其上运行 `indoubtctl doctor DIRECTORY`，然后启动它。</translation>
+    </message>
+    <message>
+        <source>on host %1, %2</source>
+        <translation>在主机 %1 上，%2</translation>
+    </message>
+    <message>
+        <source>If you have the latest version in the directory COPY, which may be a backup, put it back.</source>
+        <translation>如果目录 COPY（可以是备份）中有最新版本，请将其放回。</translation>
+    </message>
+    <message>
+        <source>the accounts' ids in the event feed, so consumers must rebuild their books</source>
+        <translation>事件流中的账户 ID，因此消费者必须重建账簿</translation>
+    </message>
+    <message>
+        <source>the later changes to users, including removals, until you repeat them</source>
+        <translation>之后对用户的更改（包括删除），直到重做为止</translation>
+    </message>
+    <message>
+        <source>the changes that this version of %1 lacks, until you repeat them</source>
+        <translation>此版本的 %1 所缺少的更改，直到重做为止</translation>
+    </message>
+    <message>
+        <source>If you have the file that was loaded, load it again.</source>
+        <translation>如果还有当时加载的文件，请重新加载。</translation>
+    </message>
+    <message>
+        <source>Otherwise, accept the setting as it is.</source>
+        <translation>否则，请按现状接受该设置。</translation>
+    </message>
+    <message>
+        <source>Otherwise, start the cluster again, and then accept the setting. What depends on it waits until then.</source>
+        <translation>否则，请重新启动集群，然后接受该设置。在此之前，依赖它的操作会等待。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, and cannot be loaded</source>
+        <translation>%1 已损坏，无法加载</translation>
+    </message>
+    <message>
+        <source>Otherwise, move the file away.</source>
+        <translation>否则，请移走该文件。</translation>
+    </message>
+    <message>
+        <source>Start the cluster with its earlier value. To change the value on purpose, give the new one instead.</source>
+        <translation>请用原来的值启动集群。如果确实要更改，请改为指定新值。</translation>
+    </message>
+    <message>
+        <source>Otherwise, move the file away. A start then takes the name, the environment and the banks from the logs.</source>
+        <translation>否则，请移走该文件。启动时会从日志中获取名称、环境和银行。</translation>
+    </message>
+    <message>
+        <source>the other stored options, such as the protocol and the timeouts, until you give them again</source>
+        <translation>其他已保存的选项（如协议和超时），直到再次指定为止</translation>
+    </message>
+    <message>
+        <source>Otherwise, start the cluster with the options that the message names.</source>
+        <translation>否则，请用消息中指出的选项启动集群。</translation>
+    </message>
+    <message>
+        <source>its files come from a copy of the cluster that has run on its own</source>
+        <translation>其文件来自一个曾独立运行的集群副本</translation>
+    </message>
+    <message>
+        <source>%1 contains no logs of a cluster that makes payments; name the data directory of indoubtd</source>
+        <translation>%1 中没有支付集群的日志；请指定 indoubtd 的数据目录</translation>
+    </message>
+    <message>
+        <source>If the date is right, accept it. Waiting payments are then paid, or expire.</source>
+        <translation>如果日期正确，请接受它。等待中的支付随后会执行或过期。</translation>
+    </message>
+    <message>
+        <source>If the date is right, start the cluster. Scheduled payments wait until you accept it.</source>
+        <translation>如果日期正确，请启动集群。预约支付会等到该日期被接受为止。</translation>
+    </message>
+    <message>
+        <source>If the date is right, nothing can be done, and payments are unaffected.</source>
+        <translation>如果日期正确，则无法补救，支付不受影响。</translation>
+    </message>
+    <message>
+        <source>the true dates in the history and in statements, until the machine's clock reaches the logs</source>
+        <translation>历史和对账单中的真实日期，直到机器时钟赶上日志为止</translation>
     </message>
     <message>
         <source>the bank of account %1 cannot be looked up until node %2 has indexed its log; try again in a minute</source>
@@ -4670,10 +5022,6 @@
     <message>
         <source>the log already has a heuristic outcome for it</source>
         <translation>日志中已有该分支的启发式结果</translation>
-    </message>
-    <message>
-        <source>the database %1 contains the log of node %2, not of %3, so its balances and votes would be counted twice; restore the original file</source>
-        <translation>数据库 %1 中是节点 %2 的日志，而不是 %3 的，其余额和投票会被重复计算；请恢复原文件</translation>
     </message>
     <message>
         <source>it cannot listen: %1</source>
@@ -4810,22 +5158,6 @@
     <message>
         <source>the cluster stops</source>
         <translation>集群停止</translation>
-    </message>
-    <message>
-        <source>the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory</source>
-        <translation>目录 %1 中的集群有 %2 个参与者；请以 --participants %3 启动，或选择其他目录</translation>
-    </message>
-    <message>
-        <source>the directory %1 contains a cluster with dedicated coordinator nodes; start it without --colocated, or choose another directory</source>
-        <translation>目录 %1 中的集群使用独立的协调者节点；请不带 --colocated 启动，或选择其他目录</translation>
-    </message>
-    <message>
-        <source>the directory %1 contains a cluster of %2 coordinator nodes; start it with --faults %3, or choose another directory</source>
-        <translation>目录 %1 中的集群有 %2 个协调者节点；请以 --faults %3 启动，或选择其他目录</translation>
-    </message>
-    <message>
-        <source>the directory %1 contains a cluster of 1 coordinator node; start it with --faults 0, or choose another directory</source>
-        <translation>目录 %1 中的集群只有 1 个协调者节点；请以 --faults 0 启动，或选择其他目录</translation>
     </message>
     <message>
         <source>the log of node %1 changed while it was read</source>
@@ -5704,6 +6036,26 @@
         <translation>%1；贷款账户只能转出多还的款项</translation>
     </message>
     <message>
+        <source>the opening balance of %1 contradicts the surviving records of account %2: %3</source>
+        <translation>期初余额 %1 与账户 %2 留存的记录矛盾：%3</translation>
+    </message>
+    <message>
+        <source>it would have been closed with %1</source>
+        <translation>该账户销户时将仍有 %1</translation>
+    </message>
+    <message>
+        <source>its payments would have overdrawn it to %1, which its present settings do not permit</source>
+        <translation>其支付会使其透支至 %1，而其当前设置不允许</translation>
+    </message>
+    <message>
+        <source>it would hold %1, which is above its maximum balance</source>
+        <translation>其余额将为 %1，超过余额上限</translation>
+    </message>
+    <message>
+        <source>a payment of %1 was rejected for insufficient funds when it would have had %2</source>
+        <translation>一笔 %1 的支付曾因余额不足被拒绝，而当时该账户本应有 %2</translation>
+    </message>
+    <message>
         <source>account %1 of %2 does not exist</source>
         <translation>%2 的账户 %1 不存在</translation>
     </message>
@@ -6112,6 +6464,10 @@
         <translation>支付不能由其提交人审核</translation>
     </message>
     <message>
+        <source>review the clock first; `indoubtctl recovery show` says why</source>
+        <translation>请先复核时钟；`indoubtctl recovery show` 会说明原因</translation>
+    </message>
+    <message>
         <source>idempotency_key: "%1" was already used for a different payment, %2; no new payment was made. Check all payments with this key before you retry with a new key</source>
         <translation>idempotency_key：“%1”已用于另一笔支付 %2；未发起新的支付。换用新的幂等键重试前，请先核对使用此键的所有支付</translation>
     </message>
@@ -6330,6 +6686,26 @@
     <message>
         <source>traceparent must have the form 00-TRACEID-PARENTID-FLAGS, with 32, 16 and 2 lower-case hexadecimal digits, and neither id may be zero</source>
         <translation>traceparent 的格式必须是 00-TRACEID-PARENTID-FLAGS，各部分分别为 32、16 和 2 位小写十六进制数字，且两个 ID 都不能为零</translation>
+    </message>
+    <message>
+        <source>the machine's clock jumped from %1 to %2, or the cluster was stopped for that long</source>
+        <translation>本机时钟从 %1 跳到了 %2，或者集群在此期间一直停止</translation>
+    </message>
+    <message>
+        <source>the clock has been set back; check that today is %1</source>
+        <translation>时钟已调回；请确认今天是 %1</translation>
+    </message>
+    <message>
+        <source>if today is not %1, correct the clock first, or payments will be made early or expire</source>
+        <translation>如果今天不是 %1，请先校正时钟，否则支付会提前执行或过期</translation>
+    </message>
+    <message>
+        <source>the logs have reached %1, but the machine's clock shows %2; the history and statements use the later date</source>
+        <translation>日志时间已到 %1，但本机时钟显示 %2；历史记录和对账单使用较晚的日期</translation>
+    </message>
+    <message>
+        <source>if the machine's clock is wrong, correct it; otherwise acknowledge this alert, because execution dates, limits and expiries follow the machine's clock</source>
+        <translation>如果本机时钟有误，请校正；否则请确认此告警，因为执行日期、限额和过期时间都以本机时钟为准</translation>
     </message>
     <message>
         <source>request approval to %1</source>
@@ -9088,6 +9464,10 @@
         <translation>无法发布到 %1 上的 Kafka：%2</translation>
     </message>
     <message>
+        <source>%1. Create the topic %2, or correct its name</source>
+        <translation>%1。请创建主题 %2，或更正其名称</translation>
+    </message>
+    <message>
         <source>%1. If the password is right, the cause is librdkafka %2, whose SCRAM nonce newer Kafka brokers reject; use librdkafka 2.6.1 or later, or sasl=plain with kafkas://</source>
         <translation>%1。如果密码正确，原因就是 librdkafka %2：较新的 Kafka 代理会拒绝它的 SCRAM 随机数；请使用 librdkafka 2.6.1 或更高版本，或在 kafkas:// 上使用 sasl=plain</translation>
     </message>
@@ -9148,12 +9528,24 @@
         <translation>Webhook 的 URL 不得包含密码；每个请求由签名验证</translation>
     </message>
     <message>
+        <source>a webhook takes 1 to %1 parallel requests</source>
+        <translation>Webhook 的并行请求数为 1 至 %1</translation>
+    </message>
+    <message>
+        <source>the content type of a webhook is %1 or %2</source>
+        <translation>Webhook 的内容类型为 %1 或 %2</translation>
+    </message>
+    <message>
         <source>%1 must be saved as UTF-8</source>
         <translation>%1 必须以 UTF-8 编码保存</translation>
     </message>
     <message>
         <source>unknown event type "%1"; the types are %2</source>
         <translation>未知的事件类型“%1”；可用的类型有 %2</translation>
+    </message>
+    <message>
+        <source>an application receives no events of type %1</source>
+        <translation>应用不会收到 %1 类型的事件</translation>
     </message>
     <message>
         <source>the PREPARED record of payment %1 is damaged or missing</source>
@@ -9200,6 +9592,10 @@
         <translation>出错</translation>
     </message>
     <message>
+        <source>application %1</source>
+        <translation>应用 %1</translation>
+    </message>
+    <message>
         <source>full</source>
         <translation>完整</translation>
     </message>
@@ -9212,8 +9608,28 @@
         <translation>%1，按支付分区</translation>
     </message>
     <message>
+        <source>event %1</source>
+        <translation>事件 %1</translation>
+    </message>
+    <message>
+        <source>event %1 of payment %2</source>
+        <translation>支付 %2 的事件 %1</translation>
+    </message>
+    <message>
+        <source>%1 (attempt %2 was not confirmed)</source>
+        <translation>%1（第 %2 次尝试未获确认）</translation>
+    </message>
+    <message>
+        <source>%1 (HTTP status %2 at attempt %3)</source>
+        <translation>%1（第 %3 次尝试返回 HTTP 状态 %2）</translation>
+    </message>
+    <message>
         <source>at least %1</source>
         <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>an application's subscription is masked, and needs its name</source>
+        <translation>应用的订阅必须脱敏，且须有应用名称</translation>
     </message>
     <message>
         <source>a subscription name has 1 to %1 ASCII letters, digits, dots, hyphens or underscores, and begins with a letter or digit</source>
@@ -9736,6 +10152,10 @@
         <translation>证书的有效期不能超过其 CA，该 CA 的有效期至 %1</translation>
     </message>
     <message>
+        <source>the directory %1 is accessible to other users and contains other files; specify a new directory, or run chmod 700 on it if only you use it</source>
+        <translation>目录 %1 可被其他用户访问，且包含其他文件；请指定新目录，若仅您使用，也可对其执行 chmod 700</translation>
+    </message>
+    <message>
         <source>cannot sync %1 to disk</source>
         <translation>无法将 %1 同步到磁盘</translation>
     </message>
@@ -9766,10 +10186,6 @@
     <message>
         <source>%1 is not a directory</source>
         <translation>%1 不是目录</translation>
-    </message>
-    <message>
-        <source>the directory %1 is accessible to other users and contains other files; specify a new directory, or run chmod 700 on it if only you use it</source>
-        <translation>目录 %1 可被其他用户访问，且包含其他文件；请指定新目录，若仅您使用，也可对其执行 chmod 700</translation>
     </message>
     <message>
         <source>address '%1': a port from 0 to 65535 is required</source>
@@ -11340,6 +11756,10 @@
         <translation>修改用户</translation>
     </message>
     <message>
+        <source>change application</source>
+        <translation>更改应用</translation>
+    </message>
+    <message>
         <source>share cluster</source>
         <translation>共享集群</translation>
     </message>
@@ -11366,6 +11786,46 @@
     <message>
         <source>download backup</source>
         <translation>下载备份</translation>
+    </message>
+    <message>
+        <source>application.name: must have 1 to %1 lower-case letters, digits or hyphens</source>
+        <translation>application.name：必须由 1 到 %1 个小写字母、数字或连字符组成</translation>
+    </message>
+    <message>
+        <source>application.role: specify whether it pays or collects</source>
+        <translation>application.role：请指定是付款还是收款</translation>
+    </message>
+    <message>
+        <source>application.accounts: specify 1 to %1 accounts</source>
+        <translation>application.accounts：请指定 1 到 %1 个账户</translation>
+    </message>
+    <message>
+        <source>%1: required for an application that collects</source>
+        <translation>%1：收款应用必须填写</translation>
+    </message>
+    <message>
+        <source>%1: must be a positive amount in a currency</source>
+        <translation>%1：必须是带币种的正数金额</translation>
+    </message>
+    <message>
+        <source>application.daily: must be in the same currency as the limit for one payment</source>
+        <translation>application.daily：币种必须与单笔限额相同</translation>
+    </message>
+    <message>
+        <source>application.rate: at most %1 calls a second</source>
+        <translation>application.rate：每秒最多 %1 次调用</translation>
+    </message>
+    <message>
+        <source>the application already has %1 calls in progress; try again when one has ended</source>
+        <translation>应用已有 %1 个调用正在进行；请在其中一个结束后重试</translation>
+    </message>
+    <message>
+        <source>the application already has %1 ListEvents calls in progress; try again when one has ended</source>
+        <translation>应用已有 %1 个 ListEvents 调用正在进行；请在其中一个结束后重试</translation>
+    </message>
+    <message>
+        <source>the application has exceeded its limit of %1 calls a second; try again in a second</source>
+        <translation>应用已超过每秒 %1 次调用的限制；请一秒后重试</translation>
     </message>
     <message>
         <source>permission denied: only the cluster owner can do this</source>
@@ -11416,6 +11876,10 @@
         <translation>只读</translation>
     </message>
     <message>
+        <source>the token of this application was revoked or rotated</source>
+        <translation>此应用的令牌已被吊销或轮换</translation>
+    </message>
+    <message>
         <source>the token of %1 was rotated and the old one is no longer valid; use the new token file</source>
         <translation>%1 的令牌已轮换，旧令牌已失效；请使用新的令牌文件</translation>
     </message>
@@ -11436,12 +11900,32 @@
         <translation>用户 %1 已存在；`indoubtctl user set` 可修改其权限，`user rotate-token` 可为其生成新令牌</translation>
     </message>
     <message>
+        <source>%1 is the name of an application; choose another name</source>
+        <translation>%1 是一个应用的名称；请另选名称</translation>
+    </message>
+    <message>
         <source>the limit of %1 users is reached; remove a user first</source>
         <translation>用户数已达 %1 个上限；请先移除一个用户</translation>
     </message>
     <message>
         <source>user %1 does not exist; `indoubtctl user list` shows all users</source>
         <translation>用户 %1 不存在；`indoubtctl user list` 可列出所有用户</translation>
+    </message>
+    <message>
+        <source>application %1 already exists; `indoubtctl application set` changes it</source>
+        <translation>应用 %1 已存在；可用 `indoubtctl application set` 修改</translation>
+    </message>
+    <message>
+        <source>%1 is the name of a user; choose another name</source>
+        <translation>%1 是一个用户的名称；请另选名称</translation>
+    </message>
+    <message>
+        <source>the limit of %1 applications is reached; remove an application first</source>
+        <translation>已达到 %1 个应用的上限；请先删除一个应用</translation>
+    </message>
+    <message>
+        <source>application %1 does not exist; `indoubtctl application list` shows all applications</source>
+        <translation>应用 %1 不存在；`indoubtctl application list` 可列出所有应用</translation>
     </message>
     <message>
         <source>aliases: %1 is an internal account and cannot have an alias</source>
@@ -11626,6 +12110,26 @@
     <message>
         <source>payment.legs: must be omitted, because the type %1 generates the legs</source>
         <translation>payment.legs：不能填写，类型 %1 会自动生成分录</translation>
+    </message>
+    <message>
+        <source>the opening balance could not be compared with all surviving records yet; run `indoubtctl log verify` later</source>
+        <translation>暂时无法将期初余额与全部留存记录比对；请稍后运行 `indoubtctl log verify`</translation>
+    </message>
+    <message>
+        <source>%1; other accounts are contradicted too</source>
+        <translation>%1；其他账户也存在矛盾</translation>
+    </message>
+    <message>
+        <source>the accounts are open, but node %1 has not logged that %2</source>
+        <translation>账户已开立，但节点 %1 未能记录以下问题：%2</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>correct a wrong opening balance with a payment, or enter the payments that are missing</source>
+        <translation>用一笔支付更正错误的期初余额，或补录缺失的支付</translation>
     </message>
     <message>
         <source>the account already exists for the holder "%1"</source>
@@ -11886,6 +12390,70 @@
     <message>
         <source>this payment has no transaction; it accepts a note, but no claim, reminder or outcome</source>
         <translation>这笔支付没有事务；可以添加备注，但不能认领、设置提醒或指定结果</translation>
+    </message>
+    <message>
+        <source>no participant has the account %1</source>
+        <translation>没有参与者有账户 %1</translation>
+    </message>
+    <message>
+        <source>application.accounts: %1 is not a current account or a wallet</source>
+        <translation>application.accounts：%1 不是活期账户或钱包</translation>
+    </message>
+    <message>
+        <source>application.accounts: %1 is in %2, but the limits are in %3</source>
+        <translation>application.accounts：%1 的币种是 %2，而限额的币种是 %3</translation>
+    </message>
+    <message>
+        <source>it is unknown whether earlier payments have keys that begin with %1, because %2; try again, or adopt any such payments with --adopt</source>
+        <translation>无法确定是否已有支付的幂等键以 %1 开头，因为%2；请重试，或用 --adopt 接管此类支付</translation>
+    </message>
+    <message>
+        <source>earlier payments have keys that begin with %1; choose another name, or give them to this application with --adopt</source>
+        <translation>已有支付的幂等键以 %1 开头；请另选名称，或用 --adopt 将这些支付交给此应用</translation>
+    </message>
+    <message>
+        <source>pays</source>
+        <translation>付款</translation>
+    </message>
+    <message>
+        <source>collects</source>
+        <translation>收款</translation>
+    </message>
+    <message>
+        <source>%1 a payment</source>
+        <translation>每笔 %1</translation>
+    </message>
+    <message>
+        <source>%1 a day</source>
+        <translation>每日 %1</translation>
+    </message>
+    <message>
+        <source>%1 calls a second</source>
+        <translation>每秒 %1 次调用</translation>
+    </message>
+    <message>
+        <source>remove application %1</source>
+        <translation>移除应用 %1</translation>
+    </message>
+    <message>
+        <source>new token for application %1</source>
+        <translation>为应用 %1 签发新令牌</translation>
+    </message>
+    <message>
+        <source>set application %1: %2</source>
+        <translation>设置应用 %1：%2</translation>
+    </message>
+    <message>
+        <source>add application %1 and adopt its keys: %2</source>
+        <translation>添加应用 %1 并接管其幂等键：%2</translation>
+    </message>
+    <message>
+        <source>add application %1: %2</source>
+        <translation>添加应用 %1：%2</translation>
+    </message>
+    <message>
+        <source>change: required</source>
+        <translation>change：必填</translation>
     </message>
     <message>
         <source>force COMMIT at %1</source>
@@ -12352,6 +12920,74 @@
         <translation>完成：已补偿 %1 的启发式不一致</translation>
     </message>
     <message>
+        <source>only the owner's token works until users are added again</source>
+        <translation>在重新添加用户之前，只有所有者的令牌有效</translation>
+    </message>
+    <message>
+        <source>the tokens of %1 work again</source>
+        <translation>%1 的令牌恢复有效</translation>
+    </message>
+    <message>
+        <source>%1; the audit log shows the removal of %2, which you must repeat</source>
+        <translation>%1；审计日志显示 %2 已被移除，您必须再次移除</translation>
+    </message>
+    <message>
+        <source>%1; the file may have a revoked token for %2, which you must rotate</source>
+        <translation>%1；该文件可能含有 %2 已吊销的令牌，您必须轮换</translation>
+    </message>
+    <message>
+        <source>%1; the audit log is incomplete, so it may lack the removal of %2</source>
+        <translation>%1；审计日志不完整，可能缺少移除 %2 的记录</translation>
+    </message>
+    <message>
+        <source>payments continue without the risk rules and block lists that this file lacks</source>
+        <translation>支付继续进行，但此文件缺少的风控规则和黑名单不再生效</translation>
+    </message>
+    <message>
+        <source>payments continue without the types and fees that this file lacks</source>
+        <translation>支付继续进行，但此文件缺少的类型和费用不再生效</translation>
+    </message>
+    <message>
+        <source>the event feed continues with this key, and consumers must rebuild their books</source>
+        <translation>事件流将使用此密钥继续，消费者必须重建账簿</translation>
+    </message>
+    <message>
+        <source>scheduled payments continue, and their days begin in this time zone</source>
+        <translation>预约支付继续进行，其日期按此时区计算</translation>
+    </message>
+    <message>
+        <source>%1 stays as it is, without the changes that it lacks</source>
+        <translation>%1 保持现状，缺少的更改不会恢复</translation>
+    </message>
+    <message>
+        <source>%1 takes new payments again, without the freezes and limits that it may lack</source>
+        <translation>%1 重新受理新支付，但可能缺少的冻结和限额不再生效</translation>
+    </message>
+    <message>
+        <source>the scheduled payments continue, including any whose cancellation was lost</source>
+        <translation>预约支付继续进行，包括取消记录已丢失的支付</translation>
+    </message>
+    <message>
+        <source>the scheduled payments of the backup continue, including any that were cancelled after it</source>
+        <translation>备份中的预约支付继续进行，包括备份之后已取消的支付</translation>
+    </message>
+    <message>
+        <source>this payment continues, even if external accounts have already booked it</source>
+        <translation>此支付继续进行，即使外部账户已将其入账</translation>
+    </message>
+    <message>
+        <source>the correction is booked, and the dismissed payment no longer stops settlement</source>
+        <translation>更正入账，未补偿即清除的支付不再阻止结算</translation>
+    </message>
+    <message>
+        <source>the machine's date counts as right, so whatever is due by then is paid or expires</source>
+        <translation>机器日期被视为正确，截至该日期到期的款项将被支付或过期</translation>
+    </message>
+    <message>
+        <source>the balances stay as they are, and `indoubtctl log verify` no longer fails because of them</source>
+        <translation>余额保持不变，`indoubtctl log verify` 不再因此失败</translation>
+    </message>
+    <message>
         <source>%1 has lost records, and its accounts, freezes and limits may be incomplete, because %2</source>
         <translation>%1 丢失了记录，其账户、冻结和限额可能不完整，因为%2</translation>
     </message>
@@ -12408,8 +13044,12 @@
         <translation>在这些账户中查找它，如已入账则将其取消</translation>
     </message>
     <message>
-        <source>nothing</source>
-        <translation>无</translation>
+        <source>expiries, scheduled payments, standing orders and instalments</source>
+        <translation>过期处理、预约支付、定期支付和分期还款</translation>
+    </message>
+    <message>
+        <source>today counts as %1: payments that are due by then are made, and what is overdue expires</source>
+        <translation>今天按 %1 计：届时到期的支付将执行，已逾期的将过期</translation>
     </message>
     <message>
         <source>put the right file back, or repeat the changes that it lacks</source>
@@ -12466,6 +13106,10 @@
     <message>
         <source>"%1" is not an open item; `indoubtctl recovery show` lists them</source>
         <translation>“%1”不是待复核事项；`indoubtctl recovery show` 会列出这些事项</translation>
+    </message>
+    <message>
+        <source>%1 (already accepted: %2)</source>
+        <translation>%1（已接受：%2）</translation>
     </message>
     <message>
         <source>%1; start the nodes that are down</source>
@@ -12596,6 +13240,18 @@
         <translation>超过 %1 需双人审批</translation>
     </message>
     <message>
+        <source>node %1 has lost records and was started with --accept-loss, so balances and payments may be missing</source>
+        <translation>节点 %1 丢失了记录并以 --accept-loss 启动，因此余额和支付可能缺失</translation>
+    </message>
+    <message>
+        <source>reason: required to acknowledge a loss of records</source>
+        <translation>reason：确认记录丢失时必须填写</translation>
+    </message>
+    <message>
+        <source>the alert "%1" is not firing</source>
+        <translation>告警“%1”未触发</translation>
+    </message>
+    <message>
         <source>set rule "%1": %2 within %3 s, payments: %4, ways: %5</source>
         <translation>设置告警规则“%1”：%2，%3 秒内，支付：%4，通知渠道：%5</translation>
     </message>
@@ -12618,10 +13274,6 @@
     <message>
         <source>the alerts are still being read from the logs; try again in a moment</source>
         <translation>仍在从日志读取告警；请稍后重试</translation>
-    </message>
-    <message>
-        <source>the alert "%1" is not firing</source>
-        <translation>告警“%1”未触发</translation>
     </message>
     <message>
         <source>acknowledge alert "%1"</source>
@@ -12678,6 +13330,10 @@
     <message>
         <source>the payment history is %1 behind, so searches and reports are incomplete</source>
         <translation>支付历史落后 %1，因此搜索和报告不完整</translation>
+    </message>
+    <message>
+        <source>the history file %1 cannot be written: %2</source>
+        <translation>历史文件 %1 无法写入：%2</translation>
     </message>
     <message>
         <source>cannot silence "%1": the cluster has no node %2</source>
@@ -12764,6 +13420,10 @@
         <translation>因无法核对黑名单，到期的支付已被推迟；请查看 `indoubtctl risk list`</translation>
     </message>
     <message>
+        <source>the lag is %1, and delivery waits for %2</source>
+        <translation>延迟为 %1，投递正在等待%2</translation>
+    </message>
+    <message>
         <source>the lag is %1, and no publisher is connected</source>
         <translation>延迟为 %1，且没有发布程序连接</translation>
     </message>
@@ -12776,6 +13436,14 @@
         <translation>发布程序已连接，但延迟为 %1</translation>
     </message>
     <message>
+        <source>the feed cannot continue from the stored position</source>
+        <translation>事件流无法从已保存的位置继续</translation>
+    </message>
+    <message>
+        <source>delivery has stopped at %1 until the subscription is resumed</source>
+        <translation>投递已停在%1，恢复订阅后才会继续</translation>
+    </message>
+    <message>
         <source>%1 is unreadable, so no events are published</source>
         <translation>%1 无法读取，因此不会发布任何事件</translation>
     </message>
@@ -12784,16 +13452,72 @@
         <translation>该文件已恢复可读</translation>
     </message>
     <message>
-        <source>the feed cannot continue from the stored position</source>
-        <translation>事件流无法从已保存的位置继续</translation>
-    </message>
-    <message>
         <source>the lag has fallen to %1</source>
         <translation>延迟已降至 %1</translation>
     </message>
     <message>
         <source>the subscription was paused or removed</source>
         <translation>该订阅已暂停或已移除</translation>
+    </message>
+    <message>
+        <source>a value in the request is not valid; check its type, accounts, currency, expiry, reason code or position</source>
+        <translation>请求中有无效的值；请检查类型、账户、币种、到期时间、原因代码或位置</translation>
+    </message>
+    <message>
+        <source>the account does not exist, or no payment of this application has this key</source>
+        <translation>账户不存在，或此应用没有使用该幂等键的支付</translation>
+    </message>
+    <message>
+        <source>the state of the payment does not permit this request</source>
+        <translation>支付的当前状态不允许此请求</translation>
+    </message>
+    <message>
+        <source>the logs do not contain this position</source>
+        <translation>日志中没有此位置</translation>
+    </message>
+    <message>
+        <source>an application can call only Submit, GetPayment, ListAccounts and ListEvents</source>
+        <translation>应用只能调用 Submit、GetPayment、ListAccounts 和 ListEvents</translation>
+    </message>
+    <message>
+        <source>the cluster cannot answer now; repeat the same request later</source>
+        <translation>集群目前无法应答；请稍后重复同一请求</translation>
+    </message>
+    <message>
+        <source>the request has failed; ask the operator of the cluster</source>
+        <translation>请求失败；请联系集群的操作员</translation>
+    </message>
+    <message>
+        <source>the idempotency key was already used for a different payment; no new payment was made</source>
+        <translation>该幂等键已用于另一笔支付；未发起新的支付</translation>
+    </message>
+    <message>
+        <source>an operator has closed the payment with this key, and the key cannot pay again</source>
+        <translation>操作员已将使用此幂等键的支付结案，该键不能再次支付</translation>
+    </message>
+    <message>
+        <source>an operator has yet to determine the result of the payment</source>
+        <translation>该支付的结果尚待操作员确定</translation>
+    </message>
+    <message>
+        <source>the original payment is held for review; try again after it has been released</source>
+        <translation>原支付待审核；请在放行后重试</translation>
+    </message>
+    <message>
+        <source>the role or the accounts of the application do not permit this payment</source>
+        <translation>应用的角色或账户不允许此支付</translation>
+    </message>
+    <message>
+        <source>the amount exceeds the application's limit for one payment</source>
+        <translation>金额超过应用的单笔限额</translation>
+    </message>
+    <message>
+        <source>the payment would exceed the application's daily total</source>
+        <translation>该支付将超过应用的每日总额</translation>
+    </message>
+    <message>
+        <source>%1: an application cannot use this field</source>
+        <translation>%1：应用不能使用此字段</translation>
     </message>
     <message>
         <source>kill the host of node %1</source>
@@ -12852,12 +13576,28 @@
         <translation>订阅“%1”已重置位置或被重新打开；请从已保存的位置重新读取</translation>
     </message>
     <message>
+        <source>the receiver answered with HTTP status 410 (Gone); resume the subscription to try again</source>
+        <translation>接收方返回了 HTTP 状态 410（Gone）；恢复订阅即可重试</translation>
+    </message>
+    <message>
+        <source>application %1 was removed; remove the subscription, or resume it for a new application of that name</source>
+        <translation>应用 %1 已被移除；请移除该订阅，或为同名的新应用恢复该订阅</translation>
+    </message>
+    <message>
         <source>action: a known action is required</source>
         <translation>action：必须指定已知的操作</translation>
     </message>
     <message>
         <source>types, full and partition_by_payment can be set only when a subscription is added</source>
         <translation>types、full 和 partition_by_payment 只能在添加订阅时设置</translation>
+    </message>
+    <message>
+        <source>an application's subscription cannot include the full data</source>
+        <translation>应用的订阅不能包含完整数据</translation>
+    </message>
+    <message>
+        <source>skipping requires the id of an event; other actions take none</source>
+        <translation>跳过操作需要事件 ID；其他操作不接受事件 ID</translation>
     </message>
     <message>
         <source>adding and rewinding require either position or from_ns; other actions take neither</source>
@@ -12892,6 +13632,14 @@
         <translation>更改订阅“%1”</translation>
     </message>
     <message>
+        <source>skip event %1 of subscription "%2"</source>
+        <translation>跳过订阅“%2”的事件 %1</translation>
+    </message>
+    <message>
+        <source>add subscription "%1" for application %2 at %3</source>
+        <translation>为应用 %2 添加订阅“%1”，位置为 %3</translation>
+    </message>
+    <message>
         <source>add unmasked subscription "%1" at %2</source>
         <translation>添加未脱敏的订阅“%1”，位置 %2</translation>
     </message>
@@ -12916,6 +13664,14 @@
         <translation>已达到 %1 个订阅的上限；请先移除一个</translation>
     </message>
     <message>
+        <source>%1 skipped events still wait for their publishers; start these, or rewind the subscriptions</source>
+        <translation>仍有 %1 个已跳过的事件在等待发布程序；请启动发布程序，或移动订阅的位置</translation>
+    </message>
+    <message>
+        <source>event %1 is not among the next undelivered events of subscription "%2"</source>
+        <translation>事件 %1 不在订阅“%2”接下来待投递的事件之中</translation>
+    </message>
+    <message>
         <source>%1, with a webhook at %2</source>
         <translation>%1，Webhook 位于 %2</translation>
     </message>
@@ -12934,6 +13690,10 @@
     <message>
         <source>read unmasked subscription "%1"</source>
         <translation>读取未脱敏的订阅“%1”</translation>
+    </message>
+    <message>
+        <source>blocking_event: it requires an error, the reader and the id of an event</source>
+        <translation>blocking_event：需要同时提供错误、reader 和事件 ID</translation>
     </message>
     <message>
         <source>reader: the value from ReadFeed is required with a position</source>
@@ -12968,10 +13728,6 @@
         <translation>limit_minor：请指定限额，或用 -1 表示不限</translation>
     </message>
     <message>
-        <source>change: required</source>
-        <translation>change：必填</translation>
-    </message>
-    <message>
         <source>the gateway needs %1 MB of free space in %2 to prepare a backup</source>
         <translation>网关需要 %2 中有 %1 MB 可用空间才能准备备份</translation>
     </message>
@@ -12986,6 +13742,10 @@
     <message>
         <source>the cluster's state has not been received completely</source>
         <translation>尚未收到完整的集群状态</translation>
+    </message>
+    <message>
+        <source>the applications are still being read; try again in a moment</source>
+        <translation>仍在读取应用；请稍后重试</translation>
     </message>
     <message>
         <source>expires_at: must be an RFC 3339 time, such as 2026-12-31T18:00:00Z</source>
@@ -13086,6 +13846,10 @@
     <message>
         <source>wait until the payment history is complete; this item then ends by itself</source>
         <translation>请等待支付历史完整；届时此事项会自行结束</translation>
+    </message>
+    <message>
+        <source>nothing changes</source>
+        <translation>不会有任何变化</translation>
     </message>
     <message>
         <source>only a correction is settled as paid or unpaid; name its item as `indoubtctl recovery show` prints it</source>
@@ -13220,6 +13984,14 @@
         <translation>reason：修复存储时必须填写</translation>
     </message>
     <message>
+        <source>application: ADD_FOR_APPLICATION requires it, and no other action takes it</source>
+        <translation>application：ADD_FOR_APPLICATION 需要此字段，其他操作不接受此字段</translation>
+    </message>
+    <message>
+        <source>reason: skipping an event requires a reason for the audit log</source>
+        <translation>reason：跳过事件须提供理由，以记入审计日志</translation>
+    </message>
+    <message>
         <source>reason: required to change payment types</source>
         <translation>reason：修改支付类型必须填写原因</translation>
     </message>
@@ -13266,6 +14038,10 @@
     <message>
         <source>the journal cannot be opened, so earlier outages, faults and rejections are unknown and new ones are not saved: %1</source>
         <translation>无法打开运行日志，此前的停机、故障和拒绝记录未知，新的记录也不会保存：%1</translation>
+    </message>
+    <message>
+        <source>%1; restart the daemon once that is repaired</source>
+        <translation>%1；修复后请重启守护进程</translation>
     </message>
     <message>
         <source>the journal cannot be written, so recent outages, faults and rejections are missing: %1</source>
@@ -13420,6 +14196,10 @@
         <translation>终止主机</translation>
     </message>
     <message>
+        <source>%1 is damaged</source>
+        <translation>%1 已损坏</translation>
+    </message>
+    <message>
         <source>the gateway has not received the latest events of all hosts; try again</source>
         <translation>网关尚未收到所有主机的最新事件；请重试</translation>
     </message>
@@ -13516,6 +14296,10 @@
         <translation>%1；本次未受理。如果该幂等键此后未被支付，请使用另一个幂等键支付</translation>
     </message>
     <message>
+        <source>payment.legs: %1; nothing was paid</source>
+        <translation>payment.legs：%1；未支付任何款项</translation>
+    </message>
+    <message>
         <source>%1, so the account %2 cannot be checked; the payment was not accepted</source>
         <translation>%1，因此无法检查账户 %2；该支付未被受理</translation>
     </message>
@@ -13556,6 +14340,34 @@
         <translation>payment.execution_date：“%1”不是有效的日期；请使用 YYYY-MM-DD 格式，例如 2026-12-31</translation>
     </message>
     <message>
+        <source>an account of the payment cannot be checked now; try again</source>
+        <translation>目前无法检查该支付的某个账户；请重试</translation>
+    </message>
+    <message>
+        <source>payment.idempotency_key: must have 1 to %1 bytes and no slash</source>
+        <translation>payment.idempotency_key：必须为 1 到 %1 字节，且不含斜杠</translation>
+    </message>
+    <message>
+        <source>payment: a debtor's account, a creditor's account and a positive amount are required</source>
+        <translation>payment：必须提供付款人账户、收款人账户和正数金额</translation>
+    </message>
+    <message>
+        <source>payment.expires_at_ns: must be within %1 days</source>
+        <translation>payment.expires_at_ns：必须在 %1 天之内</translation>
+    </message>
+    <message>
+        <source>payment.idempotency_key: a follow-up of an application's payment must use the numbered key, such as "%1"</source>
+        <translation>payment.idempotency_key：应用支付的后续交易必须使用带编号的幂等键，例如“%1”</translation>
+    </message>
+    <message>
+        <source>payment.idempotency_key: this key is reserved for the application %1; use another key</source>
+        <translation>payment.idempotency_key：此幂等键为应用 %1 保留；请使用其他键</translation>
+    </message>
+    <message>
+        <source>the daily total is unknown, because %1; try again</source>
+        <translation>当日累计金额未知，因为%1；请重试</translation>
+    </message>
+    <message>
         <source>in addition to %1 for the same account and reference, %2</source>
         <translation>另有一笔账户和参考号相同的 %1，%2</translation>
     </message>
@@ -13566,6 +14378,10 @@
     <message>
         <source>paid on %1</source>
         <translation>支付于 %1</translation>
+    </message>
+    <message>
+        <source>the daily total is unknown while a bank is unreachable; try again</source>
+        <translation>有银行不可达时，每日总额未知；请重试</translation>
     </message>
     <message>
         <source>the same ids, accounts and amount, and execution dates at most 5 days apart</source>
@@ -13650,10 +14466,6 @@
     <message>
         <source>suspected duplicate of %1, paid on %2 from %3: %4</source>
         <translation>疑似与 %2 支付的 %1 重复（来自 %3）：%4</translation>
-    </message>
-    <message>
-        <source>payment.legs: %1; nothing was paid</source>
-        <translation>payment.legs：%1；未支付任何款项</translation>
     </message>
     <message>
         <source>the account %1 cannot be compared with that of the earlier payment while %2 is down; try again</source>
@@ -13800,10 +14612,6 @@
         <translation>payment.execution_date：定期支付或贷款需要开始日期，且不能超过 2200 年</translation>
     </message>
     <message>
-        <source>no participant has the account %1</source>
-        <translation>没有参与者有账户 %1</translation>
-    </message>
-    <message>
         <source>the settlement date %1 is in the past; to settle the trade now, specify today's date</source>
         <translation>交收日 %1 已过；如需现在交收，请指定今天的日期</translation>
     </message>
@@ -13834,6 +14642,10 @@
     <message>
         <source>type %1: %2</source>
         <translation>类型 %1：%2</translation>
+    </message>
+    <message>
+        <source>the original payment is scheduled, and has not started yet</source>
+        <translation>原支付已预约，尚未开始</translation>
     </message>
     <message>
         <source>payment.debtor.account: must be omitted, because the type %1 has no debtor</source>
@@ -14112,6 +14924,38 @@
         <translation>备份已损坏：%1 在写入后被更改；请使用其他备份</translation>
     </message>
     <message>
+        <source>the scheduled and held payments, standing orders, loan schedules and cancellations in the missing records. Submit the payments again under their keys, except those that you have cancelled, and schedule the rest of a series under a new key</source>
+        <translation>缺失记录中的预约支付、待审核支付、定期支付、还款计划和取消操作。请用原来的幂等键重新提交这些支付（已取消的除外），并用新的幂等键预约系列支付的剩余部分</translation>
+    </message>
+    <message>
+        <source>the opening balances in the missing records, which you then enter again. If the coordinator has lost records too, so are the payments within this bank</source>
+        <translation>缺失记录中的期初余额，之后需要重新输入。如果协调者也丢失了记录，此银行的行内支付也会丢失</translation>
+    </message>
+    <message>
+        <source>If you have a copy of the node's files in the directory COPY, put back the newest one. To get one from a backup, restore that to COPY, but do not start it.</source>
+        <translation>如果目录 COPY 中有该节点文件的拷贝，请放回最新的一份。若要从备份获取，请将备份恢复到 COPY，但不要启动它。</translation>
+    </message>
+    <message>
+        <source>Otherwise, use a gateway's mirrors. Stop that gateway's host, copy its directory data/gateway to MIRROR on this host, and start it again. All other hosts must be running.</source>
+        <translation>否则，请使用网关的镜像。停止该网关的主机，将其目录 data/gateway 复制到此主机的 MIRROR，然后再启动它。其他所有主机都必须在运行。</translation>
+    </message>
+    <message>
+        <source>the last records, if the mirrors lack them and no other log proves them</source>
+        <translation>镜像中缺少、且没有其他日志能证明的最后几条记录</translation>
+    </message>
+    <message>
+        <source>Otherwise, accept the loss. The node then rebuilds what the other logs prove.</source>
+        <translation>否则，请接受损失。节点随后会重建其他日志能证明的内容。</translation>
+    </message>
+    <message>
+        <source>If the hosts were restored from different backups, stop them all, empty etcd, and restore the same backup on each.</source>
+        <translation>如果各主机是从不同的备份恢复的，请全部停止，清空 etcd，并在每台主机上恢复同一份备份。</translation>
+    </message>
+    <message>
+        <source>Otherwise, start the node as it is. It then rebuilds what the other logs prove.</source>
+        <translation>否则，请按现状启动节点。它随后会重建其他日志能证明的内容。</translation>
+    </message>
+    <message>
         <source>cannot write %1: %2; the node needs a writable directory</source>
         <translation>无法写入 %1：%2；节点需要可写的目录</translation>
     </message>
@@ -14134,10 +14978,6 @@
     <message>
         <source>the disk has not completed a write for %1 s</source>
         <translation>磁盘已有 %1 秒未完成写入</translation>
-    </message>
-    <message>
-        <source>%1 is damaged</source>
-        <translation>%1 已损坏</translation>
     </message>
     <message>
         <source>%1 belongs to another cluster or version</source>
@@ -14168,6 +15008,10 @@
         <translation>%1；未作任何更改</translation>
     </message>
     <message>
+        <source>the header or the schema of the database %1 is damaged; %2</source>
+        <translation>数据库 %1 的文件头或表结构已损坏；%2</translation>
+    </message>
+    <message>
         <source>records of %1 disappeared while they were being read: it had %2 and now has %3; the disk may be faulty</source>
         <translation>读取期间 %1 丢失了记录：原有 %2 条，现有 %3 条；磁盘可能有故障</translation>
     </message>
@@ -14190,10 +15034,6 @@
     <message>
         <source>the database is damaged (%1); %2</source>
         <translation>数据库已损坏（%1）；%2</translation>
-    </message>
-    <message>
-        <source>its files come from a copy of the cluster that has run on its own</source>
-        <translation>其文件来自一个曾独立运行的集群副本</translation>
     </message>
     <message>
         <source>its files could not be read completely</source>
