@@ -77,9 +77,8 @@ Result<> list_own_accounts(Host& host, const rpcs::Application& application, v1:
 Result<> answer_application_change(Components& c, const v1::ChangeApplicationRequest& request, v1::ChangeApplicationReply& reply) {
     auto application = from_message(request.application());
     if (!application) return application.error();
-    using Change = rpcs::ApplicationChange::Change;
-    const Change change =
-        v1::ChangeApplicationRequest::Change_IsValid(request.change()) ? static_cast<Change>(request.change()) : Change::none;
+    using Kind = rpcs::ApplicationChange::Change;
+    const Kind change = v1::ChangeApplicationRequest::Change_IsValid(request.change()) ? static_cast<Kind>(request.change()) : Kind::none;
     const auto changed =
         change_application(c.host, c.users, requester_of(request), {change, std::move(application).value(), request.adopt()});
     if (!changed) return changed.error();
