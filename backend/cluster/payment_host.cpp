@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/payment_host.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <future>
 
@@ -9,6 +11,7 @@
 #include "cluster/config/known_clusters.h"
 #include "cluster/config/memory.h"
 #include "cluster/examine/running_cluster.h"
+#include "storage/backup/findings.h"
 #include "view/queries/demo_accounts.h"
 
 extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();  // of the programs' allocator; sanitizers have none
@@ -132,7 +135,15 @@ std::int64_t PaymentHost::view_complete_since() const {
     return since;
 }
 
-void PaymentHost::examine_files(rpcs::Findings& findings) { examine_one_process(*this, m_members, m_lost_records, findings); }
+void PaymentHost::examine_files(rpcs::Findings& findings) {
+    examine_one_process(*this, m_members, m_lost_records, findings);
+    if (m_options.accept_loss.empty()) return;
+    const backup::Site site{m_facts.data_directory, {}, true, ::getpid()};
+    backup::add_finding(findings, backup::FindingKind::accepted_loss, "option",
+                        msg("the daemon is running with --accept-loss, so a restart with the same options would accept another loss"),
+                        {{"start", msg("Remove the option if it is in a service file, and start the cluster again without it."),
+                          backup::operator+(site.stop(), site.start())}});
+}
 
 void PaymentHost::stop() {
     if (m_stopped) return;

@@ -65,6 +65,9 @@ def outdate_the_users_file(bank):
     older = (bank.data / "people.json").read_bytes()
     bank.ctl("user", "remove", "BEN")
     bank.ctl("user", "rotate-token", "cy", "--token-file", "cy-new.token")
+    for name in "dee", "eve":
+        bank.ctl("user", "add", name, "--token-file", f"{name}.token")
+    bank.ctl("user", "remove", "eve")
     bank.stop()
     (bank.data / "people.json").write_bytes(older)
     bank.start()
@@ -74,7 +77,7 @@ def outdate_the_users_file(bank):
 def accepting_the_users_file_names_the_removed_user(bank):
     users = outdate_the_users_file(bank)
     eventually(lambda: equal(bank.open_items()["people.json"].get("users"), users))
-    consequence = "the tokens of ann, ben, cy work again; the audit log shows the removal of ben,.* revoked token for cy,"
+    consequence = "the tokens of ann, ben, cy work again; the audit log shows the removal of ben,.* revoked token for cy,.* the file lacks dee,"
     matches("If you accept it: " + consequence, bank.run("recovery", "show", codes=(1,)).output)
     assert not read(bank.connect(bank.read_token("ben.token")), "GetInfo", "nodes", only="UNAUTHENTICATED")
     matches("Accepted: people.json\npeople.json: " + consequence, bank.ctl("recovery", "accept", *WHY))
@@ -125,6 +128,7 @@ def an_option_that_is_left_in_warns_at_every_start(bank):
         (bank.directory / "daemon.log").unlink()
         bank.start(*LEFT_IN)
         equal(bank.process.output().count("warning --accept-loss A is set"), 1)
+        matches("accepted-loss option: the daemon is running with --accept-loss", bank.run("doctor", codes=(1,)).output)
     equal(bank.await_evaluation(), set())
 
 
@@ -138,6 +142,7 @@ def a_loss_that_the_option_accepts_alerts_until_it_is_acknowledged(bank):
         bank.restart()
         eventually(lambda: matches("alerts --acknowledge accepted-loss.A", bank.run("alerts", codes=(0, 1)).output))
         equal(bank.open_items(), {})
+        matches("applications stopped until you have repeated any lost freezes", bank.run("doctor", codes=(1,)).output)
         matches("reason: required", bank.error("alerts", "--acknowledge", "accepted-loss.A"))
         bank.ctl("alerts", "--acknowledge", "accepted-loss.A", *WHY)
         eventually(lambda: equal(bank.firing(), {}))

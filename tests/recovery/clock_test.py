@@ -50,6 +50,21 @@ class ProductionBank(Bank):
         return sorted(row["refs"]["reference"] for row in self("scheduled", "list", "--filter", f"state:{state}")["parked"])
 
 
+def expect_an_end_to_the_lead_finding(bank):
+    def findings():
+        return bank("doctor", codes=(0, 1))["findings"]
+    bank.ctl("node", "stop", "C")
+    equal([finding["subject"] for finding in findings()], ["C", "logs"])
+    bank.ctl("node", "start", "C")
+    equal(findings()[-1]["remedies"][-1]["commands"], ["indoubtctl alerts --acknowledge logs-ahead.cluster --reason TEXT"])
+    bank.ctl("alerts", "--acknowledge", "logs-ahead.cluster", *WHY)
+    equal(findings(), [])
+    bank.stop()
+    matches("^Nothing is wrong.*\nWarning: clock logs: the logs have reached", bank.ctl("doctor", bank.data))
+    bank.start()
+    eventually(lambda: equal(findings(), []))
+
+
 def a_start_far_ahead_harms_no_future_payment(bank):
     for key, date in RENTS:
         bank.pay(key, 10, "--execution-date", date)
@@ -79,8 +94,10 @@ def a_start_far_ahead_harms_no_future_payment(bank):
     equal(item["payment_count"], 0)
     matches(f"set back; check that today is {TODAY}", item["advice"])
     eventually(lambda: matches(f"logs have reached {after(400)}, but the machine's clock shows {TODAY}", bank.alerts()))
-    bank("recovery", "accept", "clock", *WHY)
+    matches("^clock: the machine", bank.ctl("doctor", codes=(1,)))
+    matches("except those that are held for review", bank.ctl("recovery", "accept", "clock", *WHY))
     equal(bank.items(), {})
+    expect_an_end_to_the_lead_finding(bank)
     bank.pay_from_queue("queued-3")
     bank.expect_scheduled("waiting", expected)
 

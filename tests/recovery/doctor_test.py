@@ -80,6 +80,7 @@ def old_files_under_a_missing_mount_are_noticed(bank):
     volume = bank.data.rename(bank.directory / "volume")
     copy_data(bank.copies / "older", bank.data)
     expect_refusal_with_the_same_findings(bank)
+    matches("applications stopped until you have repeated any lost freezes", bank.examine()[0]["remedies"][-1]["advice"])
     bank.by_hand["mount"] = lambda: (shutil.rmtree(bank.data), volume.rename(bank.data))
 
 
@@ -139,6 +140,18 @@ def missing_risk_rules_also_fail_log_verify(bank):
         equal(found(bank), [("setting", "risk.txt")])
         matches("risk.txt is missing", bank.run("log", "verify", "--data", bank.data, codes=(1,)).output)
         step()
+
+
+@finds("setting")
+def a_file_that_is_put_back_is_a_finding_until_it_is_loaded(bank):
+    bank.stop()
+    copy = (bank.data / "risk.txt").rename(bank.directory / "risk.txt")
+    bank.start()
+    equal(found(bank), [("setting", "risk.txt")])
+    copy.rename(bank.data / "risk.txt")
+    eventually(lambda: equal(found(bank), []))
+    equal(bank.open_items(), {})
+    bank.stop()
 
 
 @finds("configuration", "setting")

@@ -190,7 +190,7 @@ class OpenTest : public QObject {
         QVERIFY(QFile::remove(path));
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::data_loss);
-        QVERIFY2(text(error).contains("is missing") && text(error).contains("restore the set from a single copy"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("is missing") && text(error).contains("take all from a single copy"), qPrintable(text(error)));
         QVERIFY(QFile::remove(path + ".lock"));
         QVERIFY(WaitedLog(path.toStdString()).ok());
     }

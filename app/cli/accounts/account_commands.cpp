@@ -130,13 +130,13 @@ void list(Context& context, const AccountOptions& options) {
     if (!context.take(at)) return;
     auto* client = context.client();
     if (!client) return;
+    const auto info = client->info();  // first, so that an application's token is refused as such, and not for a default option
+    if (!info) return context.fail(info.error());
     auto found = client->accounts(options.filter, options.limit, *at);
     if (!context.take(found)) return;
     if (*at != 0) context.message(balances_at(*client, *at, *found));
     if (is_whole_day(options.at))
         context.message("These are the balances at the start of that day in your time zone. For its end, use `indoubtctl books trial-balance --day`.");
-    const auto info = client->info();
-    if (!info) return context.fail(info.error());
     const std::vector<Text> locations = view::external_locations(info->shape);
     const auto sums = sums_of(*found, options, !locations.empty());
     if (options.csv) {

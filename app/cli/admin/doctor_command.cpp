@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 
 #include "cli/admin/logs.h"
 #include "cli/common/render.h"
@@ -12,6 +13,7 @@
 #include "client/maintenance/logs.h"
 #include "net/security/registry.h"
 #include "storage/backup/at_rest.h"
+#include "storage/backup/logs_ahead.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::cli {
@@ -51,6 +53,7 @@ class Doctor {
 
     void print() {
         complete_commands();
+        const rpcs::Findings warnings = take_warnings();
         if (!m_findings.empty()) m_context.fail_expectation();
         if (m_context.json)
             return m_context.print({{"ok", m_findings.empty()},
@@ -58,7 +61,8 @@ class Doctor {
                                     {"running", m_site.running},
                                     {"all_records", m_has_read_all},
                                     {"unreached_hosts", m_unreached_hosts},
-                                    {"findings", findings_json()}});
+                                    {"findings", findings_json(m_findings)},
+                                    {"warnings", findings_json(warnings)}});
         if (m_findings.empty()) {
             say("Nothing is wrong with the {} cluster{}.\n", m_site.running ? "running" : "stopped",
                 m_site.data.empty() ? "" : " in " + m_site.data.string());
@@ -68,11 +72,21 @@ class Doctor {
             if (std::ranges::any_of(commands(), [](const std::string* command) { return command->starts_with("indoubtd "); }))
                 say("Start indoubtd with your usual options too, or through its service.\n");
         }
+        if (!warnings.empty()) say("Warning: {}", Lines{backup::findings_text(warnings).english()});
         if (!m_unreached_hosts.empty())
             say("The logs were not compared with what {} know, because they did not answer.\n", join(m_unreached_hosts, " and "));
     }
 
   private:
+    // Only a running cluster can acknowledge that its logs are ahead, so nothing would end that finding on a stopped one.
+    rpcs::Findings take_warnings() {
+        rpcs::Findings warnings;
+        if (m_site.running) return warnings;
+        std::ranges::copy_if(m_findings, std::back_inserter(warnings), backup::is_logs_ahead);
+        std::erase_if(m_findings, backup::is_logs_ahead);
+        return warnings;
+    }
+
     // Without a directory or a named cluster, that is the only running one, and otherwise the daemon's default directory.
     base::Result<> choose_cluster() {
         auto named = m_context.targets(m_options.directory.empty());
@@ -197,9 +211,9 @@ class Doctor {
                 command->insert(program.size(), options);
     }
 
-    Json findings_json() const {
+    static Json findings_json(const rpcs::Findings& findings) {
         Json all = Json::array();
-        for (const rpcs::Finding& finding : m_findings) {
+        for (const rpcs::Finding& finding : findings) {
             Json remedies = Json::array();
             for (const rpcs::Remedy& remedy : finding.remedies)
                 remedies.push_back({{"action", remedy.action},

@@ -112,7 +112,8 @@ void change_subscription(Context& context, client::OperatorClient& client, const
     if (changed->state == outbox::SubscriptionState::blocked && change.action != SubscriptionAction::remove)
         context.message("the subscription is blocked: " + changed->last_error.english());
     if (context.json) return context.print({{"subscription", subscription_json(*changed)}});
-    if (change.action == SubscriptionAction::skip) return say("{} event {} of subscription {}.\n", verb, change.event_id, changed->name);
+    if (change.action == SubscriptionAction::skip)
+        return say("{} event {} of subscription {}. The destination may have received it before.\n", verb, change.event_id, changed->name);
     say("{} subscription {}.\n", verb, changed->name);
     if (adds && changed->full) say("Its events contain names and full account numbers. This is recorded in the audit log.\n");
     if (change.action == SubscriptionAction::rewind && changed->state == outbox::SubscriptionState::paused)
@@ -166,7 +167,7 @@ void add_subscription_commands(CLI::App& app, Context& context) {
         ->add_option("--to", options->start, "where it continues: start, now, a time or a feed position")
         ->required()
         ->type_name("WHERE");
-    auto* skip = add_change("skip", SubscriptionAction::skip, "Skipped", "pass over one event that the destination rejects");
+    auto* skip = add_change("skip", SubscriptionAction::skip, "Stopped sending", "pass over one event that the destination rejects");
     skip->add_option("event-id", options->change.event_id, "the id of the event, as `subscription list` shows it")
         ->required()
         ->type_name("EVENT-ID");

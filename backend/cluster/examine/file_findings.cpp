@@ -106,7 +106,9 @@ std::optional<std::map<base::NodeId, Text>> examine_note(const Site& site, rpcs:
         backup::Commands& restore = remedies.emplace_back(restore_backup_here(site)).commands;  // It needs an empty directory.
         restore.insert(restore.begin(),
                        "mv -T --backup=numbered " + shell_word(site.data) + " " + shell_word(site.data.string() + ".set-aside"));
-        remedies.push_back({"accept", msg("If the current files are gone and you have no newer backup, accept the loss."),
+        remedies.push_back({"accept",
+                            msg("If the current files are gone and you have no newer backup, accept the loss. Keep your applications "
+                                "stopped until you have repeated any lost freezes, closures and limits."),
                             site.start_accepting(nodes), msg("all payments and changes since these files were written")});
     }
     add_finding(findings, FindingKind::directory, site.data, current.error().message, std::move(remedies));

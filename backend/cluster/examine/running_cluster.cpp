@@ -5,10 +5,13 @@
 
 #include <algorithm>
 
+#include "alerts/rules/book.h"
+#include "alerts/rules/built_in.h"
 #include "alerts/rules/findings.h"
 #include "cluster/examine/inspected_log.h"
 #include "cluster/examine/setting_findings.h"
 #include "cluster/examine/stopped_cluster.h"
+#include "net/security/files.h"
 #include "service/actions/recovery_items.h"
 #include "service/host/clock_review.h"
 #include "service/host/safeguard_logs.h"
@@ -91,8 +94,22 @@ void add_recovery_findings(const operators::Host& host, const view::View& view, 
         backup::add_finding(findings, FindingKind::accepted_loss, name,
                             msg("the option --accept-loss has accepted a loss of records at %1", name),
                             {{"accept",
-                              msg("Remove the option if it is in a service file, check the balances, and acknowledge the alert."),
+                              msg("Keep your applications stopped until you have repeated any lost freezes, closures and limits, and have "
+                                  "checked the balances. Then acknowledge the alert."),
                               {"indoubtctl alerts --acknowledge accepted-loss." + name + " --reason TEXT"}}});
+}
+
+bool is_lead_acknowledged(const operators::Host& host, const view::View& view) {
+    const auto text = security::read_private_file(host.data_file(rules::book_file), rules::book_bytes_max, security::Holds::settings);
+    const auto book = text ? rules::read_book(*text) : base::Result<rules::Book>(text.error());
+    if (!book) return false;
+    const std::string alert = std::string(rules::checks::logs_ahead) + "." + rules::whole_cluster;
+    return std::ranges::any_of(view.causes(view.last_hlc()), [&](const view::Cause& cause) {
+        const auto covers = [&cause](const rules::Acknowledgement& one) {
+            return one.cause == cause.place() && one.at_ns >= cause.since_hlc;
+        };
+        return cause.rule == alert && !cause.over() && std::ranges::any_of(book->acknowledgements, covers);
+    });
 }
 
 // `site` is where the service runs.
@@ -100,7 +117,9 @@ void examine_service(operators::Host& host, const Site& site, const std::vector<
     host.hub().refresh();
     const view::View view = host.hub().snapshot();
     add_disk_findings(nodes, findings);
-    add_clock_findings(site, operators::check_clock(host), findings);
+    events::ClockCheck clock = operators::check_clock(host);
+    if (clock.lead_ns != 0 && is_lead_acknowledged(host, view)) clock.lead_ns = 0;
+    add_clock_findings(site, clock, findings);
     for (const view::NodeFacts& node : nodes) {
         add_idle_node(node, findings);
         add_recovery_findings(host, view, node, findings);

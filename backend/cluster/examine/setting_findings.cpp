@@ -75,6 +75,10 @@ void examine_setting_files(const Site& site, const std::filesystem::path& folder
             if (const std::string digest = operators::setting_file_digest(name, path); known && !operators::matches_log(digest, *known))
                 backup::add_finding(findings, FindingKind::setting, name, operators::difference_text(digest, *known, path),
                                     remedies_for_difference(site, path, logged.is_in_review(name)));
+            else if (logged.is_in_review(name))
+                backup::add_finding(findings, FindingKind::setting, name,
+                                    msg("%1 has changed, and the cluster has not loaded it yet", name),
+                                    {{"wait", msg("The cluster loads it within a few seconds."), {"sleep 1"}}});
         } else if (loads.error().code == base::ErrorCode::permission_denied) {
             backup::add_finding(findings, FindingKind::permission, name, loads.error().message, {permit_file(path)});
         } else {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "alerts/rules/built_in.h"
 #include "base/time_zone.h"
 #include "cluster/config/plan.h"
 #include "cluster/examine/inspected_log.h"
@@ -13,6 +14,7 @@
 #include "cluster/repair/rehearsed_logs.h"
 #include "service/host/setting_check.h"
 #include "storage/backup/at_rest.h"
+#include "storage/backup/logs_ahead.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -185,20 +187,23 @@ void add_clock_findings(const Site& site, const events::ClockCheck& check, rpcs:
         "set-clock", msg("If the machine's date is wrong, correct it before anything else."), {"sudo timedatectl set-ntp true"}};
     if (check.needs_review) {
         const rpcs::Remedy accept{"accept",
-                                  msg("If the date is right, accept it. Waiting payments are then paid, or expire."),
+                                  msg("If the date is right, accept it. Due payments then start, except those that are held for review, "
+                                      "and what is overdue expires."),
                                   {"indoubtctl recovery accept clock --reason TEXT"}};
         const rpcs::Remedy start{"start", msg("If the date is right, start the cluster. Scheduled payments wait until you accept it."),
                                  site.start()};
         backup::add_finding(findings, FindingKind::clock, "clock", msg("%1; %2", check.gap_problem(), check.gap_advice()),
                             {correct, site.running ? accept : start});
     }
-    if (check.lead_ns != 0)
-        backup::add_finding(findings, FindingKind::clock, "logs", check.lead_problem(),
-                            {correct,
-                             {"none",
-                              msg("If the date is right, nothing can be done, and payments are unaffected."),
-                              {},
-                              msg("the true dates in the history and in statements, until the machine's clock reaches the logs")}});
+    if (check.lead_ns == 0) return;
+    std::vector remedies{correct};
+    if (site.running)
+        remedies.push_back(
+            {"accept",
+             msg("If the date is right, acknowledge the alert. Payments are unaffected."),
+             {"indoubtctl alerts --acknowledge " + std::string(rules::checks::logs_ahead) + "." + rules::whole_cluster + " --reason TEXT"},
+             msg("the true dates in the history and in statements, until the machine's clock reaches the logs")});
+    backup::add_finding(findings, FindingKind::clock, backup::logs_ahead_subject, check.lead_problem(), std::move(remedies));
 }
 
 }  // namespace indoubt::cluster

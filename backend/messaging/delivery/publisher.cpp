@@ -15,6 +15,7 @@ namespace indoubt::delivery {
 namespace {
 
 constexpr std::chrono::seconds confirm_warning_time{10}, confirm_timeout_once{60}, previous_reader_timeout{5};
+constexpr std::chrono::milliseconds change_poll_interval{500};
 
 // Besides outages, the publisher waits for another reader to leave and for a paused subscription to be resumed.
 bool feed_may_recover(const base::Error& error) {
@@ -94,6 +95,7 @@ base::Result<> Publisher::publish(const outbox::Batch& batch) {
     m_reported_at = Clock::now();
     m_failures.clear();
     Events events = batch.events;
+    bool was_heard = false;
     while (!interrupted()) {
         auto sent = send(events);
         if (sent) {
@@ -110,9 +112,17 @@ base::Result<> Publisher::publish(const outbox::Batch& batch) {
         m_sink_failed = m_options.once || !m_options.retry_sink || (!m_was_connected && sent.error().code != base::ErrorCode::unavailable);
         report(sent.error().message);
         if (m_sink_failed) return sent;
-        back_off();
-        report(sent.error().message);  // The subscription may have been paused or changed meanwhile.
+        was_heard = was_heard || m_reported.ok();
+        // Only the answer to a report shows that the subscription was paused or changed meanwhile.
+        const auto end = Clock::now() + m_delay;
+        for (bool is_over = false; !is_over && !interrupted();) {
+            std::this_thread::sleep_for(first_delay);
+            is_over = Clock::now() >= end;
+            if (is_over || Clock::now() - m_reported_at >= change_poll_interval) report(sent.error().message);
+        }
+        m_delay = std::min(2 * m_delay, longest_delay);
     }
+    if (was_heard) m_delay = first_delay;  // The destination's failures must not delay the next reader, for example after a skip.
     return m_reported ? base::unavailable({}) : m_reported.error();
 }
 

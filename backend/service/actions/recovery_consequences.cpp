@@ -4,6 +4,8 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "base/limits.h"
 #include "base/spelling.h"
@@ -25,14 +27,19 @@ std::string audited_name_key(const std::string& name) {
     return base::spelled(base::beginning(name, bytes_max));
 }
 
+struct UsersOfFile {
+    std::vector<rpcs::ReadmittedUser> readmitted;
+    std::vector<rpcs::ReadmittedUser> absent;  // They have a token according to the audit log, but the file lacks them.
+};
+
 // Whoever was removed and added again has had an earlier token, which an outdated file may hold.
-std::vector<rpcs::ReadmittedUser> readmitted_users(Host& host, const Users& users) {
+UsersOfFile compare_users_with_audit(Host& host, const Users& users) {
     std::vector<rpcs::ReadmittedUser> all;
     for (const view::Person& person : users.seen_by(Users::owner()).people) all.push_back({person.name});
     for (const ApplicationPtr& application : users.applications()) all.push_back({application->name});
-    if (all.empty()) return all;
     std::map<std::string, TokenStanding> found;
-    const auto take = [&found](const events::Event& event) {  // newest first
+    std::map<std::string, std::string> with_token;       // the names, by their keys
+    const auto take = [&](const events::Event& event) {  // newest first
         const auto& note = event.record()->order;
         const auto change =
             note && note->facts.kind != events::NoteKind::rejection ? events::token_change_of(note->action.english()) : std::nullopt;
@@ -41,6 +48,7 @@ std::vector<rpcs::ReadmittedUser> readmitted_users(Host& host, const Users& user
                          : change->kind == TokenChange::Kind::removed ? TokenStanding::removed
                                                                       : TokenStanding::replaced;
         const auto [entry, is_newest] = found.try_emplace(audited_name_key(change->name), own);
+        if (is_newest && own != TokenStanding::removed) with_token[entry->first] = change->name;
         if (!is_newest && entry->second == TokenStanding::unchanged && own != TokenStanding::unchanged)
             entry->second = TokenStanding::replaced;
         return true;
@@ -53,8 +61,11 @@ std::vector<rpcs::ReadmittedUser> readmitted_users(Host& host, const Users& user
         const auto entry = found.find(audited_name_key(user.name));
         user.standing = entry == found.end() ? TokenStanding::unchanged : entry->second;
         if (!complete && user.standing == TokenStanding::unchanged) user.standing = TokenStanding::unknown;
+        with_token.erase(audited_name_key(user.name));
     }
-    return all;
+    UsersOfFile result{std::move(all), {}};
+    for (const auto& [key, name] : with_token) result.absent.push_back({name});
+    return result;
 }
 
 Text readmitted_names(const std::vector<rpcs::ReadmittedUser>& users, std::optional<TokenStanding> only = {}) {
@@ -115,8 +126,12 @@ Text item_consequence(const rpcs::RecoveryItem& item) {
 
 void describe_consequences(Host& host, const Users& users, std::vector<rpcs::RecoveryItem>& items) {
     for (rpcs::RecoveryItem& item : items) {
-        if (item.kind == rpcs::RecoveryItem::Kind::setting && item.id == storage::users_file) item.users = readmitted_users(host, users);
+        const bool is_users_file = item.kind == rpcs::RecoveryItem::Kind::setting && item.id == storage::users_file;
+        auto [readmitted, absent] = is_users_file ? compare_users_with_audit(host, users) : UsersOfFile{};
+        item.users = std::move(readmitted);
         if (item.consequence.empty()) item.consequence = item_consequence(item);
+        if (!absent.empty())
+            item.consequence = msg("%1; the file lacks %2, whom you must add again", item.consequence, readmitted_names(absent));
     }
 }
 

@@ -112,7 +112,8 @@ OpenItem clock_item(const events::ClockCheck& clock, events::Day today, WaitingR
     OpenItem item{{"clock", ItemKind::clock, clock.gap_problem(), msg("expiries, scheduled payments, standing orders and instalments"),
                    clock.gap_advice()}};
     item.shown.consequence =
-        msg("today counts as %1: payments that are due by then are made, and what is overdue expires", events::date_text(today));
+        msg("today counts as %1: due payments start, except those that are held for review, and what is overdue expires",
+            events::date_text(today));
     rows.add_if([&rows](const auto& row) { return rows.is_due(row); }, item.shown);
     return item;
 }

@@ -77,7 +77,7 @@ Text sentence_of_status(base::ErrorCode code) {
         case base::ErrorCode::invalid_argument:
             return msg("a value in the request is not valid; check its type, accounts, currency, expiry, reason code or position");
         case base::ErrorCode::not_found:
-            return msg("the account does not exist, or no payment of this application has this key");
+            return msg("no payment of this application has this key");
         case base::ErrorCode::failed_precondition:
             return msg("the state of the payment does not permit this request");
         case base::ErrorCode::out_of_range:

@@ -65,6 +65,8 @@ outbox::Subscription LagMonitor::measure(const SubscriptionStore::Entry& entry) 
     result.content_type = stored.webhook.content_type;
     result.application = stored.application;
     result.blocking_event = stored.blocking_event;
+    // An application's events omit the prefix, but operators know a payment by its stored key.
+    if (std::string& key = result.blocking_event.subject; !key.empty()) key.insert(0, entry.application_prefix());
     result.position = outbox::position_text(stored.position);
     result.acknowledged_ns = stored.acknowledged_ns;
     result.last_error = base::verbatim(stored.last_error);

@@ -110,6 +110,13 @@ class CountedRequest {
     bool m_has_row = false;
 };
 
+// A follow-up takes its accounts from its original, so only a new payment can name an unknown one.
+base::Error submit_error_for_application(const base::Error& error, bool is_follow_up) {
+    base::Error shown = error_for_application(error);
+    if (error.code == base::ErrorCode::not_found && !is_follow_up) shown.message = msg("an account of the payment does not exist");
+    return shown;
+}
+
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
@@ -126,6 +133,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             if (auto valid = sign_for_application(*asked, *admitted.caller.application, host.machine_ns()); !valid) asked = valid.error();
         if (asked) m_shared->key = asked->payment.idempotency_key;
         m_shared->for_application = asked && asked->by_application;
+        m_shared->is_follow_up = !request.payment().follows().empty();
         if (asked && asked->payment.traceparent.empty()) asked->payment.traceparent = std::move(traceparent);
         PaymentAdmission::Session session(payments);
         const auto accepted = asked ? session.submit(std::move(asked).value(), [shared = m_shared](const Progress& progress) { shared->progress(progress); }) : asked.error();
@@ -145,6 +153,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
         bool answered = false;
         bool for_application = false;  // It is not set for an error about the request itself, which reveals nothing.
         CallSlot slot;                 // A cancelled call keeps it until the payment has left admission.
+        bool is_follow_up = false;
         bool has_progress = false;
         CountedRequest counted;
         std::mutex mutex;
@@ -173,7 +182,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             }
             // An interrupted payment that has an XID is an answer (outcome unknown as yet), not an error.
             const bool failed = progress.stage == Progress::Stage::failed && progress.xid.empty();
-            if (failed) return finish(to_status(for_application ? error_for_application(progress.error()) : progress.error()));
+            if (failed) return finish(to_status(for_application ? submit_error_for_application(progress.error(), is_follow_up) : progress.error()));
             if (!needs_history(progress)) return finish_with(status_by_itself(progress));
             statuses->look_up(key, progress, std::bind_front(&Shared::finish_with, shared_from_this()));
         }

@@ -45,9 +45,9 @@ Text difference_text(const std::string& value, const events::Safeguard& logged, 
     const std::string& name = logged.name;
     if (path.empty()) return msg("%1 is \"%2\", but was \"%3\" at the last start", name, value, logged.value);
     if (!value.empty()) return msg("%1 is not the version that was saved last", name);
-    if (std::error_code code; std::filesystem::exists(path, code))
-        return msg("%1 cannot be read; it must belong to the cluster's user and have mode 600", name);
-    return msg("%1 is missing", name);
+    if (std::error_code code; !std::filesystem::exists(path, code)) return msg("%1 is missing", name);
+    if (!setting_file_digest(name, path).empty()) return msg("%1 has changed, and the cluster has not loaded it yet", name);
+    return msg("%1 cannot be read; it must belong to the cluster's user and have mode 600", name);
 }
 
 }  // namespace indoubt::operators

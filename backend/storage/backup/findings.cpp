@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <utility>
 
 #include "base/shown_text.h"
 #include "base/utf8.h"
+#include "storage/backup/logs_ahead.h"
 #include "storage/disk/directory_files.h"
 #include "wire/decoder.h"
 #include "wire/encoder.h"
@@ -36,7 +38,8 @@ static void insert_finding(rpcs::Findings& findings, rpcs::Finding finding) {
         return other.subject == finding.subject && (other.kind == finding.kind || (is_about_files(other) && is_about_files(finding)));
     };
     if (std::ranges::any_of(findings, repeats)) return;
-    const auto place = std::ranges::upper_bound(findings, kind_of(finding), {}, kind_of);
+    const auto rank = [](const rpcs::Finding& one) { return std::pair(is_logs_ahead(one), kind_of(one)); };
+    const auto place = std::ranges::upper_bound(findings, rank(finding), {}, rank);
     findings.insert(place, std::move(finding));
 }
 
@@ -123,7 +126,8 @@ base::Result<DirectoryExamination> parse_examination_line(std::string_view line)
 Text findings_text(const rpcs::Findings& findings) {
     Text text;
     for (const rpcs::Finding& finding : findings) {
-        text += (text.empty() ? "" : "\n") + finding.kind + " " + base::shown(finding.subject) + ": " + finding.problem + "\n";
+        const std::string subject = finding.subject == finding.kind ? "" : " " + base::shown(finding.subject);
+        text += (text.empty() ? "" : "\n") + finding.kind + subject + ": " + finding.problem + "\n";
         for (const rpcs::Remedy& remedy : finding.remedies) {
             text += "  - " + remedy.advice + "\n";
             for (const std::string& command : remedy.commands) text += "      " + base::shown(command) + "\n";

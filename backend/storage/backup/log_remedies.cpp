@@ -37,7 +37,10 @@ rpcs::Remedy accept_lost_log(const Site& site, base::NodeId node, bool keeps_sch
                     "and start it again. All other hosts must be running."),
                 site.stop() + replace_log_files(site, lost, "MIRROR") + site.start_accepting(lost),
                 msg("the last records, if the mirrors lack them and no other log proves them")};
-    return {"accept", msg("Otherwise, accept the loss. The node then rebuilds what the other logs prove."),
+    Text advice = msg("Otherwise, accept the loss. The node then rebuilds what the other logs prove.");
+    if (lost.size() > 1)
+        advice = msg("%1 Keep your applications stopped until you have repeated any lost freezes, closures and limits.", advice);
+    return {"accept", advice,
             site.running ? Commands{"indoubtctl node restart " + node.name() + " --accept-loss --reason TEXT"} : site.start_accepting(lost),
             loss_of_log(keeps_schedule)};
 }

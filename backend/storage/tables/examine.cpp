@@ -113,9 +113,7 @@ base::Result<> check_folding(const std::string& path, bool remembered, const std
 
 Text put_back(const std::string& path) {
     const std::string name = std::filesystem::path(path).filename().string();
-    return msg(
-        "nothing was changed. %1, %1-wal and %1.lock belong together: move the current files aside and restore the set from a single copy",
-        name);
+    return msg("nothing was changed. %1, %1-wal and %1.lock belong together, so if you replace them, take all from a single copy", name);
 }
 
 Text what_is_lost(const std::string& path, bool was_made) {

@@ -219,6 +219,7 @@ def the_commands_keep_what_is_not_given(daemon):
     shop = {"name": "shop", "role": "collect", "accounts": [{"node": "B", "account": "TILL"}], "rate": 10000,
             "limit": {"amount_minor": 100_000, "currency": "EUR"}, "daily": {"amount_minor": 10_000_000, "currency": "EUR"}}
     equal(listed(), [shop])
+    matches("an application can call only", daemon.error("--token-file", "shop.token", "account", "list"))
     matches(r"\nshop +collect +1,000.00 EUR +100,000.00 EUR +10,000 +TILL\n", daemon.ctl("application list"))
     mistakes = {"add new --accounts TILL": "--pay or --collect", "add new --accounts TILL --collect 5EUR": "both limits",
                 "add new --accounts TILL --collect 5 --daily 9EUR": "--collect: .*currency", "add new --accounts NOBODY --pay": "NOBODY",

@@ -186,6 +186,10 @@ def replies_and_errors_reveal_nothing_about_the_customer(bank):
     assert story["hasEveryPayment"]
     equal([(row["payment"]["idempotencyKey"], row["payment"]["follows"]) for row in story["followUps"]], [("order/after/1", "order")])
     equal(shop("GetPayment", idempotency_key="foreign"), shop("GetPayment", idempotency_key="missing"))
+    foreign, missing = (shop("Submit", payment={"idempotency_key": "back", "type": "return", "follows": key}) for key in ("foreign", "missing"))
+    equal(foreign, missing)
+    equal([missing["message"], shop("GetPayment", idempotency_key="missing")["message"]], ["no payment of this application has this key"] * 2)
+    equal(shop("Submit", payment=transfer("unknown", 1, "NOBODY"))["message"], "an account of the payment does not exist")
     equal([row["account"] for row in shop("ListAccounts")["accounts"]], ["SHOP"])
     feed = eventually(lambda: len(found := shop("ListEvents")["events"]) == 3 and found)
     equal(sorted(event["subject"] for event in feed), ["order", "order/after/1", "poor"])

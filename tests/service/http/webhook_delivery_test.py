@@ -101,7 +101,7 @@ def one_event_of_a_record_is_named_and_skipped(daemon):
 
     daemon.ctl("subscription", "rewind", "shop", "--to", "start")
     eventually(lambda: equal(blocking(daemon)["id"], poison["id"]))
-    daemon.ctl(*command, "--reason", "while it is being retried")
+    matches("^Stopped sending event .* may have received it before", daemon.ctl(*command, "--reason", "while it is being retried"))
     wait_until_published(daemon.client, "shop")
 
 
@@ -242,7 +242,7 @@ def status_410_blocks_until_it_is_resumed(daemon):
     add(daemon, receiver, "--application", "shop")
     shop.pay("order-7")
     eventually(lambda: equal(listed(daemon)["state"], "blocked"))
-    named = f"{blocking(daemon)['id']} of payment order-7 .HTTP status 410 at attempt 1"
+    named = f"{blocking(daemon)['id']} of payment app~shop/order-7 .HTTP status 410 at attempt 1"
     eventually(lambda: matches(f"subscription/shop: .*{named}", daemon.ctl("alerts", codes=(0, 1))))
     receiver.status = lambda event: 204
     daemon.restart()
