@@ -11021,6 +11021,10 @@
         <source>A payment needs an account for its payer and one for its payee.</source>
         <translation>一笔支付需要付款方和收款方各有一个账户。</translation>
     </message>
+    <message>
+        <source>opening balance in doubt</source>
+        <translation>期初余额存疑</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::NettingPicture</name>

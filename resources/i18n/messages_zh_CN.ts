@@ -4788,8 +4788,8 @@
         <translation>如果确实要用此集群取代另一个集群，请删除本机的记录文件。</translation>
     </message>
     <message>
-        <source>If the current files are gone and you have no newer backup, accept the loss.</source>
-        <translation>如果当前文件已丢失且没有更新的备份，请接受损失。</translation>
+        <source>If the current files are gone and you have no newer backup, accept the loss. Keep your applications stopped until you have repeated any lost freezes, closures and limits.</source>
+        <translation>如果当前文件已丢失且没有更新的备份，请接受丢失。在重新设置所有丢失的冻结、销户和限额之前，请让应用保持停止。</translation>
     </message>
     <message>
         <source>all payments and changes since these files were written</source>
@@ -4876,8 +4876,8 @@
         <translation>选项 --accept-loss 已接受 %1 的记录丢失</translation>
     </message>
     <message>
-        <source>Remove the option if it is in a service file, check the balances, and acknowledge the alert.</source>
-        <translation>如果该选项在服务文件中，请将其删除，然后核对余额并确认告警。</translation>
+        <source>Keep your applications stopped until you have repeated any lost freezes, closures and limits, and have checked the balances. Then acknowledge the alert.</source>
+        <translation>在重新设置所有丢失的冻结、销户和限额并核对余额之前，请让应用保持停止。然后确认该告警。</translation>
     </message>
     <message>
         <source>Check the hosts. If one is stopped, run `indoubtctl doctor DIRECTORY` there, and then start it.</source>
@@ -4916,6 +4916,14 @@
         <translation>否则，请重新启动集群，然后接受该设置。在此之前，依赖它的操作会等待。</translation>
     </message>
     <message>
+        <source>%1 has changed, and the cluster has not loaded it yet</source>
+        <translation>%1 已更改，集群尚未加载它</translation>
+    </message>
+    <message>
+        <source>The cluster loads it within a few seconds.</source>
+        <translation>集群会在几秒内加载它。</translation>
+    </message>
+    <message>
         <source>%1 is damaged, and cannot be loaded</source>
         <translation>%1 已损坏，无法加载</translation>
     </message>
@@ -4948,16 +4956,16 @@
         <translation>%1 中没有支付集群的日志；请指定 indoubtd 的数据目录</translation>
     </message>
     <message>
-        <source>If the date is right, accept it. Waiting payments are then paid, or expire.</source>
-        <translation>如果日期正确，请接受它。等待中的支付随后会执行或过期。</translation>
+        <source>If the date is right, accept it. Due payments then start, except those that are held for review, and what is overdue expires.</source>
+        <translation>如果日期正确，请接受它。到期的支付随后开始（待审核的除外），已逾期的则过期。</translation>
     </message>
     <message>
         <source>If the date is right, start the cluster. Scheduled payments wait until you accept it.</source>
         <translation>如果日期正确，请启动集群。预约支付会等到该日期被接受为止。</translation>
     </message>
     <message>
-        <source>If the date is right, nothing can be done, and payments are unaffected.</source>
-        <translation>如果日期正确，则无法补救，支付不受影响。</translation>
+        <source>If the date is right, acknowledge the alert. Payments are unaffected.</source>
+        <translation>如果日期正确，请确认该告警。支付不受影响。</translation>
     </message>
     <message>
         <source>the true dates in the history and in statements, until the machine's clock reaches the logs</source>
@@ -5154,6 +5162,14 @@
     <message>
         <source>cannot open the initial accounts: %1</source>
         <translation>无法开立初始账户：%1</translation>
+    </message>
+    <message>
+        <source>the daemon is running with --accept-loss, so a restart with the same options would accept another loss</source>
+        <translation>守护进程正带着 --accept-loss 运行，因此用相同选项重启会再次接受丢失</translation>
+    </message>
+    <message>
+        <source>Remove the option if it is in a service file, and start the cluster again without it.</source>
+        <translation>如果该选项在服务文件中，请将其删除，然后不带该选项重新启动集群。</translation>
     </message>
     <message>
         <source>the cluster stops</source>
@@ -12988,6 +13004,10 @@
         <translation>余额保持不变，`indoubtctl log verify` 不再因此失败</translation>
     </message>
     <message>
+        <source>%1; the file lacks %2, whom you must add again</source>
+        <translation>%1；该文件缺少 %2，必须重新添加</translation>
+    </message>
+    <message>
         <source>%1 has lost records, and its accounts, freezes and limits may be incomplete, because %2</source>
         <translation>%1 丢失了记录，其账户、冻结和限额可能不完整，因为%2</translation>
     </message>
@@ -13048,8 +13068,8 @@
         <translation>过期处理、预约支付、定期支付和分期还款</translation>
     </message>
     <message>
-        <source>today counts as %1: payments that are due by then are made, and what is overdue expires</source>
-        <translation>今天按 %1 计：届时到期的支付将执行，已逾期的将过期</translation>
+        <source>today counts as %1: due payments start, except those that are held for review, and what is overdue expires</source>
+        <translation>今天按 %1 计：到期的支付开始（待审核的除外），已逾期的则过期</translation>
     </message>
     <message>
         <source>put the right file back, or repeat the changes that it lacks</source>
@@ -13464,8 +13484,8 @@
         <translation>请求中有无效的值；请检查类型、账户、币种、到期时间、原因代码或位置</translation>
     </message>
     <message>
-        <source>the account does not exist, or no payment of this application has this key</source>
-        <translation>账户不存在，或此应用没有使用该幂等键的支付</translation>
+        <source>no payment of this application has this key</source>
+        <translation>此应用没有使用该键的支付</translation>
     </message>
     <message>
         <source>the state of the payment does not permit this request</source>
@@ -13818,6 +13838,10 @@
     <message>
         <source>the log of node %1 cannot be read now</source>
         <translation>现在无法读取节点 %1 的日志</translation>
+    </message>
+    <message>
+        <source>an account of the payment does not exist</source>
+        <translation>该支付的某个账户不存在</translation>
     </message>
     <message>
         <source>specify exactly one of idempotency_key, id, xid and text</source>
@@ -14948,6 +14972,10 @@
         <translation>否则，请接受损失。节点随后会重建其他日志能证明的内容。</translation>
     </message>
     <message>
+        <source>%1 Keep your applications stopped until you have repeated any lost freezes, closures and limits.</source>
+        <translation>%1在重新设置所有丢失的冻结、销户和限额之前，请让应用保持停止。</translation>
+    </message>
+    <message>
         <source>If the hosts were restored from different backups, stop them all, empty etcd, and restore the same backup on each.</source>
         <translation>如果各主机是从不同的备份恢复的，请全部停止，清空 etcd，并在每台主机上恢复同一份备份。</translation>
     </message>
@@ -15104,8 +15132,8 @@
         <translation>无法在副本上检查 %1 与其预写日志是否匹配：%2</translation>
     </message>
     <message>
-        <source>nothing was changed. %1, %1-wal and %1.lock belong together: move the current files aside and restore the set from a single copy</source>
-        <translation>未作任何更改。%1、%1-wal 和 %1.lock 是一组文件：请移走现有文件，再从同一份副本恢复整组文件</translation>
+        <source>nothing was changed. %1, %1-wal and %1.lock belong together, so if you replace them, take all from a single copy</source>
+        <translation>未做任何更改。%1、%1-wal 和 %1.lock 是一个整体，如需替换，请全部取自同一份副本</translation>
     </message>
     <message>
         <source>the database %1 is missing, but this node has written records</source>
@@ -20150,6 +20178,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>nothing was changed. %1, %1-wal and %1.lock belong together: move the current files aside and restore the set from a single copy</source>
+        <translation type="vanished">未作任何更改。%1、%1-wal 和 %1.lock 是一组文件：请移走现有文件，再从同一份副本恢复整组文件</translation>
     </message>
     <message>
         <source>Aborted by a failure: %1, totalling %2.</source>
