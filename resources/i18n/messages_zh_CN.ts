@@ -2573,7 +2573,7 @@
     </message>
     <message>
         <source>Otherwise, nothing can be done. The node's snapshot covers the damage, so it keeps working.</source>
-        <translation>否则无法补救。节点的快照已覆盖损坏部分，因此它可以继续工作。</translation>
+        <translation>否则无法补救。节点的快照已包含无法读取的记录的内容，因此它可以继续工作。</translation>
     </message>
     <message>
         <source>the unreadable records, for statements and the audit log</source>
@@ -14373,7 +14373,7 @@
     </message>
     <message>
         <source>payment: a debtor's account, a creditor's account and a positive amount are required</source>
-        <translation>payment：必须提供付款人账户、收款人账户和正数金额</translation>
+        <translation>payment：必须提供付款方账户、收款方账户和正数金额</translation>
     </message>
     <message>
         <source>payment.expires_at_ns: must be within %1 days</source>
