@@ -44,13 +44,35 @@ class ShellRecoveryTest : public QObject {
         QTRY_COMPARE(console.text("findings.result"), QString("Nothing is wrong."));
     }
 
+    void the_books_are_not_balanced_while_an_opening_balance_is_contradicted() {
+        const auto bank = base::NodeId::of("A");
+        const events::Payment payment = tests::story_payment("one");
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        const std::int64_t before = live.posted(payment.debtor.account);
+        QVERIFY(live.client().submit(payment, std::nullopt, client::Wait::applied).ok());
+        QTRY_COMPARE(live.posted(payment.debtor.account), before - payment.amount.minor);
+        live.stop();
+        QVERIFY(QFile::remove(QString::fromStdString(live.path() + "/A.db")));
+        QVERIFY(live.start().ok() && live.client().accept_loss(bank, "The disk failed", "Ana").ok());
+        QTRY_COMPARE(live.posted(payment.debtor.account), -payment.amount.minor);
+        QVERIFY(live.client().open_accounts(bank, {{payment.debtor.account, "Mara Lindholm", payment.amount.currency, 1, -1}}, "Ana").ok());
+
+        tests::ConsoleUnderTest console(QStringList{"--connect", QString::fromStdString(live.cluster().address()), "--token-file",
+                                                    QString::fromStdString(live.cluster().token_file().string())});
+        QVERIFY(console.untilLive());
+        QTRY_VERIFY(console.context().commands->run("money.waits"));
+        QTRY_VERIFY(console.row("sumsTable", "JPY |").endsWith("opening balance in doubt"));
+        tests::keepPicture(console.window().grab().toImage(), "opening-in-doubt");
+    }
+
     void a_refused_start_shows_the_findings() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         live.stop();
         QVERIFY(QFile::resize(QString::fromStdString(live.path() + "/configuration.json"), 3));
         tests::ConsoleUnderTest console(QStringList{"--data", QString::fromStdString(live.path())});
-        QTRY_VERIFY(console.text("startPage.advice").contains("install -m 600 COPY/configuration.json"));
+        QTRY_VERIFY(console.text("startPage.findings").contains("install -m 600 COPY/configuration.json"));
         tests::keepPicture(console.window().grab().toImage(), "refused-start");
     }
 };

@@ -8,15 +8,18 @@
 
 namespace indoubt::console::shell {
 
-QString findingsText(const rpcs::Findings& findings) {
+QString findingsText(const rpcs::Findings& findings, const Text& alreadyShown) {
     QStringList lines;
     for (const rpcs::Finding& finding : findings) {
         if (!lines.isEmpty()) lines << QString();
-        lines << feed::qs(finding.subject) + QStringLiteral(": ") + feed::localized(finding.problem);
+        const QString subject = feed::qs(finding.subject), problem = feed::localized(finding.problem);
+        if (finding.problem != alreadyShown)
+            lines << (problem.startsWith(subject + u' ') ? problem : subject + QStringLiteral(": ") + problem);
         for (const rpcs::Remedy& remedy : finding.remedies) {
+            if (!lines.isEmpty()) lines << QString();
             lines << QStringLiteral("• ") + feed::localized(remedy.advice);
-            for (const std::string& command : remedy.commands) lines << QStringLiteral("    ") + feed::qs(command);
-            if (!remedy.loss.empty()) lines << QStringLiteral("    ") + feed::localized(msg("Lost: %1", remedy.loss));
+            for (const std::string& command : remedy.commands) lines << QStringLiteral("$ ") + feed::qs(command);
+            if (!remedy.loss.empty()) lines << feed::localized(msg("Lost: %1", remedy.loss));
         }
     }
     return lines.join(u'\n');

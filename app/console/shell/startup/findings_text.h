@@ -7,6 +7,6 @@
 
 namespace indoubt::console::shell {
 
-QString findingsText(const rpcs::Findings& findings);
+QString findingsText(const rpcs::Findings& findings, const Text& alreadyShown = {});
 
 }  // namespace indoubt::console::shell

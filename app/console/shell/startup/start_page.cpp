@@ -107,7 +107,9 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     head->addWidget(m_title, 1);
     m_words = widgets::wrappedLabel("startPage.words", theme::TextRole::Body, widgets::Ink::Text, this);
     m_advice = widgets::wrappedLabel("startPage.advice", theme::TextRole::Body, widgets::Ink::Muted, this);
-    for (auto* label : {m_words, m_advice}) {
+    m_findings = widgets::wrappedLabel("startPage.findings", theme::TextRole::Body, widgets::Ink::Text, this);
+    m_findings->hide();
+    for (auto* label : {m_words, m_advice, m_findings}) {
         label->setFixedWidth(texts_width);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
@@ -121,6 +123,7 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     column->addLayout(head);
     column->addWidget(m_words);
     column->addWidget(m_advice);
+    column->addWidget(m_findings);
     column->addSpacing(8);
     column->addLayout(buttons);
     column->addWidget(m_commands = makeCommands());
@@ -137,6 +140,7 @@ void StartPage::showStarting(const QString& title, const QString& what) {
     m_title->setText(title);
     m_words->setText(what);
     m_advice->setText({});
+    m_findings->hide();
     for (QWidget* way : {m_watch, m_retry, m_elsewhere, m_oneMore}) way->hide();
     m_commands->hide();
     endChoice();
@@ -236,7 +240,9 @@ void StartPage::showFailure(const base::Error& error, const QString& target, con
     m_glyph->setGlyph(theme::Glyph::Crash);
     m_title->setText(failure.title);
     m_words->setText(feed::errorText(error));
-    m_advice->setText(findings.empty() ? failure.advice : failure.advice + QStringLiteral("\n\n") + findingsText(findings));
+    m_advice->setText(failure.advice);
+    m_findings->setText(findingsText(findings, error.message));
+    m_findings->setVisible(!findings.empty());
     m_elsewhere->setText(failure.elsewhere);
     m_watch->setVisible(failure.watch);
     m_retry->setVisible(failure.retry);

@@ -48,7 +48,7 @@ class StartPage : public QWidget {
     QWidget* makeCommands();
     QPushButton* addChoice(const KnownCluster& cluster, QGridLayout& rows, bool first);
     widgets::GlyphLabel* m_glyph;
-    widgets::TextLabel *m_title, *m_words, *m_advice;
+    widgets::TextLabel *m_title, *m_words, *m_advice, *m_findings;
     QPushButton *m_watch, *m_retry, *m_elsewhere, *m_oneMore;
     QWidget* m_running = nullptr;  // a row for each cluster that can be chosen
     QWidget* m_commands = nullptr;
