@@ -120,8 +120,10 @@ def operations(check, cluster):
         check.read(f"tx show {reference}", lambda payment: payment | {"next_types": type(payment["next_types"]).__name__})
     for command in ("tx list", "tx advise DAMAGED", "tx compensate DAMAGED", "alerts", "rule list", "rule ways", "person list", "type list",
                     "parked list", "parked show LATER", "account list", "account show W-1", "account show W-2", f"account history {MARA}",
-                    "account locks", "settle positions", "node list", "fault list"):
+                    "account locks", "settle positions", "fault list"):
         check.read(command)
+    # The unpacked logs are copies, so they skip a random number of incarnations.
+    check.read("node list", lambda listed: listed | {"nodes": [node | {"incarnation": type(node["incarnation"]).__name__} for node in listed["nodes"]]})
     check.read("report payment COMPENSATED", report_with("T is away", "T had decided COMMIT", "CASE-6"))
     check.read(f"report incident {FIXTURE_DAYS}", report_with("Any payment", "Large total", "court order 17"))
     for command in "report shift", "tx timeline PAID", "events --from 1 --node A", "log verify", "rule suggest":
