@@ -2,6 +2,7 @@
 #include "rpcs/table.h"
 
 #include <algorithm>
+#include <array>
 
 #include "base/text.h"
 
@@ -18,7 +19,7 @@ constexpr Policy also_for_applications(Policy policy) {
 
 // For Order, ControlNode, ReadFeed, webhooks and loans, the permission also depends on the request (service/convert/attempts.cpp). Order
 // and ControlNode are audited under the name of their action.
-constexpr Policy rpc_table[] = {
+constexpr auto rpc_table = std::to_array<Policy>({
     {"GetInfo", Right::look, any_gateway, safe},
     {"Watch", Right::look, any_gateway, safe},
     {"GetClock", Right::look, any_gateway, safe},
@@ -101,7 +102,7 @@ constexpr Policy rpc_table[] = {
     {"LoadRiskRules", Right::administer, primary, unsafe, translatable("load risk rules")},
     {"AcceptRecovery", Right::administer, primary, unsafe, translatable("accept recovery")},
     {"DownloadBackup", Right::administer, primary, safe, translatable("download backup")},
-};
+});
 
 }  // namespace
 

@@ -43,9 +43,9 @@ struct Subscription {
     std::string webhook = {};
     std::string application = {};
     std::uint32_t parallel = 0;
+    BlockedBy blocked_by = BlockedBy::position;
     std::string content_type = {};
     BlockingEvent blocking_event = {};
-    BlockedBy blocked_by = BlockedBy::position;
 };
 
 struct SubscriptionChange {

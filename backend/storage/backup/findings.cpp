@@ -62,7 +62,7 @@ Commands operator+(Commands first, const Commands& second) {
 
 std::string shell_word(const std::string& text) {
     const auto is_plain = [](unsigned char c) {
-        return (c < 128 && std::isalnum(c) != 0) || std::string_view("/._-+:@").find(c) != std::string_view::npos;
+        return (c < 128 && std::isalnum(c) != 0) || std::string_view("/._-+:@").find(static_cast<char>(c)) != std::string_view::npos;
     };
     if (!text.empty() && std::ranges::all_of(text, is_plain)) return text;
     std::string word = "'";
