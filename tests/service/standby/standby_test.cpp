@@ -96,7 +96,8 @@ class StandbyTest : public QObject {
                                "GetInfo Watch GetClock ListParked ListTransactions ExportTransactions ResolveReference GetTransaction "
                                "GetPayment ListEvents GetStatement ListDifferences "
                                "GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults "
-                               "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions GetSharing")
+                               "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions GetSharing "
+                               "ListApplications")
                                .split(' ');
         const auto forwarded =
             QString(
