@@ -12883,6 +12883,10 @@
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>Token of %1</source>
+        <translation>%1 的令牌</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ApprovalNotifier</name>
@@ -14059,6 +14063,21 @@
     <message>
         <source>Open file</source>
         <translation>打开文件</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::FindingsView</name>
+    <message>
+        <source>Choose one remedy for the first problem, and replace the words in capitals.</source>
+        <translation>请为第一个问题选择一种处理方法，并替换命令中的大写单词。</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
     </message>
 </context>
 <context>
@@ -16596,10 +16615,6 @@
     <message>
         <source>Change the application...</source>
         <translation>修改应用…</translation>
-    </message>
-    <message>
-        <source>Replace its token...</source>
-        <translation>更换其令牌…</translation>
     </message>
     <message>
         <source>Remove the application...</source>

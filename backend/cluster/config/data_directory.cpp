@@ -124,7 +124,7 @@ base::Result<std::optional<hosts::Configuration>> DataDirectory::configuration()
     if (std::error_code code; !std::filesystem::exists(file, code)) return std::optional<hosts::Configuration>();
     const auto stored = hosts::Configuration::read(file);
     if (stored) return std::optional(*stored);
-    return base::failed_precondition(msg("%1. Correct the file, or delete it and specify the cluster's options again", stored.error().message));
+    return base::failed_precondition(msg("%1. Correct the file, or move it away and specify the cluster's options again", stored.error().message));
 }
 
 void DataDirectory::read_released_settings(hosts::Configuration& configuration) const {

@@ -17,8 +17,8 @@ Text loss_of_log(bool keeps_schedule) {
             "the scheduled and held payments, standing orders, loan schedules and cancellations in the missing records. Submit the "
             "payments again under their keys, except those that you have cancelled, and schedule the rest of a series under a new key");
     return msg(
-        "the opening balances in the missing records, which you then enter again. If the coordinator has lost records too, so are the "
-        "payments within this bank");
+        "the opening balances in the missing records, which you then enter again. If the coordinator has lost records too, the "
+        "payments within this bank are lost as well");
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The review of a recovery in the console.
+#include <QClipboard>
 #include <QFile>
+#include <QPlainTextEdit>
 #include <QTableView>
 
 #include "client/api/recovery_calls.h"
@@ -14,6 +16,10 @@ using namespace indoubt;
 
 class ShellRecoveryTest : public QObject {
     Q_OBJECT
+    static QString firstCommands(tests::ConsoleUnderTest& console) {
+        const auto* commands = console.find<QPlainTextEdit>("findings.commands");
+        return commands ? commands->toPlainText() : QString();
+    }
 
   private slots:
     void a_lost_setting_is_accepted_with_a_reason() {
@@ -29,7 +35,7 @@ class ShellRecoveryTest : public QObject {
         QTRY_VERIFY(console.text("recoveryDetails").contains("feed.key is not the version that was saved last"));
         QVERIFY(console.text("recoveryDetails").contains("If you accept it: the event feed continues with this key"));
         QCOMPARE(console.find<QTableView>("recoveryItems")->model()->rowCount(), 1);
-        QTRY_VERIFY(console.text("findings.result").contains("indoubtctl recovery accept feed.key --reason TEXT"));
+        QTRY_VERIFY(firstCommands(console).contains("indoubtctl recovery accept feed.key --reason TEXT"));
         tests::keepPicture(console.window().grab().toImage(), "recovery-page");
         QVERIFY(console.press("recovery.accept") && tests::appears(console, "recoveryDialog"));
         QTRY_COMPARE(tests::pageFaults(*console.find<QWidget>("recoveryDialog")).join('\n'), QString());
@@ -72,7 +78,9 @@ class ShellRecoveryTest : public QObject {
         live.stop();
         QVERIFY(QFile::resize(QString::fromStdString(live.path() + "/configuration.json"), 3));
         tests::ConsoleUnderTest console(QStringList{"--data", QString::fromStdString(live.path())});
-        QTRY_VERIFY(console.text("startPage.findings").contains("install -m 600 COPY/configuration.json"));
+        QTRY_VERIFY(firstCommands(console).contains("install -m 600 COPY/configuration.json"));
+        QVERIFY(console.press("findings.copy"));
+        QCOMPARE(QGuiApplication::clipboard()->text(), firstCommands(console));
         tests::keepPicture(console.window().grab().toImage(), "refused-start");
     }
 };

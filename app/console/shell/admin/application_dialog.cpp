@@ -126,6 +126,7 @@ void ApplicationDialog::save() {
 
 void ApplicationDialog::showToken(const std::string& token) {
     form()->parentWidget()->hide();
+    setHeading(tr("Token of %1").arg(m_name ? feed::qs(typed(m_name)) : feed::qs(m_application.name)));
     auto* field = addControl(tr("Token"), new QLineEdit(feed::exact(token)));
     field->setObjectName(QStringLiteral("application.token"));
     field->setReadOnly(true);

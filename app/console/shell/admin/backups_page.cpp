@@ -15,7 +15,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/clusters/backup_dialogs.h"
-#include "shell/startup/findings_text.h"
+#include "shell/startup/findings_view.h"
 #include "ui/theme/metrics.h"
 
 namespace indoubt::console::shell {
@@ -121,15 +121,20 @@ void BackupsPage::addFindings() {
     addHead(tr("Findings"))->setRemark(tr("what is wrong with the cluster's files, and the next commands"));
     addButton(
         QStringLiteral("findings.examine"), tr("Examine again"), [this] { examine(); }, [] { return QString(); });
-    m_findings = addWords("findings.result");
-    m_findings->setText(tr("Examining the cluster..."));
-    m_findings->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    m_examined = addWords("findings.result");
+    m_examined->setText(tr("Examining the cluster..."));
     auto* room = new QScrollArea(this);
     room->setFrameShape(QFrame::NoFrame);
     room->setWidgetResizable(true);
     room->setFocusPolicy(Qt::NoFocus);
-    column()->removeWidget(m_findings);
-    room->setWidget(m_findings);
+    auto* body = new QWidget(room);
+    auto* parts = new QVBoxLayout(body);
+    parts->setContentsMargins(m_examined->contentsMargins());
+    parts->addWidget(m_findings = new FindingsView(body));
+    parts->addStretch();
+    room->setWidget(body);
+    body->setAutoFillBackground(false);
+    room->viewport()->setAutoFillBackground(false);
     column()->addWidget(room, 1);
 }
 
@@ -142,9 +147,9 @@ void BackupsPage::showEvent(QShowEvent* event) {
 void BackupsPage::examine() {
     const auto ask = [](client::OperatorClient& client) { return maintenance::examine_cluster(client); };
     context().executor->run(this, {}, ask, [this](const base::Result<rpcs::Findings>& findings) {
-        m_findings->setText(!findings           ? feed::errorText(findings.error())
-                            : findings->empty() ? tr("Nothing is wrong.")
-                                                : findingsText(*findings));
+        m_examined->setText(findings ? tr("Nothing is wrong.") : feed::errorText(findings.error()));
+        m_examined->setVisible(!findings || findings->empty());
+        m_findings->setFindings(findings ? *findings : rpcs::Findings());
     });
 }
 

@@ -8,6 +8,8 @@
 
 namespace indoubt::console::shell {
 
+class FindingsView;
+
 class BackupsPage : public AdminPage {
     Q_OBJECT
   public:
@@ -29,7 +31,8 @@ class BackupsPage : public AdminPage {
     const ClusterConnection& m_cluster;
     std::shared_ptr<feed::Job> m_verification;  // null while none runs
     QPushButton* m_verify;
-    widgets::TextLabel *m_verdict, *m_lifted = nullptr, *m_findings = nullptr, *m_summary = nullptr, *m_details = nullptr;
+    widgets::TextLabel *m_verdict, *m_lifted = nullptr, *m_examined = nullptr, *m_summary = nullptr, *m_details = nullptr;
+    FindingsView* m_findings = nullptr;
     rpcs::Recovery m_recovery;
     List m_items, m_payments;
     feed::Poller m_poller{feed::Poller::pauseMostMs, [this] { readRecovery(); }};

@@ -146,6 +146,8 @@ void IntegrationsPage::showList(const QString& problem) {
             feed::qs(one.name)};
     }
     m_subscriptions.rows->setRows(rows);
+    if (const auto first = std::ranges::find_if(m_list, needsAttention); first != m_list.end() && !selected())
+        m_subscriptions.table->selectRow(m_subscriptions.rows->rowWith(feed::qs(first->name)));
     showButtons();
     showSelection();
     m_head->setRemark(problem.isEmpty() || rows.isEmpty() ? QString() : tr("last known state; cannot refresh"));

@@ -180,7 +180,7 @@ void UsersPage::addApplications() {
     };
     addChange(Change::add, "applications.add", tr("Add an application..."));
     addChange(Change::set, "applications.set", tr("Change the application..."));
-    addChange(Change::token, "applications.token", tr("Replace its token..."));
+    addChange(Change::token, "applications.token", tr("Replace the token..."));
     addChange(Change::remove, "applications.remove", tr("Remove the application..."));
     m_applications = addList("applicationsTable", tr("Applications"),
                              {{"name", tr("application"), 220},

@@ -10,7 +10,7 @@
 #include "events/event.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "shell/startup/findings_text.h"
+#include "shell/startup/findings_view.h"
 #include "shell/startup/options.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
@@ -107,9 +107,9 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     head->addWidget(m_title, 1);
     m_words = widgets::wrappedLabel("startPage.words", theme::TextRole::Body, widgets::Ink::Text, this);
     m_advice = widgets::wrappedLabel("startPage.advice", theme::TextRole::Body, widgets::Ink::Muted, this);
-    m_findings = widgets::wrappedLabel("startPage.findings", theme::TextRole::Body, widgets::Ink::Text, this);
+    m_findings = new FindingsView(this);
     m_findings->hide();
-    for (auto* label : {m_words, m_advice, m_findings}) {
+    for (auto* label : {m_words, m_advice}) {
         label->setFixedWidth(texts_width);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
@@ -140,6 +140,7 @@ void StartPage::showStarting(const QString& title, const QString& what) {
     m_title->setText(title);
     m_words->setText(what);
     m_advice->setText({});
+    m_advice->show();
     m_findings->hide();
     for (QWidget* way : {m_watch, m_retry, m_elsewhere, m_oneMore}) way->hide();
     m_commands->hide();
@@ -241,8 +242,8 @@ void StartPage::showFailure(const base::Error& error, const QString& target, con
     m_title->setText(failure.title);
     m_words->setText(feed::errorText(error));
     m_advice->setText(failure.advice);
-    m_findings->setText(findingsText(findings, error.message));
-    m_findings->setVisible(!findings.empty());
+    m_advice->setVisible(findings.empty());
+    m_findings->setFindings(findings, error.message);
     m_elsewhere->setText(failure.elsewhere);
     m_watch->setVisible(failure.watch);
     m_retry->setVisible(failure.retry);

@@ -17,6 +17,8 @@ namespace indoubt::console::shell {
 
 // What a person needs beside the error's own words: what it means here, what is safe, and what can be done. Only ways out that
 // exist are offered: a running cluster has no directory of ours, and what a newer version wrote does not open on a second try.
+class FindingsView;
+
 struct StartFailure {
     QString title, advice, elsewhere;   // elsewhere: the label of the other way out; empty: there is none
     bool retry = true, watch = false;   // watch: who holds the data runs, and can be looked at from here
@@ -48,7 +50,8 @@ class StartPage : public QWidget {
     QWidget* makeCommands();
     QPushButton* addChoice(const KnownCluster& cluster, QGridLayout& rows, bool first);
     widgets::GlyphLabel* m_glyph;
-    widgets::TextLabel *m_title, *m_words, *m_advice, *m_findings;
+    widgets::TextLabel *m_title, *m_words, *m_advice;
+    FindingsView* m_findings;
     QPushButton *m_watch, *m_retry, *m_elsewhere, *m_oneMore;
     QWidget* m_running = nullptr;  // a row for each cluster that can be chosen
     QWidget* m_commands = nullptr;
