@@ -194,6 +194,13 @@ class SqliteLogTest : public QObject {
         log.append_samples(1);
         QVERIFY(log.wait_synced(1));
         QVERIFY2(timer.elapsed() >= 75, qPrintable(QString::number(timer.elapsed())));
+        // After a write, the writer at first expects no wake-up, and later sleeps until it gets one.
+        std::uint64_t lsn = 1;
+        for (const int pause_ms : {0, 40, 79, 80, 81, 200}) {
+            QThread::msleep(pause_ms);
+            log.append_samples(++lsn);
+            QVERIFY(log.wait_synced(lsn));
+        }
     }
 
     void closing_makes_lazy_records_durable() {

@@ -142,7 +142,7 @@ void SqliteLog::Writer::append(const ports::AppendPtr& event, bool forced) {
     INDOUBT_CHECK(event->lsn == m_stats.appended_lsn + 1 && event->record() != nullptr, "records are appended in the order of their lsn, without a gap");
     m_stats.appended_lsn = event->lsn;
     if (m_queue.empty()) m_oldest_queued = Clock::now();
-    const bool wake = m_queue.empty() || (forced && !m_forced_queued);
+    const bool wake = std::exchange(m_asleep, false) || (forced && !m_forced_queued);
     m_queue.push_back(event);
     m_forced_queued = m_forced_queued || forced;
     lock.unlock();
@@ -181,11 +181,17 @@ void SqliteLog::Writer::run() {
     for (;;) {
         {
             std::unique_lock lock(m_mutex);
+            // Until then it wakes by itself, in time for any unforced record that arrives meanwhile.
+            const auto watchful_until = Clock::now() + flush;
             for (;;) {
                 if (m_stop == Stop::abandon || m_stats.failed || (m_stop == Stop::close && m_queue.empty())) return;
                 if (m_stop == Stop::close || m_forced_queued || snapshot_due() || m_snapshots.busy() || !m_new_paid.empty() || m_paid_writer.busy()) break;
-                if (m_queue.empty()) {
+                if (m_queue.empty() && Clock::now() < watchful_until) {
+                    m_wake.wait_until(lock, watchful_until);
+                } else if (m_queue.empty()) {
+                    m_asleep = true;
                     m_wake.wait(lock);
+                    m_asleep = false;
                 } else if (m_wake.wait_until(lock, m_oldest_queued + flush) == std::cv_status::timeout) {
                     break;
                 }

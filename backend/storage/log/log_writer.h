@@ -82,6 +82,7 @@ class SqliteLog::Writer {
     std::vector<ports::AppendPtr> m_queue;
     Clock::time_point m_oldest_queued;
     bool m_forced_queued = false;
+    bool m_asleep = false;               // the writer waits without a time limit
     std::optional<NewSnapshot<ports::Snapshot>> m_unencoded;  // A newer snapshot replaces one that still waits.
     std::optional<NewSnapshot<EncodedSnapshot>> m_new_snapshot;
     bool m_encoding = false;

@@ -48,7 +48,7 @@ base::Result<StreamWriter> StreamWriter::prepare(Connection& connection, std::ui
     writer.m_compressor.reset(ZSTD_createCCtx(), ZSTD_freeCCtx);
     // Small tables stay in the processor's cache, and are cleared quickly for the next stream.
     for (const auto& [parameter, value] :
-         {std::pair{ZSTD_c_compressionLevel, 3}, {ZSTD_c_windowLog, 17}, {ZSTD_c_hashLog, 13}, {ZSTD_c_chainLog, 13}, {ZSTD_c_minMatch, 5}})
+         {std::pair{ZSTD_c_compressionLevel, -1}, {ZSTD_c_windowLog, 17}, {ZSTD_c_hashLog, 13}, {ZSTD_c_minMatch, 5}})
         ZSTD_CCtx_setParameter(writer.m_compressor.get(), parameter, value);
     return writer;
 }
