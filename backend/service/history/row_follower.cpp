@@ -22,7 +22,7 @@ base::Error stale_read_model() { return base::data_loss(msg("the history does no
 RowFollower::Step RowFollower::follow(std::uint64_t most, bool yields) {
     m_yields = yields;
     const auto opened = open();
-    const Result<bool> done = opened ? advance(most) : Result<bool>(opened.error());
+    const Result<bool> done = !opened ? Result<bool>(opened.error()) : m_writer->rebuilding_parts() ? rebuild_parts(most) : advance(most);
     m_status.unwritable = {};
     if (done) return *done ? Step::done : Step::more;
     m_state.reset();
@@ -90,6 +90,16 @@ Result<> RowFollower::load() {
     m_status.rebuilding = !state.built;
     m_state = std::move(state);
     return base::Ok{};
+}
+
+Result<bool> RowFollower::rebuild_parts(std::uint64_t most) {
+    constexpr std::uint64_t records_per_payment = 8;
+    if (const auto rebuilt = m_writer->rebuild_parts(most / records_per_payment + 1); !rebuilt) return rebuilt.error();
+    const auto rest = m_writer->rebuilding_parts().value_or(read_model::Writer::Rebuild());
+    m_status.rebuilding = true;
+    m_status.records_read = rest.done * records_per_payment;
+    m_status.records_written = rest.all * records_per_payment;
+    return false;
 }
 
 // A log that cannot be read proves nothing either way.
@@ -246,7 +256,7 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
     if (context_changed || std::ranges::any_of(m_state->context.records(), passed))
         if (auto changed = change_undecided(); !changed) return changed.error();
     if (done && !std::exchange(m_state->built, true)) m_uncommitted = true;
-    if (m_uncommitted)
+    if (m_uncommitted || m_writer->totals_behind())
         if (auto committed = commit(watermark_hlc); !committed) return committed.error();
 
     m_status.rebuilding = !m_state->built;

@@ -70,6 +70,7 @@ class RowFollower {
     Result<> load();
     std::string saved_state() const;
     Result<bool> advance(std::uint64_t most);  // true: nothing is left to read
+    Result<bool> rebuild_parts(std::uint64_t most);
     Result<> check_logs();
     std::int64_t look(std::int64_t appended_hlc);
     Result<bool> read_journal(std::int64_t until_hlc, std::uint64_t most);

@@ -75,7 +75,7 @@ std::int64_t flags_of(const view::Transaction& payment) {
 }  // namespace
 
 static_assert((flag::superseded | flag::request) == 48, "the index payment_hidden names these flags");
-const char* const payment_schema = R"(
+const char* const rows_schema = R"(
 CREATE TABLE payment(id INTEGER PRIMARY KEY, xid BLOB NOT NULL, begun INTEGER NOT NULL, ended INTEGER NOT NULL, age INTEGER NOT NULL,
     due INTEGER NOT NULL, amount INTEGER NOT NULL, currency INTEGER NOT NULL, state INTEGER NOT NULL, flags INTEGER NOT NULL,
     route INTEGER NOT NULL);
@@ -85,11 +85,15 @@ CREATE INDEX payment_ended ON payment(ended);
 CREATE INDEX payment_amount ON payment(id >> 14, currency, amount);
 CREATE INDEX payment_flags ON payment(flags) WHERE flags != 0;
 CREATE INDEX payment_hidden ON payment(begun, flags) WHERE flags & 48;
-CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);
 CREATE TABLE route(id INTEGER PRIMARY KEY, data BLOB NOT NULL UNIQUE, type BLOB NOT NULL);
+)";
+const char* const text_schema = R"(
 CREATE VIRTUAL TABLE grams USING fts5(text, content='', columnsize=0, detail=none, tokenize=ascii);
-CREATE TABLE grouped(key INTEGER PRIMARY KEY);
 CREATE TABLE name(word BLOB PRIMARY KEY) WITHOUT ROWID;
+)";
+const char* const body_schema = R"(
+CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);
+CREATE TABLE grouped(key INTEGER PRIMARY KEY);
 CREATE TABLE position(node INTEGER NOT NULL, lsn INTEGER NOT NULL, hlc INTEGER NOT NULL);
 CREATE TABLE progress(cluster INTEGER NOT NULL, watermark INTEGER NOT NULL, follower BLOB NOT NULL);
 )";

@@ -6,6 +6,7 @@
 //   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
 //   grams     the full-text index (grams.h), under the same id.
 //   grouped   key_hash() of the idempotency keys that have or may get several rows (view::regroup).
+//   part      the version of each part (parts.h), and how far its rebuild has come.
 //   position, progress: the members of Progress.
 //   excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
 #pragma once
@@ -14,15 +15,14 @@
 #include <string>
 #include <string_view>
 
-#include "base/spelling.h"
 #include "storage/read_model/rows.h"
 #include "storage/tables/sqlite.h"
 
 namespace indoubt::read_model {
 
-// Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 12 * 1000 + base::spelling_version;
-extern const char* const payment_schema;
+// Increment it when the fold of a payment, its encoding, or a table outside parts.h changes. The whole file is then rebuilt from the logs.
+inline constexpr int file_version = 13;
+extern const char *const body_schema, *const rows_schema, *const text_schema;
 
 // The flag of the rows that a list does not show.
 std::int64_t hidden_flag(view::Scope scope);

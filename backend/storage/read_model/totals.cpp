@@ -78,7 +78,12 @@ void add_minute_of(const view::Transaction& payment, std::set<std::int64_t>& min
     if ((columns_of(payment).flags & notable_flags) == 0) minutes.insert(payment.begun_hlc / tally_ns);
 }
 
-Result<> update_minutes(storage::Connection& connection, const std::set<std::int64_t>& changed, const Batch& batch) {
+Result<> list_minutes(storage::Connection& connection) {
+    return for_each_result(connection, "INSERT OR IGNORE INTO minute(minute) SELECT begun / ?1 FROM payment WHERE flags & ?2 = 0",
+                           {tally_ns, notable_flags}, [](const storage::Statement&) { return Result<>(base::Ok{}); });
+}
+
+Result<bool> update_minutes(storage::Connection& connection, const std::set<std::int64_t>& changed, const Batch& batch) {
     constexpr std::int64_t settled_ns = 10'000'000'000;  // the last payments of a minute finish after its end
     auto write = storage::Statement::prepare(connection, "INSERT OR REPLACE INTO minute VALUES(?1, ?2, ?3)");
     if (!write) return file_error(connection);
@@ -97,15 +102,16 @@ Result<> update_minutes(storage::Connection& connection, const std::set<std::int
             tally.add(*payment);
             --budget;
         };
-        if (auto read = visit_begun(connection, "payment_begun", span_of_minute(minute), "flags & ?3 = ?4", 0, add); !read) return read;
+        if (auto read = visit_begun(connection, "payment_begun", span_of_minute(minute), "flags & ?3 = ?4", 0, add); !read)
+            return read.error();
         const std::string bytes = encode_tally(tally);
         write->bind(1, minute);
         write->bind(2, bytes);
         write->bind(3, std::int64_t{wire::crc32c(bytes)});
         if (!write->run()) return file_error(connection);
-        if (budget <= 0) break;
+        if (budget <= 0) return true;
     }
-    return base::Ok{};
+    return false;
 }
 
 Result<> scan_notable(Snapshot& snapshot, summary::Span begun, std::int64_t active_hlc, const summary::VisitPayment& visit) {

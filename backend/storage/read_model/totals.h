@@ -18,8 +18,10 @@ inline constexpr const char* minute_schema =
 // Adds the minute whose tally includes this state of a payment, if there is one.
 void add_minute_of(const view::Transaction& payment, std::set<std::int64_t>& minutes);
 // Runs inside the writer's transaction, after the rows of the batch are written. It drops the `changed` tallies, and computes a bounded
-// number of others whose minute has passed.
-Result<> update_minutes(storage::Connection& connection, const std::set<std::int64_t>& changed, const Batch& batch);
+// number of others whose minute has passed. Returns true if it had to stop at that bound.
+Result<bool> update_minutes(storage::Connection& connection, const std::set<std::int64_t>& changed, const Batch& batch);
+// Fills an empty table with the minutes of all rows, without their tallies.
+Result<> list_minutes(storage::Connection& connection);
 
 // As in summary::Source. They skip the snapshot's excluded payments. Only the tallies and scan_requests() include requests.
 Result<> scan_notable(Snapshot& snapshot, summary::Span begun, std::int64_t active_hlc, const summary::VisitPayment& visit);

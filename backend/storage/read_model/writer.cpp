@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <map>
@@ -14,9 +15,11 @@
 #include <system_error>
 #include <utility>
 
+#include "base/check.h"
 #include "storage/read_model/actions.h"
 #include "storage/read_model/bodies.h"
 #include "storage/read_model/grams.h"
+#include "storage/read_model/parts.h"
 #include "storage/read_model/related_rows.h"
 #include "storage/read_model/reviews.h"
 #include "storage/read_model/schema.h"
@@ -60,7 +63,9 @@ struct Writer::Parts {
     Progress progress;
     std::unique_ptr<WriterFile> file;  // null after a failed reset
     bool failed = false;               // the last commit
-    bool replaced = false;
+    bool replaced = false, totals_behind = false;
+    Unbuilt unbuilt;
+    std::int64_t last_id = 0;  // when the file was opened
 
     Result<> execute(const std::string& sql) const {
         if (!file->connection.execute(sql.c_str())) return file_error(file->connection);
@@ -82,7 +87,18 @@ struct Writer::Parts {
         return execute(writer_settings);
     }
 
-    Result<> load() {
+    // Runs inside a transaction, and commits it.
+    Result<> load(bool is_new_file) {
+        const auto outdated = empty_outdated_parts(file->connection, is_new_file);
+        if (!outdated) return outdated.error();
+        unbuilt = *outdated;
+        const auto last = file->connection.number("SELECT coalesce(max(id), 0) FROM body");
+        if (!last) return file_error(file->connection);
+        last_id = *last;
+        const auto version = file->connection.number("PRAGMA user_version");
+        if (!version) return file_error(file->connection);
+        const std::string commit = *version == file_version ? "COMMIT" : "PRAGMA user_version=" + std::to_string(file_version) + "; COMMIT";
+        if (auto committed = execute(commit); !committed) return committed;
         const auto prepared = storage::prepare_all(
             file->connection, {{&file->find, "SELECT payment.id, data, sources FROM payment LEFT JOIN body USING(id) WHERE xid = ?"},
                                {&file->find_route, "SELECT id FROM route WHERE data = ?"},
@@ -116,12 +132,14 @@ struct Writer::Parts {
         std::error_code ignored;
         if (!std::filesystem::exists(path, ignored)) return damaged_file(msg("it has been deleted"));
         if (auto connected = connect(); !connected) return connected;
-        const std::string sql = "SELECT count(*) FROM progress, pragma_user_version WHERE user_version = " + std::to_string(file_version) +
-                                " AND cluster = " + std::to_string(static_cast<std::int64_t>(cluster));
+        static_assert(file_version == 13, "version 12001 lacks only the table `part`; stop accepting it when anything else changes");
+        const std::string sql = "SELECT count(*) FROM progress, pragma_user_version WHERE user_version IN (12001, " +
+                                std::to_string(file_version) + ") AND cluster = " + std::to_string(static_cast<std::int64_t>(cluster));
         const auto ours = file->connection.number(sql.c_str());
         if (!ours) return ours.error().code == base::ErrorCode::internal ? damaged_file(ours.error().message) : ours.error();
         if (*ours != 1) return damaged_file(msg("it belongs to another version or cluster"));
-        auto loaded = load();
+        auto loaded = execute("BEGIN");
+        if (loaded) loaded = load(false);
         if (!loaded && file->connection.result_code() == SQLITE_ERROR) return damaged_file(loaded.error().message);
         return loaded;
     }
@@ -138,10 +156,9 @@ struct Writer::Parts {
             return base::unavailable(msg("cannot use %1: %2", path, base::verbatim(std::generic_category().message(errno))));
         ::close(descriptor);
         if (auto connected = connect(); !connected) return connected;
-        const auto created = execute(std::string("BEGIN;") + payment_schema + dictionary_schema + action_schema + minute_schema +
-                                     review_schema + "INSERT INTO progress VALUES(" + std::to_string(static_cast<std::int64_t>(cluster)) +
-                                     ", 0, x''); PRAGMA user_version=" + std::to_string(file_version) + "; COMMIT");
-        return created ? load() : created;
+        const auto created = execute(std::string("BEGIN;") + body_schema + dictionary_schema + action_schema + review_schema +
+                                     "INSERT INTO progress VALUES(" + std::to_string(static_cast<std::int64_t>(cluster)) + ", 0, x'')");
+        return created ? load(true) : created;
     }
 
     Result<> replace() {
@@ -197,19 +214,21 @@ struct Writer::Parts {
         return id != 0 ? id : inserted_id();
     }
 
-    // Without `sources`, the row keeps its own.
-    Result<> store(const view::TransactionPtr& row, const std::string* sources, std::map<std::int64_t, GramChange>& changes) const {
-        const view::Transaction& payment = *row;
-        const std::string key = xid_key(payment.xid);
-        const auto old = find(key);
-        if (!old) return old.error();
+    // With the id 0, the row gets a new one.
+    Result<> put_row(std::int64_t id, const view::Transaction& payment) const {
         const auto route = route_id(payment);
         if (!route) return route.error();
         const PaymentColumns columns = columns_of(payment);
-        if (auto stored = run(file->put_payment, old->id, key, columns.begun, columns.ended, columns.age, columns.due, columns.amount,
-                              columns.currency, columns.state, columns.flags, *route);
-            !stored)
-            return stored;
+        return run(file->put_payment, id, xid_key(payment.xid), columns.begun, columns.ended, columns.age, columns.due, columns.amount,
+                   columns.currency, columns.state, columns.flags, *route);
+    }
+
+    // Without `sources`, the row keeps its own.
+    Result<> store(const view::TransactionPtr& row, const std::string* sources, std::map<std::int64_t, GramChange>& changes) const {
+        const view::Transaction& payment = *row;
+        const auto old = find(xid_key(payment.xid));
+        if (!old) return old.error();
+        if (auto stored = put_row(old->id, payment); !stored) return stored;
         const std::int64_t id = inserted_id();
         changes.try_emplace(id, GramChange{old->row.payment, nullptr}).first->second.after = row;
         const auto body = file->bodies.encode(file->connection, payment);
@@ -261,7 +280,35 @@ struct Writer::Parts {
         return base::Ok{};
     }
 
-    Result<> write(const Batch& batch) const {
+    std::int64_t first_unbuilt_id() const { return std::min(unbuilt.rows.value_or(last_id + 1), unbuilt.text.value_or(last_id + 1)); }
+
+    Result<Unbuilt> rebuild(std::int64_t most) const {
+        if (auto begun = execute("BEGIN IMMEDIATE"); !begun) return begun.error();
+        const std::int64_t end_id = first_unbuilt_id() + most;
+        auto bodies = prepare_sql(file->connection, "SELECT id, data, sources FROM body WHERE id >= ? AND id < ?");
+        if (!bodies) return bodies.error();
+        bodies->bind(1, first_unbuilt_id());
+        bodies->bind(2, end_id);
+        const auto payments = read(*bodies);
+        if (!payments) return payments.error();
+        std::map<std::int64_t, GramChange> texts;
+        for (const auto& [id, row] : *payments) {
+            if (unbuilt.rows && id >= *unbuilt.rows)
+                if (auto stored = put_row(id, *row.payment); !stored) return stored.error();
+            if (unbuilt.text && id >= *unbuilt.text) texts[id].after = row.payment;
+        }
+        Result<> done = add_names(texts);
+        if (done) done = index(texts);
+        Unbuilt left = end_id > last_id ? Unbuilt() : unbuilt;
+        for (auto* next : {&left.rows, &left.text})
+            if (*next) *next = std::max(**next, end_id);
+        if (done && unbuilt.totals && !left.totals) done = list_minutes(file->connection);
+        if (done) done = save_unbuilt(file->connection, left);
+        if (done) done = execute("COMMIT");
+        return done ? Result<Unbuilt>(left) : done.error();
+    }
+
+    Result<> write(const Batch& batch) {
         if (auto begun = execute("BEGIN IMMEDIATE; DELETE FROM position"); !begun) return begun;
         std::map<std::int64_t, GramChange> changes;
         if (auto stored = store_all(batch, changes); !stored) return stored;
@@ -270,7 +317,9 @@ struct Writer::Parts {
             if (change.before) add_minute_of(*change.before, minutes);
             add_minute_of(*change.after, minutes);
         }
-        if (auto updated = update_minutes(file->connection, minutes, batch); !updated) return updated;
+        const auto more_minutes = update_minutes(file->connection, minutes, batch);
+        if (!more_minutes) return more_minutes.error();
+        totals_behind = *more_minutes;
         if (auto written = write_actions(file->connection, batch.records); !written) return written;
         if (auto written = write_reviews(file->connection, batch.records); !written) return written;
         for (const LogPosition& log : batch.progress.logs)
@@ -305,6 +354,24 @@ Result<Writer> Writer::open(const std::string& path, std::uint64_t cluster) {
 
 const Progress& Writer::progress() const { return m_parts->progress; }
 bool Writer::replaced_file() const { return m_parts->replaced; }
+bool Writer::totals_behind() const { return m_parts->totals_behind; }
+
+std::optional<Writer::Rebuild> Writer::rebuilding_parts() const {
+    if (!m_parts->unbuilt.any()) return std::nullopt;
+    return Rebuild{static_cast<std::uint64_t>(m_parts->first_unbuilt_id() - 1), static_cast<std::uint64_t>(m_parts->last_id)};
+}
+
+Result<> Writer::rebuild_parts(std::uint64_t most) {
+    if (auto present = m_parts->check_present(); !present) return present;
+    const auto left = m_parts->rebuild(static_cast<std::int64_t>(most));
+    if (!left) {
+        (void)m_parts->execute("ROLLBACK");
+        return left.error();
+    }
+    m_parts->totals_behind = m_parts->unbuilt.totals.has_value();
+    m_parts->unbuilt = *left;
+    return base::Ok{};
+}
 
 Result<std::optional<PaymentRow>> Writer::find(const Xid& xid) {
     if (!m_parts->file) return m_parts->check_present().error();
@@ -330,6 +397,7 @@ Result<std::vector<PaymentRow>> Writer::open_payments() {
 
 Result<> Writer::commit(const Batch& batch) {
     if (auto present = m_parts->check_present(); !present) return present;
+    INDOUBT_CHECK(!m_parts->unbuilt.any(), "payments are added only while every part has all earlier ones");
     // A failed batch may have taken the dictionary with it.
     auto written = m_parts->failed ? m_parts->load_bodies() : base::Ok{};
     if (written) written = m_parts->write(batch);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // history_generator DIRECTORY PAYMENTS [PER_SECOND]: writes a data directory with payments shaped like those of `indoubtctl traffic`, dated
 // by default at 100 a second up to now. It prints, as JSON, what the benchmark needs to ask for them.
+// history_generator --outdate FILE PART: makes the next start rebuild that part of the payment history.
 #include <array>
 #include <chrono>
 #include <cstdlib>
@@ -16,6 +17,7 @@
 #include "base/prng.h"
 #include "cluster/config/memory.h"
 #include "cluster/config/options.h"
+#include "storage/read_model/outdated_parts.h"
 #include "support/log_builder.h"
 
 using namespace indoubt;
@@ -112,6 +114,7 @@ Generated make_payment(const std::vector<Holder>& holders, std::uint64_t number,
 
 int main(int argc, char** argv) {
     const std::vector<std::string> arguments(argv, argv + argc);
+    if (arguments.size() == 4 && arguments[1] == "--outdate") return tests::outdate_part(arguments[2], arguments[3]) ? 0 : 1;
     const std::uint64_t payments = arguments.size() == 3 || arguments.size() == 4 ? std::strtoull(arguments[2].c_str(), nullptr, 10) : 0;
     const std::int64_t per_second = arguments.size() == 4 ? std::strtoll(arguments[3].c_str(), nullptr, 10) : 100;
     std::error_code failure;

@@ -77,7 +77,7 @@ class Benchmark:
         self.cluster.start()
         listening = time.monotonic() - began
         while INCOMPLETE in self.page("*", ONLY_ROWS):
-            time.sleep(1)
+            time.sleep(0.1)
         return f"{time.monotonic() - began:.1f} s (listening after {listening:.1f} s); {self.daemon_peak()}"
 
     def query(self, what, text, wanted, target):
@@ -157,7 +157,7 @@ class Benchmark:
         show("  the payments behind a bar", f"{seconds:.2f} s; {listed['matched']:,} found by {bank['filter']}")
         self.cluster.environment["TZ"] = "UTC"
 
-    def run(self, only_day):
+    def run(self, generator, only_day):
         data, payments = self.cluster.data, self.history["payments"]
         for derived in [*data.glob("payments.sqlite*"), *data.glob("history.sqlite*")]:
             derived.unlink()
@@ -179,6 +179,11 @@ class Benchmark:
         self.cluster.stop()
         show("restart", self.start())
         self.cluster.stop()
+        for part in "rows", "text", "totals":
+            subprocess.run([generator, "--outdate", data / "payments.sqlite", part], check=True)
+            show(f"upgrade of the {part}", self.start())
+            self.find_sample("  reference", self.history["reference"], "none")
+            self.cluster.stop()
         for pattern in ("*.db*", "payments.sqlite*", "history.sqlite*", "journal.sqlite*"):
             size = sum(file.stat().st_size for file in data.glob(pattern))
             show(f"size of {pattern}", f"{size / 2**20:,.1f} MB, {size / payments:.0f} bytes a payment")
@@ -201,7 +206,7 @@ def main():
         show("history", f"{payments:,} payments of {history['parties']:,} parties, {PER_SECOND} a second, the last {age_s / 60:.0f} min ago")
         show("machine", f"{len(os.sched_getaffinity(0))} cores of {processor[1] if processor else 'unknown type'}, load {os.getloadavg()[0]:.1f}")
         show("method", f"idle daemon, default options, warm files; queries over gRPC, median of {RUNS}, pages of {PAGE_ROWS} rows")
-        Benchmark(cluster, history).run(arguments.only_day)
+        Benchmark(cluster, history).run(programs / "history_generator", arguments.only_day)
         show("load at the end", f"{os.getloadavg()[0]:.1f}")
 
 

@@ -5,11 +5,13 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <random>
 #include <string>
 #include <unordered_set>
 #include <vector>
 
+#include "storage/read_model/outdated_parts.h"
 #include "storage/read_model/schema.h"
 #include "storage/read_model/snapshot.h"
 #include "storage/read_model/writer.h"
@@ -232,6 +234,23 @@ std::vector<TransactionPtr> page_of(Snapshot& snapshot, const view::PaymentQuery
     return page;
 }
 
+// The content of each part, without the ids of the routes. A row that the part does not derive from the payments counts too.
+std::map<std::string, Words> content_of_parts(const std::string& path) {
+    auto connection = storage::open_with_checksums(path, storage::Connection::Mode::existing).value();
+    (void)connection.execute("CREATE VIRTUAL TABLE temp.tokens USING fts5vocab(main, grams, instance)");
+    std::map<std::string, Words> content;
+    for (const auto& [part, sql] :
+         {std::pair("rows",
+                    "SELECT printf('%d %s %d %d %d %d %d %d %d %d %s', payment.id, hex(xid), begun, ended, age, due, amount, "
+                    "currency, state, flags, hex(data)) FROM payment JOIN route ON route.id = route ORDER BY payment.id"),
+          std::pair("text", "SELECT term || ' ' || doc FROM tokens UNION ALL SELECT word FROM name"),
+          std::pair("totals", "SELECT minute || hex(tally) FROM minute")}) {
+        auto rows = read_model::prepare_sql(connection, sql).value();
+        while (rows.step() == storage::Statement::Step::row) content[part].emplace_back(rows.bytes(0));
+    }
+    return content;
+}
+
 // A file and the list of what it should hold.
 struct FilledTable {
     explicit FilledTable(std::size_t count) {
@@ -384,6 +403,35 @@ class PaymentTableTest : public QObject {
             QCOMPARE(page_of(*snapshot, {}, read_model::no_limit).size(), 60U);
         }
         QCOMPARE(table.total(), 1U);
+    }
+
+    void only_the_outdated_parts_are_rebuilt() {
+        const std::map<std::string, std::string> spoil{{"rows", "UPDATE payment SET amount = 7"},
+                                                       {"text", "INSERT INTO grams(rowid, text) VALUES(3, 'x'); DELETE FROM name"},
+                                                       {"totals", "UPDATE minute SET tally = x'00'"}};
+        for (const Words& outdated : {Words{}, Words{"rows"}, Words{"text"}, Words{"totals"}, Words{"rows", "text", "totals"}}) {
+            FilledTable table(300);
+            table.store({});  // computes the totals
+            auto expected = content_of_parts(table.path);
+            table.writer = base::unavailable({});
+            for (const auto& [part, sql] : spoil)
+                QVERIFY(storage::open_with_checksums(table.path, storage::Connection::Mode::existing)->execute(sql.c_str()).ok());
+            for (const auto& [part, spoiled] : content_of_parts(table.path)) {
+                QVERIFY(spoiled != expected.at(part));
+                if (std::ranges::count(outdated, part) == 0)
+                    expected[part] = spoiled;
+                else
+                    QVERIFY(tests::outdate_part(table.path, part));
+            }
+            int steps = 0;  // with a restart after each
+            for (table.reopen(our_cluster); table.writer->rebuilding_parts(); table.reopen(our_cluster), ++steps)
+                QVERIFY(table.writer->rebuild_parts(70).ok());
+            QCOMPARE(steps, outdated.empty() ? 0 : outdated.front() == "totals" ? 1 : 5);
+            QVERIFY(!table.writer->replaced_file());
+            QCOMPARE(table.writer->progress().watermark_hlc, now_ns);
+            table.store({});
+            QVERIFY(content_of_parts(table.path) == expected);
+        }
     }
 
     void an_unusable_file_is_replaced_data() {
