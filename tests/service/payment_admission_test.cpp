@@ -2,6 +2,7 @@
 // The payment admission pipeline on plain values: what reaches the coordinator, and what the client is told instead.
 #include <atomic>
 #include <future>
+#include <thread>
 
 #include "service/fake_host.h"
 #include "service/payments/admission.h"
@@ -25,9 +26,15 @@ class AcceptingHost : public tests::OnFakeClock<> {
                           operators::ProgressCallback progress) override {
         ++payments;
         last = std::move(payment);
+        last_thread = std::this_thread::get_id();
         last_protocol = protocol ? protocol->name : "";
         progress({});
         return base::Ok{};
+    }
+
+    std::vector<bool> keys_are_unused(const std::vector<std::string>& keys) override {
+        ++key_questions;
+        return std::vector<bool>(keys.size());
     }
 
     void open_own_account(const char* bank, const char* purpose) {
@@ -60,6 +67,8 @@ class AcceptingHost : public tests::OnFakeClock<> {
 
     events::PaymentPtr last;
     std::string last_protocol;
+    std::thread::id last_thread;
+    std::atomic<int> key_questions = 0;
 
   private:
     void append(const char* node, events::RecordPtr record) {
@@ -198,6 +207,18 @@ class PaymentAdmissionTest : public QObject {
         QCOMPARE(pipeline.submitted_legs(), QString("A-1 -40, B-1 40"));
         QCOMPARE(pipeline.answer_to(typed_request("tranfer")),
                  QString("failed: there is no payment type \"tranfer\"; did you mean transfer?"));
+    }
+
+    void a_transfer_is_admitted_on_the_callers_thread_unless_it_must_keep_its_order() {
+        for (const bool may_overtake : {true, false}) {
+            Pipeline pipeline;
+            PaymentRequest request = typed_request("transfer");
+            request.may_overtake = may_overtake;
+            QCOMPARE(pipeline.answer_to(request), QString("accepted"));
+            QCOMPARE(pipeline.submitted_legs(), QString("A-1 -40, B-1 40"));
+            QCOMPARE(pipeline.host.last_thread == std::this_thread::get_id(), may_overtake);
+            QCOMPARE(pipeline.host.key_questions == 0, may_overtake);
+        }
     }
 
     void a_follow_up_without_an_amount_takes_what_is_left() {

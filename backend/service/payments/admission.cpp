@@ -236,16 +236,19 @@ Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCal
 }
 
 Result<> PaymentAdmission::route(PaymentRequest&& request, ProgressCallback progress) {
+    const auto expand = [&](const TypeRegistry::Submitter* submitter) {
+        m_types.expand(std::move(request.payment), std::move(request.protocol), progress, submitter, request.may_overtake);
+    };
     if (const auto withdrawn = withdrawn_before(m_host, request.payment))
         progress(*withdrawn);
     else if (request.by_application)
-        m_types.expand(std::move(request.payment), std::move(request.protocol), progress, &m_applications);
+        expand(&m_applications);
     else if (request.payment.recurrence && request.payment.recurrence->is_loan())
         return prepare_and_admit(prepare_payout, std::move(request), std::move(progress));
     else if (request.payment.trade)
         return prepare_and_admit(prepare_trade, std::move(request), std::move(progress));
     else if (needs_expansion(request.payment))
-        m_types.expand(std::move(request.payment), std::move(request.protocol), progress);
+        expand(nullptr);
     else
         return admit(take_payment(request), std::move(request.protocol), std::move(progress), LegsBy::client);
     return base::Ok{};

@@ -2,9 +2,9 @@
 // Payment admission: the steps that every payment passes before it reaches a coordinator. Session::submit() lists the steps that give a
 // payment its legs, and admit() lists those that follow.
 //
-// A payment with legs runs through all steps on the caller's thread. Steps that read a log continue on a worker: the comparison of file
-// rows, type expansion, and the first payment that names an account's bank. While the payment history is overloaded, payments wait
-// there for up to a second. Thread-safe.
+// A payment with legs, or a new transfer in a call of its own, runs through all steps on the caller's thread. Steps that read a log
+// continue on a worker: the comparison of file rows, the expansion of other typed payments, and the first payment that names an account's
+// bank. While the payment history is overloaded, payments wait there for up to a second. Thread-safe.
 #pragma once
 #include <atomic>
 #include <functional>
@@ -34,6 +34,7 @@ struct PaymentRequest {
     bool allow_duplicate = false;                                   // pay a row of a file even if it is a suspected duplicate
     std::shared_ptr<const events::QueuedRequest> queued = nullptr;  // replaces payment.queued, which a client cannot set
     bool by_application = false;                                    // set by sign_for_application()
+    bool may_overtake = false;                                      // its client has sent no earlier payment in the same call
 };
 
 // The first step of admission. It checks what needs no state, and sets the fields that only the service may set.

@@ -156,6 +156,17 @@ bool all_nodes_are_up(const view::View& view) {
            std::ranges::all_of(view.nodes(), [](const view::NodeRow& row) { return row.state == view::NodeState::up; });
 }
 
+// Whether submitting the payment leaves nothing behind in the service, so that it can be submitted again.
+bool is_immediate(const types::Type& type, const events::Payment& payment) {
+    return type.begins() && !type.reserves() && payment.execution_date.empty() && !payment.recurrence && !payment.queued;
+}
+
+// Whether the first answer to a payment whose key was presumed unused might be wrong for a retry. Such a payment has started no attempt.
+bool needs_key_look_up(const Progress& answer) {
+    if (answer.stage != Progress::Stage::failed) return answer.duplicate && answer.outcome == events::Outcome::commit;
+    return answer.code != base::ErrorCode::unavailable && answer.code != base::ErrorCode::resource_exhausted;
+}
+
 // A future that becomes ready at the first answer, and the callback that passes every answer on to `progress`.
 std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback progress) {
     auto answered = std::make_shared<std::promise<void>>();
@@ -171,6 +182,7 @@ std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback p
 
 TypeRegistry::TypeRegistry(Host& host, NextStep next)
     : m_host(host), m_usual_submitter{std::move(next)}, m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {
+    m_lifetime->registry = this;
     reload();  // now, because the file was compared with the logs just before
 }
 
@@ -185,6 +197,8 @@ void TypeRegistry::stop() {
     m_expiry.stop();
     m_worker.stop();
     m_follow_ups.stop();
+    const std::lock_guard lock(m_lifetime->mutex);
+    m_lifetime->registry = nullptr;
 }
 
 Result<types::Book> TypeRegistry::read() {
@@ -236,7 +250,7 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
 }
 
 void TypeRegistry::expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
-                          const Submitter* submitter) {
+                          const Submitter* submitter, bool may_overtake) {
     if (!submitter) submitter = &m_usual_submitter;
     const auto valid = m_host.settings().check(storage::types_file);
     const auto current = shared_book();
@@ -260,18 +274,52 @@ void TypeRegistry::expand(events::Payment payment, std::optional<events::Protoco
             failed_with(base::invalid_argument(type->begins() ? msg("%1 is not a follow-up type", type->name)
                                                               : msg("%1 is a follow-up type: specify the original payment", type->name))));
     if (const auto used = uses_all_fields(*types, *type, payment); !used) return progress(failed_with(used.error()));
-    const auto enqueue = [&] {
-        if (!type->begins())
-            return m_follow_ups.run([this, payment = std::move(payment), protocol = std::move(protocol), progress, submitter]() mutable {
-                const auto done = go_on(std::move(payment), std::move(protocol), progress, submitter->next);
-                if (!done) progress(failed_with(done.error()));
-            });
-        const std::lock_guard lock(m_waiting_mutex);
-        if (m_waiting.empty() && !m_worker.run([this] { begin_waiting(); })) return false;
-        m_waiting.push_back({std::move(payment), std::move(protocol), progress, submitter});
-        return true;
+    Waiting request{std::move(payment), std::move(protocol), progress, submitter};
+    if (may_overtake && is_immediate(*type, request.payment) && !m_host.hub().forced_keys().contains(request.payment.idempotency_key) &&
+        view_is_current())
+        return begin_at_once(*types, std::move(request));
+    const bool queued = type->begins() ? enqueue(request) : m_follow_ups.run([this, request = std::move(request)]() mutable {
+        const auto done = go_on(std::move(request.payment), std::move(request.protocol), request.progress, request.submitter->next);
+        if (!done) request.progress(failed_with(done.error()));
+    });
+    if (!queued) progress(failed_with(cluster_stopping()));
+}
+
+// A new key needs only the accounts, and the service catches up before it confirms a change to one. Nodes that start add accounts too.
+// On several hosts, only a barrier shows that the view is current.
+bool TypeRegistry::view_is_current() {
+    constexpr std::int64_t age_max_ns = 100'000'000;
+    Hub& hub = m_host.hub();
+    return m_host.hosts().empty() && (m_host.now_ns() - hub.watermark() < age_max_ns || hub.backlog() == 0) &&
+           hub.with_view(all_nodes_are_up);
+}
+
+// Almost every key is new, and the coordinator starts no second payment under one that is not. But a retry must get its first answer even
+// if it expands differently or not at all today. So in that case the answer is dropped, and the request continues in begin_waiting().
+void TypeRegistry::begin_at_once(const types::Book& types, Waiting request) {
+    enum class Answers : std::uint8_t { none, passed_on, dropped };
+    struct FirstTry {
+        Waiting request;
+        Answers answers = Answers::none;  // The answers of one submission never overlap.
     };
-    if (!enqueue()) progress(failed_with(cluster_stopping()));
+    const auto attempt = std::make_shared<FirstTry>(FirstTry{std::move(request)});
+    const ProgressCallback judge = [attempt, lifetime = m_lifetime](const Progress& answer) {
+        if (attempt->answers == Answers::dropped) return;
+        attempt->answers = attempt->answers == Answers::none && needs_key_look_up(answer) ? Answers::dropped : Answers::passed_on;
+        if (attempt->answers == Answers::passed_on) return attempt->request.progress(answer);
+        if (const std::lock_guard lock(lifetime->mutex); lifetime->registry && lifetime->registry->enqueue(attempt->request)) return;
+        attempt->request.progress(failed_with(cluster_stopping()));
+    };
+    const Waiting& asked = attempt->request;
+    if (const auto sent = begin(types, asked.payment, Key::presumed_unused, asked.protocol, judge, *asked.submitter); !sent)
+        judge(failed_with(sent.error()));
+}
+
+bool TypeRegistry::enqueue(const Waiting& request) {
+    const std::lock_guard lock(m_waiting_mutex);
+    if (m_waiting.empty() && !m_worker.run([this] { begin_waiting(); })) return false;
+    m_waiting.push_back(request);
+    return true;
 }
 
 // Catching up and asking about keys each wait for the nodes, so the requests that have arrived meanwhile share one such wait.
@@ -285,31 +333,28 @@ void TypeRegistry::begin_waiting() {
     keys.reserve(batch.size());
     for (const Waiting& request : batch) keys.push_back(request.payment.idempotency_key);
     const std::vector<bool> unused = m_host.keys_are_unused(keys);
-    // A new key needs only the accounts, and the service catches up before it confirms a change to one. Nodes that start add accounts too.
-    if (!m_host.hosts().empty() || std::ranges::count(unused, false) > 0 || m_host.clock().now() >= m_view_current_until)
-        if (m_host.hub().catch_up() && m_host.hub().with_view(all_nodes_are_up))
-            m_view_current_until = m_host.clock().now() + std::chrono::milliseconds(100);
+    if (std::ranges::count(unused, false) > 0 || !view_is_current()) m_host.hub().refresh();
     const auto types = shared_book();
     std::unordered_set<std::string_view> seen;
     for (std::size_t i = 0; i < batch.size(); ++i) {
         auto& [payment, protocol, progress, submitter] = batch[i];
         const bool repeated = !seen.insert(keys[i]).second;
         if (repeated) m_host.hub().refresh();
-        const auto done =
-            types ? begin(**types, std::move(payment), unused[i] && !repeated, std::move(protocol), progress, *submitter) : types.error();
+        const Key key = unused[i] && !repeated ? Key::unused : Key::maybe_used;
+        const auto done = types ? begin(**types, std::move(payment), key, std::move(protocol), progress, *submitter) : types.error();
         if (!done) progress(failed_with(done.error()));
     }
 }
 
-Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, bool key_is_unused,
-                             std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress, const Submitter& submitter) {
+Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, Key key, std::optional<events::ProtocolChoice> protocol,
+                             const ProgressCallback& progress, const Submitter& submitter) {
     const types::Type* type = types.find(payment.type);
     if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
     const bool expires_by_default =
         payment.expires_at_ns == 0 && submitter.default_expiry.count() != 0 && type->reserves() && release_type(types, type->name);
     // If the history is incomplete, the coordinator still rejects a used key.
     const auto known =
-        key_is_unused ? Result<view::TransactionPtr>(view::TransactionPtr()) : payment_with_key(m_host, payment.idempotency_key);
+        key == Key::maybe_used ? payment_with_key(m_host, payment.idempotency_key) : Result<view::TransactionPtr>(view::TransactionPtr());
     if (known && *known && (*known)->whole_payment && view::may_have_paid(**known)) {
         const events::Payment& made = *(*known)->payment;
         const bool same_parties = m_host.hub().with_view([&](const view::View& view) {
@@ -344,13 +389,14 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
     if (auto payer = person(type->asks_payer(), payment.debtor, "payment.debtor.account", asked.payer); !payer) return payer;
     if (auto payee = person(type->asks_payee(), payment.creditor, "payment.creditor.account", asked.payee); !payee) return payee;
     if (Text why = m_host.hub().with_view([&](const view::View& view) { return wants_a_wallet(view, *type, asked); }); !why.empty()) {
+        if (key == Key::presumed_unused) return base::failed_precondition(why);
         progress(aborted_with(events::Refusal::type_not_allowed, std::move(why)));
         return base::Ok{};
     }
     asked.payment = std::move(payment);
     const auto filled = types::fill(*type, asked);
     if (!filled) return filled.error();
-    auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), progress, submitter.next);
+    auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), progress, submitter.next, key != Key::presumed_unused);
     if (sent && filled->expires_at_ns != 0) m_expiry.add(*filled);
     return sent;
 }
@@ -509,7 +555,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
 }
 
 Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, types::Asked asked,
-                           std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress, const NextStep& next) {
+                           std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress, const NextStep& next,
+                           bool may_wait) {
     using Of = types::Place::Of;
     bool renamed = false;
     for (types::LegRule& rule : type.legs) {
@@ -522,6 +569,10 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
         const NodeId bank = place.of == Of::named ? place.node : (place.of == Of::payer_bank ? asked.payer : asked.payee)->node;
         const std::string name = types::own_account(bank, place.own);
         if (std::ranges::none_of(payment.legs, [&](const events::Leg& leg) { return leg.account == name; })) continue;
+        const auto is_open = [&](const view::View& view) {
+            return !view::own_account(view, bank, place.own, payment.amount.currency).empty();
+        };
+        if (!may_wait && !m_host.hub().with_view(is_open)) return base::failed_precondition({});
         const auto own = own_account(m_host, bank, place.own, payment.amount.currency);
         if (!own) return own.error();
         renamed = renamed || *own != name;

@@ -32,12 +32,15 @@ class TypeRegistry {
     };
 
     TypeRegistry(Host& host, NextStep next);
+    ~TypeRegistry() { stop(); }
+    TypeRegistry(const TypeRegistry&) = delete;
+    TypeRegistry& operator=(const TypeRegistry&) = delete;
     void stop();
 
-    // Makes the legs on a worker and hands the payment to the next step. Errors also come through `progress`.
-    // A `submitter` replaces that step, and must outlive this registry.
+    // Makes the legs and hands the payment to the next step. Errors also come through `progress`. It does not wait.
+    // A `submitter` replaces that step, and must outlive this registry. Payments keep their order, unless they `may_overtake`.
     void expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
-                const Submitter* submitter = nullptr);
+                const Submitter* submitter = nullptr, bool may_overtake = false);
 
     // The built-in and the loaded types. DATA_LOSS: the file in the data directory cannot be read.
     Result<types::Book> book();
@@ -59,15 +62,26 @@ class TypeRegistry {
         const Submitter* submitter;
     };
 
+    // With `presumed_unused`, nobody was asked, and the caller's thread must not wait.
+    enum class Key : std::uint8_t { unused, maybe_used, presumed_unused };
+    // A coordinator may answer after the registry is gone.
+    struct Lifetime {
+        std::mutex mutex;
+        TypeRegistry* registry = nullptr;
+    };
+
     Result<std::shared_ptr<const types::Book>> shared_book();
+    bool view_is_current();
+    void begin_at_once(const types::Book& types, Waiting request);
+    bool enqueue(const Waiting& request);  // false: it has stopped
     void begin_waiting();
-    Result<> begin(const types::Book& types, events::Payment payment, bool key_is_unused, std::optional<events::ProtocolChoice> protocol,
+    Result<> begin(const types::Book& types, events::Payment payment, Key key, std::optional<events::ProtocolChoice> protocol,
                    const ProgressCallback& progress, const Submitter& submitter);
     Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
                    const NextStep& next);
-    // `payment` is the request as expanded by `type`. Opens the banks' internal accounts that it needs.
+    // `payment` is the request as expanded by `type`. If it `may_wait`, it opens the banks' internal accounts that it needs.
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
-                 const ProgressCallback& progress, const NextStep& next);
+                 const ProgressCallback& progress, const NextStep& next, bool may_wait = true);
     // Wraps `progress`, calls `start` with it, and waits briefly for the first answer, so that the next follow-up counts this one.
     Result<> start_follow_up(const std::string& follows, Number number, const ProgressCallback& progress,
                              const std::function<Result<>(const ProgressCallback&)>& start);
@@ -83,7 +97,6 @@ class TypeRegistry {
     std::mutex m_mutex;
     std::optional<types::Book> m_loaded;       // guarded by m_mutex; empty if not read yet, or unreadable
     std::shared_ptr<const types::Book> m_all;  // guarded by m_mutex; null until it is made from m_loaded
-    base::Clock::Time m_view_current_until;    // Only m_worker uses it.
     // Follow-ups that the coordinator had not yet accepted when the wait ended, by the key of the original payment. Only m_follow_ups uses
     // it.
     std::map<std::string, std::future<void>> m_unaccepted;
@@ -95,6 +108,7 @@ class TypeRegistry {
         std::set<Outage> outages;  // those that began before it was sent: their nodes cannot have received it
     };
     std::multimap<std::string, Unanswered> m_unanswered;
+    const std::shared_ptr<Lifetime> m_lifetime = std::make_shared<Lifetime>();
     std::mutex m_waiting_mutex;
     std::vector<Waiting> m_waiting;  // for m_worker, in their order of arrival
     // Follow-ups run one at a time and search the logs. They have their own thread so that they delay no new payment.
