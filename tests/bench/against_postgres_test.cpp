@@ -83,6 +83,56 @@ void by_turns(const Turns& turns) {
     }
 }
 
+// A plain transfer has two participants, so two PostgreSQL servers make it. INDOUBT_BASELINE may name the programs of another version,
+// which then takes turns too. INDOUBT_SECONDS replaces the length of a round and of its warm-up, and INDOUBT_ROUNDS their number.
+void plain_transfers_by_turns(Turns turns) {
+    if (const int seconds = qEnvironmentVariableIntValue("INDOUBT_SECONDS"); seconds > 0) turns.warm_up_s = turns.seconds = seconds;
+    if (const int rounds = qEnvironmentVariableIntValue("INDOUBT_ROUNDS"); rounds > 0) turns.rounds = rounds;
+    const PostgresServers servers(PostgresServers::programs(), 2);
+    QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
+    const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
+    QVERIFY2(opened.empty(), opened.c_str());
+    std::map<std::string, std::vector<TransferLoad>> rounds;
+    const auto record = [&](const std::string& who, const SubmitLoad& load) {
+        QVERIFY2(load.transfers.problem.empty(), load.transfers.problem.c_str());
+        rounds[who].push_back(load.transfers);
+        fmt::print("{:24} {:7.0f} committed/s", who, load.transfers.per_second);
+        if (load.processor_us > 0) fmt::print("  {:5.0f} us of processor time each, history {:.1f} s behind", load.processor_us, load.history_lag_s);
+        fmt::print("\n");
+        std::fflush(stdout);
+    };
+    std::vector<std::pair<std::string, QString>> versions{{"", QFileInfo(program("indoubtd")).path()}};
+    if (qEnvironmentVariableIsSet("INDOUBT_BASELINE")) versions.insert(versions.begin(), {", baseline", qEnvironmentVariable("INDOUBT_BASELINE")});
+    const Daemon user(QStringList{"--version"});
+    const auto stream = [&] {
+        QByteArray problem;
+        QJsonObject daemon;
+        TransferLoad load = indoubt_transfers(user, turns.clients, turns.seconds, problem, {"--warm-up", QString::number(turns.warm_up_s)}, &daemon);
+        load.problem = problem.toStdString();
+        return SubmitLoad{load, daemon["history_lag_s"].toDouble(), daemon["processor_us_per_payment"].toDouble()};
+    };
+    const auto for_each_version = [&](const std::string& who, const std::function<SubmitLoad()>& run) {
+        for (const auto& [version, programs] : versions) {
+            qputenv("INDOUBT_BIN", programs.toLocal8Bit());
+            record(who + version, run());
+        }
+    };
+    for (int round = 0; round < turns.rounds && !QTest::currentTestFailed(); ++round) {
+        for (const auto& [who, over] : {std::pair("Submit, gRPC", SubmitOver::grpc), std::pair("Submit, HTTP", SubmitOver::http)})
+            for_each_version(who, [&, transport = over] { return run_submit_transfers(transport, accounts, turns.clients, turns.warm_up_s, turns.seconds); });
+        record("PostgreSQL", {run_postgres_transfers(servers.loopback(), user.file("decisions").toStdString(), accounts, turns.clients, turns.warm_up_s, turns.seconds)});
+        if (turns.clients > 1) for_each_version("Pay stream", stream);
+    }
+    for (auto& [who, loads] : rounds) {
+        const auto median = [&all = loads](auto figure) {
+            std::ranges::sort(all, {}, figure);
+            return static_cast<double>(all[all.size() / 2].*figure);
+        };
+        fmt::print("median: {:24} {:3} clients  {:7.0f} committed/s  p50 {:6.2f} ms  p99 {:6.2f} ms\n", who, turns.clients, median(&TransferLoad::per_second),
+                   median(&TransferLoad::applied_p50_us) / 1000, median(&TransferLoad::applied_p99_us) / 1000);
+    }
+}
+
 }  // namespace
 
 class AgainstPostgresTest : public QObject {
@@ -96,28 +146,8 @@ class AgainstPostgresTest : public QObject {
     void sustained_rate_by_turns() { by_turns({.clients = 32, .warm_up_s = 50, .seconds = 40, .rounds = 3}); }
     void one_client_by_turns() { by_turns({.clients = 1, .warm_up_s = 1, .seconds = 5, .rounds = 5}); }
 
-    // A plain transfer has two participants, so two PostgreSQL servers make it.
-    void submit_by_turns() {
-        const auto [clients, warm_up_s, seconds, rounds] = Turns{.clients = 32, .warm_up_s = 20, .seconds = 30, .rounds = 3};
-        const PostgresServers servers(PostgresServers::programs(), 2);
-        QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
-        const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
-        QVERIFY2(opened.empty(), opened.c_str());
-        const Daemon user(QStringList{"--version"});
-        const auto show = [count = clients](const char* who, const TransferLoad& load) {
-            QVERIFY2(load.problem.empty(), load.problem.c_str());
-            fmt::print("{:24} {:3} clients  {:7.0f} committed/s  p99 {:6.2f} ms\n", who, count, load.per_second, static_cast<double>(load.applied_p99_us) / 1000);
-            std::fflush(stdout);
-        };
-        for (int round = 0; round < rounds; ++round) {
-            QByteArray problem;
-            show("Submit, gRPC", run_submit_transfers(SubmitOver::grpc, accounts, clients, warm_up_s, seconds));
-            show("Pay stream", indoubt_transfers(user, clients, seconds, problem, {"--warm-up", QString::number(warm_up_s)}));
-            QVERIFY2(problem.isEmpty(), problem);
-            show("Submit, HTTP", run_submit_transfers(SubmitOver::http, accounts, clients, warm_up_s, seconds));
-            show("PostgreSQL, two servers", run_postgres_transfers(servers.loopback(), user.file("decisions").toStdString(), accounts, clients, warm_up_s, seconds));
-        }
-    }
+    void submit_by_turns() { plain_transfers_by_turns({.clients = 32, .warm_up_s = 20, .seconds = 20, .rounds = 3}); }
+    void one_submit_by_turns() { plain_transfers_by_turns({.clients = 1, .warm_up_s = 1, .seconds = 3, .rounds = 5}); }
 
     // Indoubt's participants keep their accounts in the servers that the plain client uses.
     void postgres_participants_by_turns() {
