@@ -16,7 +16,7 @@ indoubt_library(engine/runtime RUN_FAST ARROWS commit ledger ports events base L
 indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto PRIVATE_LIBRARIES OpenSSL::SSL)
 indoubt_library(net/hosts     PART_OF security ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
-indoubt_library(net/http      COMPILE_SOON ARROWS rpcs transport rpc security base PRIVATE_LIBRARIES api_descriptors PkgConfig::HTTPLIB OpenSSL::SSL nlohmann_json::nlohmann_json)
+indoubt_library(net/http      ARROWS rpcs transport rpc security base PRIVATE_LIBRARIES api_descriptors Boost::headers OpenSSL::SSL nlohmann_json::nlohmann_json)
 indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_LIBRARIES transport etcd_messages fmt::fmt)
 
 indoubt_library(payments/types ARROWS events base)

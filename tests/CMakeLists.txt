@@ -35,7 +35,7 @@ indoubt_tests(simulation
 # These replace a function of the product or of the C library, so they cannot share an executable with the others.
 indoubt_tests(checks FOLDERS verify/checks LINK checks simulation INLINES_FROM ${hot} checks simulation)
 indoubt_tests(project FOLDERS architecture packaging net/security LINK checks view security)
-indoubt_tests(bench FOLDERS bench LINK sql transport rpc PkgConfig::LIBPQ PkgConfig::HTTPLIB fmt::fmt)
+indoubt_tests(bench FOLDERS bench LINK sql transport rpc PkgConfig::LIBPQ fmt::fmt)
 if(INDOUBT_CONSOLE)
   indoubt_require_all_classes()
 endif()

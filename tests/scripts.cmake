@@ -116,6 +116,8 @@ indoubt_script(brokers.publish.benchmark brokers/publish_benchmark.py ${bin} LAB
 
 # JSON over HTTP.
 indoubt_script(http.daemon service/http/http_test.py ${bin} daemon)
+indoubt_script(http.connections.daemon service/http/connections_test.py ${bin} daemon)
+indoubt_script(http.retry.daemon service/http/retry_test.py ${bin} daemon)
 indoubt_script(http.connect_client service/http/http_test.py ${bin} connect_client)
 indoubt_script(http.description service/http/description_test.py ${bin} daemon LABELS long)
 indoubt_script(http.linter service/http/description_test.py ${bin} linter)

@@ -216,6 +216,8 @@ int main(int argc, char** argv) {
     if (databases)
         if (const auto opened = open_xa_recovery(options); !opened) return refuse(opened.error().message);
 
+    const http::ConnectApi connect = http::make_connect_api();
+    options.entry = connect.entry;
     const bool metrics_tls = !options.metrics_tls.empty();
     auto started = cluster::Cluster::start(std::move(options));
     if (!started) return refuse_start(started.error().message);
@@ -227,7 +229,7 @@ int main(int argc, char** argv) {
         logger->info("shared over TLS at {}", shared->address);
     }
     base::Result<std::unique_ptr<http::Server>> api = std::unique_ptr<http::Server>();
-    if (!host.http.empty()) api = http::Server::start(host.http, host.http_tls, http::connect_handlers(running->address(), {}));
+    if (!host.http.empty()) api = http::Server::start(host.http, host.http_tls, connect.handlers);
     if (!api) return refuse(api.error().message);
     const std::string ready = daemon_ready_line(running->shape(), running->address(), running->token_file().string(), data, metrics_page(running->metrics_address(), metrics_tls), *api ? (*api)->url() : "", json);
     std::cout << (!json && ::isatty(STDOUT_FILENO) == 1 ? base::shown(ready) : ready) << std::endl;

@@ -38,12 +38,11 @@ std::string host_ready_line(const cluster::HostOptions& options, const cluster::
 }
 
 // Null without --http.
-base::Result<std::unique_ptr<http::Server>> serve_http(const HostArguments& arguments, const hosts::ClusterFile& file,
+base::Result<std::unique_ptr<http::Server>> serve_http(const HostArguments& arguments, const http::Handlers& handlers,
                                                        const hosts::HostEntry& entry) {
     if (arguments.http.empty()) return std::unique_ptr<http::Server>();
     if (!entry.gateway) return base::invalid_argument(msg("--http needs a gateway, and host %1 has none", entry.name));
-    const security::TlsTarget gateway{{file.host_tls().ca_file}, file.gateway_name()};
-    return http::Server::start(arguments.http, arguments.http_tls, http::connect_handlers(entry.gateway_address(), gateway));
+    return http::Server::start(arguments.http, arguments.http_tls, handlers);
 }
 
 bool stop_is_pending() {
@@ -57,6 +56,8 @@ base::Result<> run_host(const HostArguments& arguments, cluster::ClusterOptions 
     const auto file = hosts::ClusterFile::read(arguments.cluster_file);
     if (!file) return file.error();
     if (local.data_directory.empty()) local.data_directory = file->directory / "data";
+    const http::ConnectApi connect = http::make_connect_api();
+    local.entry = connect.entry;
     base::Result<> result = base::Ok{};
     const auto failed = [&result](const base::Error& error) {
         result = error;
@@ -65,7 +66,7 @@ base::Result<> run_host(const HostArguments& arguments, cluster::ClusterOptions 
     const cluster::HostOptions options{*file, std::move(local), arguments.take_over, stop_is_pending, failed};
     auto host = cluster::HostProcess::start(options);
     if (!host) return host.error();
-    const auto api = serve_http(arguments, *file, (*host)->entry());
+    const auto api = serve_http(arguments, connect.handlers, (*host)->entry());
     if (!api) return api.error();
     std::cout << host_ready_line(options, **host, *api ? (*api)->url() : "", json) << '\n' << std::flush;
     int signal = 0;

@@ -25,7 +25,7 @@ packages=(
   libgrpc++-dev libprotobuf-dev protobuf-compiler protobuf-compiler-grpc
   libsqlite3-dev libzstd-dev libutf8proc-dev libgoogle-perftools-dev libssl-dev libpugixml-dev libfmt-dev libspdlog-dev libcli11-dev nlohmann-json3-dev
   libcurl4-openssl-dev libsystemd-dev libcpp-httplib-dev libpq-dev libmariadb-dev librdkafka-dev librabbitmq-dev libhiredis-dev libzip-dev
-  libqrencode-dev python3-grpcio tzdata
+  libboost-dev libqrencode-dev python3-grpcio tzdata
   fonts-inter fonts-jetbrains-mono fonts-wqy-microhei fontconfig qt6-translations-l10n
 )
 

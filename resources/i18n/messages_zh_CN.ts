@@ -4236,8 +4236,8 @@
         <translation>%2 正被另一个运行中的集群（进程 %1）使用；请停止该集群，或用 --data 选择其他目录</translation>
     </message>
     <message>
-        <source>%1. Correct the file, or delete it and specify the cluster's options again</source>
-        <translation>%1。请更正该文件，或将其删除并重新指定集群的选项</translation>
+        <source>%1. Correct the file, or move it away and specify the cluster's options again</source>
+        <translation>%1。请更正该文件，或将其移走并重新指定集群的选项</translation>
     </message>
     <message>
         <source>node %1: %2</source>
@@ -10064,16 +10064,28 @@
         <translation>请求体不是有效的 %1</translation>
     </message>
     <message>
-        <source>Connect-Protocol-Version must be 1</source>
-        <translation>Connect-Protocol-Version 必须为 1</translation>
-    </message>
-    <message>
         <source>Connect-Timeout-Ms must be a number of at most ten digits</source>
         <translation>Connect-Timeout-Ms 必须是最多十位的数字</translation>
     </message>
     <message>
+        <source>Connect-Timeout-Ms is 0, so the request was not executed</source>
+        <translation>Connect-Timeout-Ms 为 0，因此未执行该请求</translation>
+    </message>
+    <message>
+        <source>Connect-Protocol-Version must be 1</source>
+        <translation>Connect-Protocol-Version 必须为 1</translation>
+    </message>
+    <message>
         <source>the request has no token; send the header Authorization: Bearer TOKEN</source>
         <translation>请求没有令牌；请发送请求头 Authorization: Bearer TOKEN</translation>
+    </message>
+    <message>
+        <source>the token contains a character that is not ASCII, such as a byte order mark</source>
+        <translation>令牌含有非 ASCII 字符，例如字节顺序标记</translation>
+    </message>
+    <message>
+        <source>the service has stopped, so it is unknown whether the request took effect</source>
+        <translation>服务已停止，因此无法确定请求是否已生效</translation>
     </message>
     <message>
         <source>there is no such method; the path is /indoubt.v1.OperatorService/METHOD</source>
@@ -10090,6 +10102,22 @@
     <message>
         <source>send the header Content-Type: application/json</source>
         <translation>请发送请求头 Content-Type: application/json</translation>
+    </message>
+    <message>
+        <source>the request did not arrive within %1 seconds</source>
+        <translation>请求没有在 %1 秒内到达</translation>
+    </message>
+    <message>
+        <source>the request timed out, so it is unknown whether it took effect</source>
+        <translation>请求已超时，因此无法确定其是否已生效</translation>
+    </message>
+    <message>
+        <source>the limit of %1 HTTP connections is reached; reuse a connection</source>
+        <translation>已达到 %1 个 HTTP 连接的上限；请复用连接</translation>
+    </message>
+    <message>
+        <source>too many large requests are in progress; try again</source>
+        <translation>正在处理的大请求过多，请重试</translation>
     </message>
     <message>
         <source>the request is nested more than %1 levels deep</source>
@@ -10116,36 +10144,32 @@
         <translation>payment.amount：不得为 null；请给出金额，或省略此字段以使用全部剩余金额</translation>
     </message>
     <message>
-        <source>the body of a request can have at most %1 bytes</source>
-        <translation>请求体最多为 %1 字节</translation>
-    </message>
-    <message>
-        <source>a request cannot be compressed</source>
-        <translation>请求不能压缩</translation>
+        <source>the headers of a request can have at most %1 bytes</source>
+        <translation>请求头最多为 %1 字节</translation>
     </message>
     <message>
         <source>the headers are ambiguous; send either one Content-Length or Transfer-Encoding: chunked</source>
         <translation>请求头有歧义；请只发送一个 Content-Length，或 Transfer-Encoding: chunked</translation>
     </message>
     <message>
-        <source>the request did not arrive within %1 seconds</source>
-        <translation>请求没有在 %1 秒内到达</translation>
-    </message>
-    <message>
-        <source>the headers of a request can have at most %1 bytes</source>
-        <translation>请求头最多为 %1 字节</translation>
+        <source>the request is not valid HTTP/1.1: %1</source>
+        <translation>请求不是有效的 HTTP/1.1：%1</translation>
     </message>
     <message>
         <source>one header of a request can have at most %1 bytes</source>
         <translation>请求的单个标头最多 %1 字节</translation>
     </message>
     <message>
-        <source>%1: cannot listen on %2; the address may be in use</source>
-        <translation>%1：无法监听 %2；该地址可能已被占用</translation>
+        <source>a request cannot be compressed</source>
+        <translation>请求不能压缩</translation>
     </message>
     <message>
-        <source>the limit of %1 HTTP connections is reached; reuse a connection</source>
-        <translation>已达到 %1 个 HTTP 连接的上限；请复用连接</translation>
+        <source>the body of a request can have at most %1 bytes</source>
+        <translation>请求体最多为 %1 字节</translation>
+    </message>
+    <message>
+        <source>%1: cannot listen on %2; the address may be in use</source>
+        <translation>%1：无法监听 %2；该地址可能已被占用</translation>
     </message>
     <message>
         <source>%1-tls: cannot read a private key and its certificate from %2</source>
@@ -10342,6 +10366,10 @@
     <message>
         <source>cannot listen on %1: %2</source>
         <translation>无法在 %1 上监听：%2</translation>
+    </message>
+    <message>
+        <source>the service is starting or stopping; try again</source>
+        <translation>服务正在启动或停止，请重试</translation>
     </message>
     <message>
         <source>the statement has no opening balance (OPBD or PRCD)</source>
@@ -14952,7 +14980,7 @@
         <translation>缺失记录中的预约支付、待审核支付、定期支付、还款计划和取消操作。请用原来的幂等键重新提交这些支付（已取消的除外），并用新的幂等键预约系列支付的剩余部分</translation>
     </message>
     <message>
-        <source>the opening balances in the missing records, which you then enter again. If the coordinator has lost records too, so are the payments within this bank</source>
+        <source>the opening balances in the missing records, which you then enter again. If the coordinator has lost records too, the payments within this bank are lost as well</source>
         <translation>缺失记录中的期初余额，之后需要重新输入。如果协调者也丢失了记录，此银行的行内支付也会丢失</translation>
     </message>
     <message>

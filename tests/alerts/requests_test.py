@@ -33,6 +33,7 @@ def payment(key, payee="B-000002", minor=100, payer="A-000001"):
 class Shop(MonitoredDaemon):
     """Pays over HTTP, and counts the answers under the names that the API gives them."""
     fixed_options = *MonitoredDaemon.fixed_options, *DAEMON_OPTIONS, "--http", "127.0.0.1:0", "--prepare-timeout-ms", 3000
+    launcher = "prlimit", "--nofile=640:640"  # This allows 128 HTTP connections.
 
     def set_up(self):
         self.start()

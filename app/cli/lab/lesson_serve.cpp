@@ -85,10 +85,12 @@ http::Response classroom_response(lessons::Classroom& room, const http::Request&
 }
 
 base::Result<std::unique_ptr<http::Server>> listen_for_class(lessons::Classroom& room, const std::string& listen) {
-    const http::Handlers handlers{[&room](const http::Request& request) { return classroom_response(room, request); }, classroom_refusal};
+    const auto serve = [&room](const http::ExchangePtr& exchange) {
+        exchange->run(http::Exchange::On::worker, [&room, exchange] { exchange->respond(classroom_response(room, exchange->request())); });
+    };
+    const http::Handlers handlers{serve, classroom_refusal};
     const http::ServerOptions options{
         .option = "--listen",
-        .connections = 800,
         .body_bytes = 128 << 10,
         .requires_tls = false,
         .headers = {

@@ -24,6 +24,10 @@ namespace indoubt::recovery {
 class Recovery;
 }
 
+namespace indoubt::transport {
+class UnaryEntry;
+}
+
 namespace indoubt::cluster {
 
 using hosts::faults_max;
@@ -46,6 +50,7 @@ struct ClusterOptions {
     std::string listen = "unix";                // "unix", "unix:PATH" or "127.0.0.1:PORT" of the operator service
     std::string metrics = {};                   // "127.0.0.1:PORT" where Prometheus may ask, with the token; port 0: any free one; empty: nowhere
     std::string metrics_tls = {};               // a PEM file with the key and the certificate of that endpoint; empty: plain HTTP
+    std::shared_ptr<transport::UnaryEntry> entry = nullptr;  // if set, the operator service also answers its calls, which come over HTTP
     std::int64_t prepare_timeout_ms = 0, lock_timeout_ms = 0;
     std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
     std::int64_t retry_first_ms = base::limits::retry_first_ms;

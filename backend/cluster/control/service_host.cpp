@@ -55,6 +55,7 @@ base::Result<> ServiceHost::serve() {
     auto server = operators::OperatorServer::start(*this, builder, m_facts.address, m_token);
     if (!server) return server.error();
     m_server = std::move(server).value();
+    m_server->attach(m_options.entry);
     m_facts.address = transport::bound_address(m_facts.address, port);
     if (const Text why = m_server->rules_unreadable(); !why.empty()) m_log(Remark::trouble, why.english());
     if (const Text why = m_server->resume_sharing(); !why.empty()) m_log(Remark::trouble, "cannot share the cluster: " + why.english());
@@ -86,7 +87,8 @@ base::Result<> ServiceHost::serve(const GatewayRole& role) {
                                                   .metrics_token = m_token,
                                                   .settings = m_settings ? &*m_settings : nullptr,
                                                   .warn = [this](const Text& what) { m_log(Remark::trouble, what.english()); },
-                                                  .metrics_identity = m_options.metrics_tls};
+                                                  .metrics_identity = m_options.metrics_tls,
+                                                  .entry = m_options.entry};
         m_gateway_server = std::make_unique<operators::GatewayServer>(*this, std::move(options));
     }
     const auto bound = m_gateway_server->serve(role);

@@ -4,11 +4,10 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/escaping.h>
 #include <google/protobuf/util/json_util.h>
-#include <grpcpp/generic/generic_stub.h>
-#include <atomic>
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <charconv>
 #include <nlohmann/json.hpp>
 
@@ -16,18 +15,17 @@
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/http/json_request.h"
 #include "net/http/openapi.h"
-#include "net/transport/channel.h"
 #include "net/transport/status.h"
+#include "net/transport/unary_call.h"
 
 namespace indoubt::http {
 namespace {
 
 using base::ErrorCode;
 using google::protobuf::Message;
-using Stub = grpc::TemplatedGenericStub<Message, Message>;
 
 constexpr std::string_view json_type = "application/json", binary_type = "application/proto";
-constexpr std::int64_t default_timeout_ms = 60'000;
+constexpr std::size_t loop_message_bytes_max = 8 << 10;  // Converting a larger message would delay the other connections.
 
 struct Code {
     const char* name;
@@ -71,24 +69,26 @@ base::Result<> parse_body(std::string_view body, bool json, Message& request) {
     return base::invalid_argument(msg("the body is not a valid %1", request.GetTypeName()));
 }
 
-base::Result<> copy_headers(const Request& request, grpc::ClientContext& context) {
+base::Result<std::chrono::milliseconds> timeout_of(const Request& request) {
+    const std::string timeout = request.header("Connect-Timeout-Ms");
+    if (timeout.empty()) return {default_timeout};
+    if (timeout.size() > 10 || !std::ranges::all_of(timeout, absl::ascii_isdigit))
+        return base::invalid_argument(msg("Connect-Timeout-Ms must be a number of at most ten digits"));
+    std::int64_t timeout_ms = 0;
+    std::from_chars(timeout.data(), timeout.data() + timeout.size(), timeout_ms);
+    if (timeout_ms == 0) return base::Error{ErrorCode::deadline_exceeded, msg("Connect-Timeout-Ms is 0, so the request was not executed")};
+    return std::chrono::milliseconds(timeout_ms);
+}
+
+base::Result<transport::CallHeaders> headers_of(const Request& request) {
     if (const std::string version = request.header("Connect-Protocol-Version"); !version.empty() && version != "1")
         return base::invalid_argument(msg("Connect-Protocol-Version must be 1"));
-    std::int64_t timeout_ms = default_timeout_ms;
-    if (const std::string timeout = request.header("Connect-Timeout-Ms"); !timeout.empty()) {
-        if (timeout.size() > 10 || !std::ranges::all_of(timeout, absl::ascii_isdigit))
-            return base::invalid_argument(msg("Connect-Timeout-Ms must be a number of at most ten digits"));
-        std::from_chars(timeout.data(), timeout.data() + timeout.size(), timeout_ms);
-    }
-    context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(timeout_ms));
-    const std::string authorization = request.header("Authorization");
-    if (authorization.empty() || !std::ranges::all_of(authorization, absl::ascii_isprint))
+    std::string authorization = request.header("Authorization");
+    if (authorization.empty())
         return base::Error{ErrorCode::unauthenticated, msg("the request has no token; send the header Authorization: Bearer TOKEN")};
-    context.AddMetadata("authorization", authorization);
-    // The service ignores an invalid trace context, but gRPC cannot carry every character.
-    if (const std::string trace = request.header("traceparent"); !trace.empty() && std::ranges::all_of(trace, absl::ascii_isprint))
-        context.AddMetadata("traceparent", trace);
-    return base::Ok{};
+    if (!std::ranges::all_of(authorization, absl::ascii_isprint))
+        return base::Error{ErrorCode::unauthenticated, msg("the token contains a character that is not ASCII, such as a byte order mark")};
+    return transport::CallHeaders{std::move(authorization), request.header("traceparent")};
 }
 
 // Null if the path names no method.
@@ -99,28 +99,49 @@ const google::protobuf::MethodDescriptor* method_of(std::string_view path) {
     return path.starts_with(prefix) ? service->FindMethodByName(std::string(path.substr(prefix.size()))) : nullptr;
 }
 
-std::unique_ptr<Message> new_message(const google::protobuf::Descriptor* type) {
-    return std::unique_ptr<Message>(google::protobuf::MessageFactory::generated_factory()->GetPrototype(type)->New());
+Exchange::On thread_for(std::size_t message_bytes) {
+    return message_bytes <= loop_message_bytes_max ? Exchange::On::loop : Exchange::On::worker;
 }
 
-grpc::Status call(Stub& stub, grpc::ClientContext& context, const Request& request, const Message& message, Message& reply) {
-    grpc::CompletionQueue queue;
-    grpc::Status status;
-    const auto reader = stub.PrepareUnaryCall(&context, request.path, message, &queue);
-    reader->StartCall();
-    reader->Finish(&reply, &status, &status);
-    void* tag = nullptr;
-    bool delivered = false;
-    // A call that nobody waits for would otherwise occupy one of the connections until its timeout.
-    while (queue.AsyncNext(&tag, &delivered, std::chrono::system_clock::now() + std::chrono::milliseconds(200)) ==
-           grpc::CompletionQueue::TIMEOUT)
-        if (request.abandoned()) context.TryCancel();
-    return status;
-}
+class HttpCall final : public transport::UnaryCall, public std::enable_shared_from_this<HttpCall> {
+  public:
+    HttpCall(const google::protobuf::MethodDescriptor& method, transport::CallHeaders headers, std::chrono::milliseconds timeout,
+             ExchangePtr exchange, bool json)
+        : UnaryCall(method, std::move(headers), std::chrono::system_clock::now() + timeout),
+          m_exchange(std::move(exchange)),
+          m_json(json) {}
 
-Response serve(Stub& stub, const Request& request) {
-    if (request.path == "/openapi.json" && (request.method == "GET" || request.method == "HEAD"))
-        return {200, std::string(json_type), openapi_description()};
+    void enter(transport::UnaryEntry& entry) {
+        if (const auto parsed = parse_body(m_exchange->request().body, m_json, request()); !parsed)
+            return m_exchange->respond(error_response(parsed.error()));
+        entry.enter(shared_from_this());
+    }
+
+  private:
+    void answer(const grpc::Status& status) override {
+        m_exchange->run(thread_for(reply().ByteSizeLong()),
+                        [self = shared_from_this(), status] { self->m_exchange->respond(self->response(status)); });
+    }
+
+    Response response(const grpc::Status& status) {
+        // If the client still waits, it was the service that cancelled the call, and its answer may be partial.
+        if (cancelled())
+            return error_response(base::unavailable(msg("the service has stopped, so it is unknown whether the request took effect")));
+        if (!status.ok()) return error_response(transport::to_error(status));
+        if (!m_json) return {200, std::string(binary_type), reply().SerializeAsString()};
+        std::string json;
+        if (const auto printed = google::protobuf::util::MessageToJsonString(reply(), &json); !printed.ok())
+            return error_response({ErrorCode::internal, base::verbatim(printed.message().as_string())});
+        return {200, std::string(json_type), json + "\n"};
+    }
+
+    const ExchangePtr m_exchange;
+    const bool m_json;
+};
+
+// Returns the response if the request is rejected.
+std::optional<Response> start_call(transport::UnaryEntry& entry, const ExchangePtr& exchange) {
+    const Request& request = exchange->request();
     const auto* method = method_of(request.path);
     if (!method)
         return error_response({ErrorCode::unimplemented, msg("there is no such method; the path is /indoubt.v1.OperatorService/METHOD")},
@@ -132,29 +153,35 @@ Response serve(Stub& stub, const Request& request) {
     const std::string type(absl::StripAsciiWhitespace(content_type.substr(0, content_type.find(';'))));
     if (type != json_type && type != binary_type)
         return error_response({ErrorCode::unimplemented, msg("send the header Content-Type: application/json")}, 415);
+    const auto timeout = timeout_of(request);
+    if (!timeout) return error_response(timeout.error());
+    auto headers = headers_of(request);
+    if (!headers) return error_response(headers.error());
 
-    grpc::ClientContext context;
-    const auto message = new_message(method->input_type()), reply = new_message(method->output_type());
-    if (const auto copied = copy_headers(request, context); !copied) return error_response(copied.error());
-    if (const auto parsed = parse_body(request.body, type == json_type, *message); !parsed) return error_response(parsed.error());
-    if (const grpc::Status status = call(stub, context, request, *message, *reply); !status.ok())
-        return error_response(transport::to_error(status));
-    if (type == binary_type) return {200, type, reply->SerializeAsString()};
-    std::string json;
-    if (const auto printed = google::protobuf::util::MessageToJsonString(*reply, &json); !printed.ok())
-        return error_response({ErrorCode::internal, base::verbatim(printed.message().as_string())});
-    return {200, type, json + "\n"};
+    const auto call = std::make_shared<HttpCall>(*method, std::move(headers).value(), *timeout, exchange, type == json_type);
+    exchange->set_timeout(*timeout, [call] { call->cancel(); });
+    exchange->run(thread_for(request.body.size()), [call, &entry] { call->enter(entry); });
+    return std::nullopt;
+}
+
+void serve(transport::UnaryEntry& entry, const ExchangePtr& exchange) {
+    const Request& request = exchange->request();
+    if (request.path == "/openapi.json" && (request.method == "GET" || request.method == "HEAD"))
+        exchange->run(Exchange::On::worker, [exchange] { exchange->respond({200, std::string(json_type), openapi_description()}); });
+    else if (auto rejection = start_call(entry, exchange))
+        exchange->respond(std::move(*rejection));
 }
 
 std::atomic<std::uint64_t> refused_api_connections = 0;
 
 Response refuse(int status, const Text& why) {
     if (status == 503) ++refused_api_connections;
-    const ErrorCode code = status == 400   ? ErrorCode::invalid_argument
-                           : status == 408 ? ErrorCode::deadline_exceeded
-                           : status == 415 ? ErrorCode::unimplemented
-                           : status == 503 ? ErrorCode::unavailable
-                                           : ErrorCode::resource_exhausted;
+    const ErrorCode code = status == 400                    ? ErrorCode::invalid_argument
+                           : status == 408 || status == 504 ? ErrorCode::deadline_exceeded
+                           : status == 415                  ? ErrorCode::unimplemented
+                           : status == 500                  ? ErrorCode::internal
+                           : status == 503                  ? ErrorCode::unavailable
+                                                            : ErrorCode::resource_exhausted;
     return error_response({code, why}, status == 415 ? 0 : status);
 }
 
@@ -162,10 +189,9 @@ Response refuse(int status, const Text& why) {
 
 std::uint64_t api_connections_refused() { return refused_api_connections; }
 
-Handlers connect_handlers(const std::string& service_address, const std::optional<security::TlsTarget>& tls) {
-    const auto stub = std::make_shared<Stub>(tls ? transport::open_channel(service_address, transport::Use::calls, *tls)
-                                                 : transport::open_channel(service_address, transport::Use::calls));
-    return {[stub](const Request& request) { return serve(*stub, request); }, refuse};
+ConnectApi make_connect_api() {
+    const auto entry = std::make_shared<transport::UnaryEntry>();
+    return {{[entry](const ExchangePtr& exchange) { serve(*entry, exchange); }, refuse}, entry};
 }
 
 }  // namespace indoubt::http

@@ -14,19 +14,23 @@
 
 namespace indoubt::operators {
 
-std::string traceparent_of(const grpc::ServerContextBase& context) {
-    const auto [first, end] = context.client_metadata().equal_range(events::traceparent_header);
-    return std::distance(first, end) == 1 ? events::parse_traceparent({first->second.data(), first->second.size()}) : std::string();
+CallHeaders headers_of(const grpc::ServerContextBase& context) {
+    const auto& metadata = context.client_metadata();
+    CallHeaders headers{.forwarded = metadata.contains(forwarded_header)};
+    if (const auto token = metadata.find({security::token_header.data(), security::token_header.size()}); token != metadata.end())
+        headers.authorization.emplace(token->second.data(), token->second.size());
+    // W3C Trace Context says to ignore a repeated header.
+    if (const auto [trace, end] = metadata.equal_range(events::traceparent_header); std::distance(trace, end) == 1)
+        headers.traceparent.assign(trace->second.data(), trace->second.size());
+    return headers;
 }
 
-Admission Gate::identify(const grpc::ServerContextBase& context) const {
-    const auto& metadata = context.client_metadata();
-    const auto found = metadata.find(grpc::string_ref(security::token_header.data(), security::token_header.size()));
+Admission Gate::identify(const CallHeaders& headers) const {
     const auto turn_away = [](const Text& why) { return Admission{to_status({base::ErrorCode::unauthenticated, why}), {}}; };
-    if (found == metadata.end())
+    if (!headers.authorization)
         return turn_away(msg("the call has no token; send the metadata 'authorization: Bearer TOKEN' with the content of the cluster's "
                              "token file"));
-    const auto given = security::bearer_token({found->second.data(), found->second.size()});
+    const auto given = security::bearer_token(*headers.authorization);
     if (!given)
         return turn_away(msg("the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file"));
     const std::string_view token = *given;
@@ -35,15 +39,15 @@ Admission Gate::identify(const grpc::ServerContextBase& context) const {
         return turn_away(msg("only the owner token is valid now, because %1", valid.error().message));
     if (auto person = m_users.with_token(token)) return {grpc::Status::OK, std::move(*person)};
     if (auto application = m_users.application_with_token(token)) return {grpc::Status::OK, std::move(*application)};
-    if (m_hashed || metadata.contains(forwarded_header)) return turn_away(msg("the token is not valid for this cluster; it may have been revoked or rotated"));
+    if (m_hashed || headers.forwarded) return turn_away(msg("the token is not valid for this cluster; it may have been revoked or rotated"));
     return turn_away(msg("the token is not valid for this cluster. The owner token changes at each start, so read the token file again. "
                          "A user's token may have been revoked or rotated"));
 }
 
 static base::Error not_for_applications() { return error_for_application({base::ErrorCode::permission_denied, {}}); }
 
-Admission Gate::admit(const grpc::ServerContextBase& context) const {
-    Admission admission = identify(context);
+Admission Gate::admit(const CallHeaders& headers) const {
+    Admission admission = identify(headers);
     if (admission.caller.application) admission.status = to_status(not_for_applications());
     return admission;
 }
@@ -61,8 +65,8 @@ Admission Gate::admit_application(Admission admission, const google::protobuf::M
     return admission;
 }
 
-Admission Gate::admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const {
-    Admission admission = identify(context);
+Admission Gate::admit(const CallHeaders& headers, const google::protobuf::Message& request) const {
+    Admission admission = identify(headers);
     if (admission.caller.application) return admit_application(std::move(admission), request);
     if (request.GetDescriptor() == v1::AcceptInvitationRequest::descriptor()) {
         if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid) return {to_status(valid.error()), {}};
@@ -88,7 +92,7 @@ class Guard : public grpc::experimental::Interceptor {
     }
     void Intercept(grpc::experimental::InterceptorBatchMethods* methods) override {
         if (methods->QueryInterceptionHookPoint(grpc::experimental::InterceptionHookPoints::POST_RECV_INITIAL_METADATA)) {
-            const Admission admitted = m_gate.admit(*m_info->server_context());
+            const Admission admitted = m_gate.admit(headers_of(*m_info->server_context()));
             grpc_call* call = m_info->server_context()->c_call();
             // What TryCancel does, with a status that says why.
             if (!admitted.status.ok())

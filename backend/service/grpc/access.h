@@ -11,6 +11,7 @@
 #include <memory>
 #include <string>
 
+#include "net/transport/unary_call.h"
 #include "service/grpc/long_running_calls.h"
 #include "service/access/call_limits.h"
 #include "service/access/users.h"
@@ -18,6 +19,9 @@
 #include "service/host/settings_guard.h"
 
 namespace indoubt::operators {
+
+using transport::CallHeaders;
+using transport::UnaryCallPtr;
 
 inline constexpr const char* forwarded_header = "indoubt-forwarded";  // marks a relayed call
 
@@ -32,10 +36,10 @@ class Gate {
     // `token`: the cluster's own.
     // A gateway has only the hash of that token, and passes it with `hashed`.
     Gate(Users& people, Refusals& refusals, CallLimits& limits, std::string token, bool hashed = false, const SettingsGuard* settings = nullptr) : m_users(people), m_refusals(refusals), m_limits(limits), m_token(std::move(token)), m_hashed(hashed), m_settings(settings) {}
-    Admission identify(const grpc::ServerContextBase& context) const;  // only checks the token, so it also accepts an application
-    Admission admit(const grpc::ServerContextBase& context) const;     // with the token of any user
+    Admission identify(const CallHeaders& headers) const;  // only checks the token, so it also accepts an application
+    Admission admit(const CallHeaders& headers) const;     // with the token of any user
     // With the right that this request needs. Who lacks it is told who has it, and that is written down.
-    Admission admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const;
+    Admission admit(const CallHeaders& headers, const google::protobuf::Message& request) const;
     const Users& users() const { return m_users; }
 
   private:
@@ -49,8 +53,7 @@ class Gate {
     const SettingsGuard* m_settings;
 };
 
-// The trace context in the call's header. Empty if there is none, or if it is invalid or repeated, which W3C Trace Context says to ignore.
-std::string traceparent_of(const grpc::ServerContextBase& context);
+CallHeaders headers_of(const grpc::ServerContextBase& context);
 
 using ExemptMethods = std::function<bool(std::string_view path)>;
 // Both outlive the server.

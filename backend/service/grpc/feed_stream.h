@@ -36,7 +36,7 @@ class FeedPages {
                   const std::string& application_prefix = {});
 
   private:
-    static constexpr int calls_max = 32;  // Waiting calls must leave HTTP connections for payments.
+    static constexpr int calls_max = 32;
     Host& m_host;
     std::atomic<int> m_calls{0};
     Worker m_worker{"operator-events", calls_max + 1};

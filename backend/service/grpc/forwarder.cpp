@@ -29,26 +29,32 @@ bool is_broken_forward(const grpc::Status& status) {
     return status.error_details().empty() && (code == grpc::UNAVAILABLE || code == grpc::CANCELLED || code == grpc::UNKNOWN);
 }
 
+base::Error lost_primary(const std::string& address) {
+    return base::unavailable(msg("the primary gateway at %1 did not respond, so it is unknown whether the "
+                                 "request took effect; repeat the request to get its result",
+                                 address),
+                             base::ReasonCode::primary_lost);
+}
+
+void pass_on(const CallHeaders& headers, grpc::ClientContext& context) {
+    if (std::optional<std::string> token = headers.authorization) {
+        // gRPC aborts the process when it is asked to send a value that is not printable ASCII.
+        std::ranges::replace_if(
+            *token, [](char c) { return c < ' ' || c > '~'; }, '?');
+        context.AddMetadata(std::string(security::token_header), *token);
+    }
+    if (const std::string trace = events::parse_traceparent(headers.traceparent); !trace.empty())
+        context.AddMetadata(events::traceparent_header, trace);
+    context.AddMetadata(forwarded_header, "1");
+}
+
 // On the wire, every kind of call is a pair of streams. Each direction has one message in flight, which preserves flow control.
 class ForwardedCall final : public grpc::ServerGenericBidiReactor {
   public:
-    ForwardedCall(const grpc::GenericCallbackServerContext& caller, const std::shared_ptr<grpc::Channel>& channel, std::string address,
-                  std::function<void()> lost = {}, std::function<grpc::Status(const base::Error&)> status_of = transport::to_status)
-        : m_address(std::move(address)),
-          m_method(caller.method()),
-          m_lost(std::move(lost)),
-          m_status_of(std::move(status_of)),
-          m_context(grpc::ClientContext::FromCallbackServerContext(caller)) {
-        const std::string header(security::token_header);
-        if (const auto token = caller.client_metadata().find(header); token != caller.client_metadata().end()) {
-            // gRPC aborts the process when it is asked to send a value that is not printable ASCII.
-            std::string value(token->second.data(), token->second.size());
-            std::ranges::replace_if(
-                value, [](char c) { return c < ' ' || c > '~'; }, '?');
-            m_context->AddMetadata(header, value);
-        }
-        if (const std::string trace = traceparent_of(caller); !trace.empty()) m_context->AddMetadata(events::traceparent_header, trace);
-        m_context->AddMetadata(forwarded_header, "1");
+    ForwardedCall(const grpc::GenericCallbackServerContext& caller, const std::shared_ptr<grpc::Channel>& channel,
+                  std::function<grpc::Status()> lost)
+        : m_method(caller.method()), m_lost(std::move(lost)), m_context(grpc::ClientContext::FromCallbackServerContext(caller)) {
+        pass_on(headers_of(caller), *m_context);
         grpc::GenericStub(channel).PrepareBidiStreamingCall(m_context.get(), m_method, {}, &m_primary);
         StartRead(&m_request);
         m_primary.AddHold();  // until end_replies()
@@ -84,15 +90,7 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
             else
                 m_call.end_replies();
         }
-        void OnDone(const grpc::Status& status) override {
-            if (!is_broken_forward(status)) return m_call.Finish(status);
-            if (m_call.m_lost) m_call.m_lost();
-            m_call.Finish(
-                m_call.m_status_of(base::unavailable(msg("the primary gateway at %1 did not respond, so it is unknown whether the "
-                                                         "request took effect; repeat the request to get its result",
-                                                         m_call.m_address),
-                                                     base::ReasonCode::primary_lost)));
-        }
+        void OnDone(const grpc::Status& status) override { m_call.Finish(is_broken_forward(status) ? m_call.m_lost() : status); }
 
       private:
         ForwardedCall& m_call;
@@ -106,53 +104,55 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
         m_primary.RemoveHold();
     }
 
-    const std::string m_address, m_method;
-    const std::function<void()> m_lost;                                 // called if the primary does not respond
-    const std::function<grpc::Status(const base::Error&)> m_status_of;  // for the error in that case
-    const std::unique_ptr<grpc::ClientContext> m_context;               // inherits the caller's deadline
+    const std::string m_method;
+    const std::function<grpc::Status()> m_lost;            // called if the primary does not respond
+    const std::unique_ptr<grpc::ClientContext> m_context;  // inherits the caller's deadline
     Primary m_primary{*this};
     grpc::ByteBuffer m_request, m_reply;
     std::mutex m_mutex;
     bool m_replies_ended = false;  // no operation may be started on m_primary any more
 };
 
-// Rejects a Submit call, or a Pay stream at its first message.
+// Counts the payments of a SubmitRequest or a PayRequest, and returns its status. As at the primary, an invalid payment does not count.
 template <class Request>
-class RejectedPayments final : public grpc::ServerGenericBidiReactor {
-  public:
-    RejectedPayments(const Gate& gate, Host& host, const grpc::GenericCallbackServerContext& context, grpc::Status status)
-        : m_gate(gate), m_host(host), m_context(context), m_status(std::move(status)) {
-        StartRead(&m_bytes);
-    }
-    void OnReadDone(bool ok) override {
-        Request request;
-        if (!ok || !grpc::SerializationTraits<Request>::Deserialize(&m_bytes, &request).ok()) return Finish(m_status);
-        const Admission admitted = m_gate.admit(m_context, request);
-        count_rejected_call(m_host.requests(), request, admitted.status.ok() ? m_status : admitted.status);
-        if (!admitted.status.ok()) return Finish(admitted.status);
-        if constexpr (std::is_same_v<Request, v1::PayRequest>)
-            for (const v1::PayItem& item : request.items()) count(item.payment(), admitted.caller);
-        else
-            count(request.payment(), admitted.caller);
-        Finish(m_status);
-    }
-    void OnDone() override { delete this; }
-
-  private:
-    // As at the primary, an invalid request does not count.
-    void count(const v1::Payment& given, const Caller& caller) {
+grpc::Status reject_payments(const Gate& gate, Host& host, const CallHeaders& headers, const Request& message, const grpc::Status& status) {
+    const Admission admitted = gate.admit(headers, message);
+    count_rejected_call(host.requests(), message, admitted.status.ok() ? status : admitted.status);
+    if (!admitted.status.ok()) return admitted.status;
+    const auto count = [&, &caller = admitted.caller](const v1::Payment& given) {
         auto payment = wire::decode_payment(given.SerializeAsString());
         if (!payment) return;
         PaymentRequest request{.payment = std::move(payment).value(), .has_amount = given.has_amount()};
         if (!caller.owner) request.user = caller.person.name;
-        if (caller.application && !sign_for_application(request, *caller.application, m_host.machine_ns())) return;
-        if (validate_and_sign(request, &m_gate.users()))
-            m_host.count_rejected(std::make_shared<const events::Payment>(std::move(request.payment)), msg("there was no primary gateway"));
-    }
+        if (caller.application && !sign_for_application(request, *caller.application, host.machine_ns())) return;
+        if (validate_and_sign(request, &gate.users()))
+            host.count_rejected(std::make_shared<const events::Payment>(std::move(request.payment)), msg("there was no primary gateway"));
+    };
+    if constexpr (std::is_same_v<Request, v1::PayRequest>)
+        for (const v1::PayItem& item : message.items()) count(item.payment());
+    else
+        count(message.payment());
+    return status;
+}
 
+// Rejects a Pay stream at its first message.
+class RejectedPayStream final : public grpc::ServerGenericBidiReactor {
+  public:
+    RejectedPayStream(const Gate& gate, Host& host, CallHeaders headers, grpc::Status status)
+        : m_gate(gate), m_host(host), m_headers(std::move(headers)), m_status(std::move(status)) {
+        StartRead(&m_bytes);
+    }
+    void OnReadDone(bool ok) override {
+        v1::PayRequest request;
+        const bool decoded = ok && grpc::SerializationTraits<v1::PayRequest>::Deserialize(&m_bytes, &request).ok();
+        Finish(decoded ? reject_payments(m_gate, m_host, m_headers, request, m_status) : m_status);
+    }
+    void OnDone() override { delete this; }
+
+  private:
     const Gate& m_gate;
     Host& m_host;
-    const grpc::GenericCallbackServerContext& m_context;
+    const CallHeaders m_headers;
     const grpc::Status m_status;
     grpc::ByteBuffer m_bytes;
 };
@@ -161,7 +161,7 @@ class RejectedPayments final : public grpc::ServerGenericBidiReactor {
 
 grpc::ServerGenericBidiReactor* relay_call(const grpc::GenericCallbackServerContext& context, const std::shared_ptr<grpc::Channel>& channel,
                                            std::string address) {
-    return new ForwardedCall(context, channel, std::move(address));
+    return new ForwardedCall(context, channel, [address = std::move(address)] { return transport::to_status(lost_primary(address)); });
 }
 
 void Forwarder::follow(const GatewayRole& role) {
@@ -174,37 +174,63 @@ void Forwarder::follow(const GatewayRole& role) {
                     : transport::open_channel(m_address, transport::Use::calls, security::TlsTarget{role.tls, role.gateway_name});
 }
 
+Forwarder::Primary Forwarder::primary_for(const CallHeaders& headers) {
+    const std::lock_guard lock(m_mutex);
+    // Two gateways can each take the other for the primary, so a call is forwarded only once.
+    if (m_channel && !headers.forwarded) return {m_channel, lost_primary(m_address)};
+    const Text cause = headers.forwarded ? msg("a failover is in progress") : m_no_primary_cause;
+    return {nullptr, base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause),
+                                       base::ReasonCode::no_primary)};
+}
+
+grpc::Status Forwarder::status_for(const CallHeaders& headers, const base::Error& error) const {
+    return transport::to_status(m_gate.identify(headers).caller.application ? error_for_application(error) : error);
+}
+
+// A call counts as one request, however many payments it has. The primary itself counts a call that its client has cancelled.
+grpc::Status Forwarder::unanswered(const std::string& path, const CallHeaders& headers, bool cancelled, const base::Error& error) {
+    const auto is_called = [&path](const char* method) { return path.ends_with(method); };
+    if (std::ranges::any_of(std::array{"/Submit", "/Pay", "/Enqueue"}, is_called) && !cancelled && m_gate.identify(headers).status.ok())
+        m_host.requests().failed(rejected_request(base::ErrorCode::unavailable));
+    return status_for(headers, error);
+}
+
+void Forwarder::forward(const UnaryCallPtr& call) {
+    using google::protobuf::Message;
+    const CallHeaders& headers = call->headers();
+    const std::string path = "/" + call->method().service()->full_name() + "/" + call->method().name();
+    const Primary primary = primary_for(headers);
+    if (!primary.channel) {
+        if (const auto* submit = dynamic_cast<const v1::SubmitRequest*>(&call->request()))
+            return call->finish(reject_payments(m_gate, m_host, headers, *submit, status_for(headers, primary.error)));
+        const grpc::Status admitted = m_gate.admit(headers).status;
+        return call->finish(admitted.ok() ? unanswered(path, headers, call->cancelled(), primary.error) : admitted);
+    }
+    auto context = std::make_shared<grpc::ClientContext>();
+    context->set_deadline(call->deadline());
+    pass_on(headers, *context);
+    auto answered = [this, call, path, context, error = primary.error](const grpc::Status& status) mutable {
+        context.reset();  // It holds the channel, which must not outlive the service.
+        call->finish(is_broken_forward(status) ? unanswered(path, call->headers(), call->cancelled(), error) : status);
+    };
+    grpc::TemplatedGenericStub<Message, Message>(primary.channel)
+        .UnaryCall(context.get(), path, {}, &call->request(), &call->reply(), std::move(answered));
+    call->on_cancel([running = std::weak_ptr(context)] {
+        if (const auto forwarded = running.lock()) forwarded->TryCancel();
+    });
+}
+
 grpc::ServerGenericBidiReactor* Forwarder::forward(grpc::GenericCallbackServerContext* context) {
     using Rejected = Refused<grpc::ServerGenericBidiReactor>;
-    std::unique_lock lock(m_mutex);
-    const auto channel = m_channel;
-    std::string address = m_address;
-    Text cause = m_no_primary_cause;
-    lock.unlock();
-    // The messages are not decoded, so a call counts as one request. The primary itself counts a call that its client has cancelled.
-    const auto count_unanswered = [this, context] {
-        const auto is_called = [context](const char* method) { return context->method().ends_with(method); };
-        if (std::ranges::any_of(std::array{"/Submit", "/Pay", "/Enqueue"}, is_called) && !context->IsCancelled() &&
-            m_gate.identify(*context).status.ok())
-            m_host.requests().failed(rejected_request(base::ErrorCode::unavailable));
+    const CallHeaders headers = headers_of(*context);
+    const Primary primary = primary_for(headers);
+    const auto fail = [this, context, headers, error = primary.error] {
+        return unanswered(context->method(), headers, context->IsCancelled(), error);
     };
-    const auto status_of = [this, context](const base::Error& error) {
-        return transport::to_status(m_gate.identify(*context).caller.application ? error_for_application(error) : error);
-    };
-    // Two gateways can each take the other for the primary, so a call is forwarded only once.
-    if (context->client_metadata().contains(forwarded_header))
-        cause = msg("a failover is in progress");
-    else if (channel)
-        return new ForwardedCall(*context, channel, std::move(address), count_unanswered, status_of);
-    const bool submits = context->method().ends_with("/Submit");  // RejectedPayments admits it with its request.
-    if (const Admission admitted = submits ? m_gate.identify(*context) : m_gate.admit(*context); !admitted.status.ok())
-        return new Rejected(admitted.status);
-    const grpc::Status status = status_of(
-        base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause), base::ReasonCode::no_primary));
-    if (submits) return new RejectedPayments<v1::SubmitRequest>(m_gate, m_host, *context, status);
-    if (context->method().ends_with("/Pay")) return new RejectedPayments<v1::PayRequest>(m_gate, m_host, *context, status);
-    count_unanswered();
-    return new Rejected(status);
+    if (primary.channel) return new ForwardedCall(*context, primary.channel, fail);
+    if (const Admission admitted = m_gate.admit(headers); !admitted.status.ok()) return new Rejected(admitted.status);
+    if (context->method().ends_with("/Pay")) return new RejectedPayStream(m_gate, m_host, headers, status_for(headers, primary.error));
+    return new Rejected(fail());
 }
 
 }  // namespace indoubt::operators

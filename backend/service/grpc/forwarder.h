@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Relays calls from a standby gateway to the primary without decoding them. The primary checks the caller's token and permissions. Without
-// a primary, calls are rejected, and the payments in them are counted. Thread-safe.
+// Relays calls from a standby gateway to the primary, which checks the caller's token and permissions. Streams are not decoded. Without a
+// primary, calls are rejected, and the payments in them are counted. Thread-safe.
 #pragma once
 #include <grpcpp/channel.h>
 #include <grpcpp/generic/async_generic_service.h>
@@ -23,9 +23,18 @@ class Forwarder {
   public:
     Forwarder(const Gate& gate, Host& host) : m_gate(gate), m_host(host) {}
     void follow(const GatewayRole& role);  // calls in progress stay with the previous primary
-    grpc::ServerGenericBidiReactor* forward(grpc::GenericCallbackServerContext* context);
+    void forward(const UnaryCallPtr& call);
+    grpc::ServerGenericBidiReactor* forward(grpc::GenericCallbackServerContext* context);  // a stream
 
   private:
+    struct Primary {
+        std::shared_ptr<grpc::Channel> channel;  // null: the call is rejected
+        base::Error error;                       // for that rejection, or else for the case that the primary does not respond
+    };
+    Primary primary_for(const CallHeaders& headers);
+    grpc::Status status_for(const CallHeaders& headers, const base::Error& error) const;
+    grpc::Status unanswered(const std::string& path, const CallHeaders& headers, bool cancelled, const base::Error& error);
+
     const Gate& m_gate;
     Host& m_host;
     std::mutex m_mutex;

@@ -60,6 +60,7 @@ Result<> GatewayServer::restart() {
             return metrics.error();
     }
     m_server = std::move(server).value();
+    m_server->attach(m_options.entry);
     return base::Ok{};
 }
 

@@ -13,6 +13,10 @@
 #include "service/host/host.h"
 #include "service/host/shared_settings.h"
 
+namespace indoubt::transport {
+class UnaryEntry;
+}
+
 namespace indoubt::operators {
 
 class OperatorServer;
@@ -29,6 +33,7 @@ class GatewayServer {
         SharedSettings* settings = nullptr;  // null: the cluster has no shared store
         std::function<void(const Text&)> warn;
         std::string metrics_identity = {};  // see http::Server
+        std::shared_ptr<transport::UnaryEntry> entry = nullptr;
     };
     GatewayServer(Host& host, Options options);
     ~GatewayServer();

@@ -117,91 +117,86 @@ base::Error submit_error_for_application(const base::Error& error, bool is_follo
     return shown;
 }
 
-// One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
-class SubmitCall : public grpc::ServerUnaryReactor {
+// One call of Submit. It may be cancelled before the coordinator answers.
+class SubmitCall : public std::enable_shared_from_this<SubmitCall> {
   public:
-    SubmitCall(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, Admission admitted, std::string traceparent, v1::SubmitReply& reply)
-        : m_shared(std::make_shared<Shared>()) {
-        m_shared->reactor = this;
-        m_shared->reply = &reply;
-        m_shared->wait = request.wait();
-        m_shared->statuses = std::move(statuses);
-        m_shared->counted = {host.requests(), requested_amount(request.payment())};
-        m_shared->slot = std::move(admitted.slot);
+    SubmitCall(UnaryCallPtr call, std::shared_ptr<ReplyStatuses> statuses) : m_statuses(std::move(statuses)), m_call(std::move(call)) {}
+
+    void start(Host& host, PaymentAdmission& payments, const v1::SubmitRequest& request, Admission admitted) {
+        m_wait = request.wait();
+        m_counted = {host.requests(), requested_amount(request.payment())};
+        m_slot = std::move(admitted.slot);
         auto asked = payment_request(request, admitted.caller, request.allow_duplicate());
         if (asked && admitted.caller.application)
             if (auto valid = sign_for_application(*asked, *admitted.caller.application, host.machine_ns()); !valid) asked = valid.error();
-        if (asked) m_shared->key = asked->payment.idempotency_key;
-        m_shared->for_application = asked && asked->by_application;
-        m_shared->is_follow_up = !request.payment().follows().empty();
-        if (asked && asked->payment.traceparent.empty()) asked->payment.traceparent = std::move(traceparent);
+        m_for_application = asked && asked->by_application;
+        m_is_follow_up = !request.payment().follows().empty();
+        if (!asked) return progress(rejected_with(asked.error()));
+        m_key = asked->payment.idempotency_key;
+        asked->may_overtake = true;
+        if (asked->payment.traceparent.empty()) asked->payment.traceparent = events::parse_traceparent(m_call->headers().traceparent);
         PaymentAdmission::Session session(payments);
-        const auto accepted = asked ? session.submit(std::move(asked).value(), [shared = m_shared](const Progress& progress) { shared->progress(progress); }) : asked.error();
+        const auto accepted = session.submit(std::move(asked).value(), std::bind_front(&SubmitCall::progress, shared_from_this()));
         session.flush();
-        if (!accepted) m_shared->progress(rejected_with(accepted.error()));
+        if (!accepted) progress(rejected_with(accepted.error()));
     }
-    void OnCancel() override {
-        if (const std::lock_guard lock(m_shared->mutex); !m_shared->answered) m_shared->counted.abandoned(m_shared->start);
-        m_shared->finish({grpc::StatusCode::CANCELLED, "the call was cancelled; the payment continues"});
+    void cancel() {
+        if (const std::lock_guard lock(m_mutex); !m_answered) m_counted.abandoned(m_start);
+        finish({grpc::StatusCode::CANCELLED, "the call was cancelled; the payment continues"});
     }
-    void OnDone() override { delete this; }
 
   private:
-    struct Shared : std::enable_shared_from_this<Shared> {
-        std::shared_ptr<ReplyStatuses> statuses;
-        std::string key;
-        bool answered = false;
-        bool for_application = false;  // It is not set for an error about the request itself, which reveals nothing.
-        CallSlot slot;                 // A cancelled call keeps it until the payment has left admission.
-        bool is_follow_up = false;
-        bool has_progress = false;
-        CountedRequest counted;
-        std::mutex mutex;
-        SubmitCall* reactor = nullptr;  // null: finished
-        v1::SubmitReply* reply = nullptr;
-        v1::Wait wait = v1::WAIT_DECIDED;
-        Clock::time_point start = Clock::now();
-        std::int64_t decided_us = 0;
+    v1::SubmitReply& reply() { return static_cast<v1::SubmitReply&>(m_call->reply()); }
 
-        void progress(const Progress& progress) {
-            {
-                std::lock_guard lock(mutex);
-                counted.progress(progress, wait, start);
-                has_progress = true;
-                if (!reactor) slot.reset();
-                if (!reactor || answered) return;
-                if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
-                answered = last_answer(progress, wait);
-                if (!answered) return;
-                if (progress.stage != Progress::Stage::failed || !progress.xid.empty()) {
-                    fill(progress, *reply);
-                    if (for_application) to_fields(refusal_for_application(progress.refusal), reply->mutable_text(), reply->mutable_text_ids());
-                    reply->set_decided_us(decided_us);
-                    if (progress.stage == Progress::Stage::applied) reply->set_applied_us(micros_since(start));
-                }
+    void progress(const Progress& progress) {
+        {
+            const std::lock_guard lock(m_mutex);
+            m_counted.progress(progress, m_wait, m_start);
+            m_has_progress = true;
+            if (!m_call) m_slot.reset();
+            if (!m_call || m_answered) return;
+            if (progress.stage == Progress::Stage::decided) m_decided_us = micros_since(m_start);
+            m_answered = last_answer(progress, m_wait);
+            if (!m_answered) return;
+            if (progress.stage != Progress::Stage::failed || !progress.xid.empty()) {
+                fill(progress, reply());
+                if (m_for_application) to_fields(refusal_for_application(progress.refusal), reply().mutable_text(), reply().mutable_text_ids());
+                reply().set_decided_us(m_decided_us);
+                if (progress.stage == Progress::Stage::applied) reply().set_applied_us(micros_since(m_start));
             }
-            // An interrupted payment that has an XID is an answer (outcome unknown as yet), not an error.
-            const bool failed = progress.stage == Progress::Stage::failed && progress.xid.empty();
-            if (failed) return finish(to_status(for_application ? submit_error_for_application(progress.error(), is_follow_up) : progress.error()));
-            if (!needs_history(progress)) return finish_with(status_by_itself(progress));
-            statuses->look_up(key, progress, std::bind_front(&Shared::finish_with, shared_from_this()));
         }
-        void finish_with(const ReplyStatus& found) {
-            if (const std::lock_guard lock(mutex); reactor) fill(found, *reply);
-            finish(grpc::Status::OK);
-        }
-        void finish(const grpc::Status& status) {
-            SubmitCall* call = nullptr;
-            {
-                std::lock_guard lock(mutex);
-                std::swap(call, reactor);
-                if (has_progress) slot.reset();
-                if (call && for_application) keep_application_fields(*reply);
-            }
-            if (call) call->Finish(status);
-        }
-    };
-    std::shared_ptr<Shared> m_shared;
+        // An interrupted payment that has an XID is an answer (outcome unknown as yet), not an error.
+        const bool failed = progress.stage == Progress::Stage::failed && progress.xid.empty();
+        if (failed) return finish(to_status(m_for_application ? submit_error_for_application(progress.error(), m_is_follow_up) : progress.error()));
+        if (!needs_history(progress)) return finish_with(status_by_itself(progress));
+        m_statuses->look_up(m_key, progress, std::bind_front(&SubmitCall::finish_with, shared_from_this()));
+    }
+    void finish_with(const ReplyStatus& found) {
+        if (const std::lock_guard lock(m_mutex); m_call) fill(found, reply());
+        finish(grpc::Status::OK);
+    }
+    void finish(const grpc::Status& status) {
+        std::unique_lock lock(m_mutex);
+        if (m_has_progress) m_slot.reset();
+        const UnaryCallPtr call = std::exchange(m_call, nullptr);
+        lock.unlock();
+        if (call && m_for_application) keep_application_fields(call->reply());
+        if (call) call->finish(status);
+    }
+
+    const std::shared_ptr<ReplyStatuses> m_statuses;
+    const Clock::time_point m_start = Clock::now();
+    std::string m_key;
+    v1::Wait m_wait = v1::WAIT_DECIDED;
+    bool m_for_application = false;  // It is not set for an error about the request itself, which reveals nothing.
+    bool m_is_follow_up = false;
+
+    std::mutex m_mutex;   // guards what follows, once the payment is submitted
+    UnaryCallPtr m_call;  // null: finished
+    CallSlot m_slot;      // A cancelled call keeps it until the payment has left admission.
+    CountedRequest m_counted;
+    bool m_answered = false, m_has_progress = false;
+    std::int64_t m_decided_us = 0;
 };
 
 class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
@@ -371,9 +366,10 @@ grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAd
     return new PayStream(payments, counter, std::move(statuses), std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, Admission admitted, std::string traceparent,
-                                      v1::SubmitReply& reply) {
-    return new SubmitCall(host, payments, std::move(statuses), request, std::move(admitted), std::move(traceparent), reply);
+void submit_payment(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const UnaryCallPtr& call, Admission admitted) {
+    const auto submit = std::make_shared<SubmitCall>(call, std::move(statuses));
+    submit->start(host, payments, static_cast<const v1::SubmitRequest&>(call->request()), std::move(admitted));
+    call->on_cancel(std::bind_front(&SubmitCall::cancel, submit));
 }
 
 }  // namespace indoubt::operators

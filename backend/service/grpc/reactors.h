@@ -21,8 +21,8 @@ class LastFold;
 class Worker;
 grpc::ServerWriteReactor<v1::ReadMomentReply>* make_point_in_time_stream(Host& host, const Keyframes& keyframes, LastFold& last, Worker& worker, const v1::ReadMomentRequest& request);
 grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::GetHistorySpanRequest& request, v1::GetHistorySpanReply& reply);
-grpc::ServerUnaryReactor* make_submit(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const v1::SubmitRequest& request, Admission admitted, std::string traceparent,
-                                      v1::SubmitReply& reply);
+// Serves a call of Submit on the caller's thread, without waiting.
+void submit_payment(Host& host, PaymentAdmission& payments, std::shared_ptr<ReplyStatuses> statuses, const UnaryCallPtr& call, Admission admitted);
 
 // A stream or call that only says no.
 template <class Reactor>

@@ -5,6 +5,8 @@
 #include <grpcpp/health_check_service_interface.h>
 #include <grpcpp/server.h>
 
+#include <future>
+
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/security/token.h"
 #include "service/alerts/metrics.h"
@@ -17,6 +19,7 @@
 #include "service/grpc/reactors.h"
 #include "service/grpc/rejected_calls.h"
 #include "service/grpc/unary_calls.h"
+#include "service/grpc/unary_handler.h"
 #include "service/history/keyframes.h"
 #include "storage/disk/directory_files.h"
 
@@ -28,16 +31,15 @@ using Generated = v1::OperatorService;
 template <class Reply>
 using Stream = grpc::ServerWriteReactor<Reply>;
 
-// The streams and Submit have reactors of their own. All other methods, and those that a standby forwards, arrive at CreateReactor().
+// The streams have reactors of their own. Those that a standby forwards arrive at CreateReactor().
 using TypedMethods = Generated::WithCallbackMethod_TryRule<
     Generated::WithCallbackMethod_ListCauses<
     Generated::WithCallbackMethod_ReadMoment<
     Generated::WithCallbackMethod_DownloadBackup<
     Generated::WithCallbackMethod_ReadFeed<
     Generated::WithCallbackMethod_ExportTransactions<
-    Generated::WithCallbackMethod_Submit<
     Generated::WithCallbackMethod_Pay<
-    Generated::WithCallbackMethod_Watch<Generated::Service>>>>>>>>>;
+    Generated::WithCallbackMethod_Watch<Generated::Service>>>>>>>>;
 
 }  // namespace
 
@@ -48,8 +50,20 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
         add_routes(m_unary, m_components);
         if (gateway && !gateway->role.primary) m_forwarder.emplace(m_components.gate, host).follow(gateway->role);
         const auto& methods = operator_service_descriptor();
-        for (int i = 0; i < methods.method_count(); ++i)
-            if (forwards(*methods.method(i)) || m_unary.serves(*methods.method(i))) MarkMethodGeneric(i);
+        for (int i = 0; i < methods.method_count(); ++i) {
+            const auto& method = *methods.method(i);
+            if (is_unary(method))
+                MarkMethodRawCallback(i, make_unary_handler(method, std::bind_front(&OperatorService::serve, this)));
+            else if (forwards(method))
+                MarkMethodGeneric(i);
+        }
+    }
+
+    // Every unary call enters here, from gRPC and from HTTP. It does not wait.
+    void serve(const UnaryCallPtr& call) {
+        if (forwards(call->method())) return m_forwarder->forward(call);
+        if (m_unary.serves(call->method())) return m_unary.serve(call);
+        call->finish({grpc::UNIMPLEMENTED, ""});
     }
 
     Forwarder* forwarder() { return m_forwarder ? &*m_forwarder : nullptr; }
@@ -64,11 +78,12 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     }
 
     Result<std::string> serve_metrics(const std::string& listen, const std::string& identity_file) {
+        constexpr std::size_t scrapers_max = 128;  // They fit into the descriptors that the API leaves free.
         const auto accepts = [this](std::string_view token) { return security::same_token(token, m_token) || (m_host.settings().check(storage::users_file) && m_components.users.with_token(token).has_value()); };
         auto server = http::Server::start(listen, identity_file, metrics_handlers(accepts, [this] {
             AlertEvaluator* alerts = m_components.alerts ? &*m_components.alerts : nullptr;
             return metrics_text(m_host, alerts ? alerts->totals() : rules::Totals(), m_components.lag ? &*m_components.lag : nullptr, alerts);
-        }), {.option = "metrics"});
+        }), {.option = "metrics", .connections = scrapers_max});
         if (!server) return server.error();
         m_metrics = std::move(server).value();
         return listen.substr(0, listen.rfind(':')) + m_metrics->url().substr(m_metrics->url().rfind(':'));
@@ -87,13 +102,12 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     grpc::ServerGenericBidiReactor* CreateReactor(grpc::GenericCallbackServerContext* context) override {
         const auto* method = method_at(context->method());
         if (method && forwards(*method)) return m_forwarder->forward(context);
-        if (method && m_unary.serves(*method)) return m_unary.start(*method, *context);
         return new Refused<grpc::ServerGenericBidiReactor>({grpc::UNIMPLEMENTED, ""});
     }
 
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
-        const auto admit = [this, context](const v1::PayRequest& request) {
-            Admission admitted = m_components.gate.admit(*context, request);
+        const auto admit = [this, headers = headers_of(*context)](const v1::PayRequest& request) {
+            Admission admitted = m_components.gate.admit(headers, request);
             count_rejected_call(m_host.requests(), request, admitted.status);
             return admitted;
         };
@@ -103,12 +117,6 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
             return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
         }
         return make_pay_stream(*m_components.admission, m_host.requests(), m_components.statuses, admit);
-    }
-    grpc::ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
-        auto admitted = m_components.gate.admit(*context, *request);
-        count_rejected_call(m_host.requests(), *request, admitted.status);
-        if (!admitted.status.ok()) return new Refused<grpc::ServerUnaryReactor>(admitted.status);
-        return make_submit(m_host, *m_components.admission, m_components.statuses, *request, std::move(admitted), traceparent_of(*context), *reply);
     }
     Stream<v1::WatchReply>* Watch(CallbackServerContext* context, const v1::WatchRequest* request) override {
         return admit(*context, *request, [&](const Caller&) { return make_watcher(m_host.hub(), *request); });
@@ -143,7 +151,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     // Opens the stream if the caller has the permission.
     template <class Open>
     std::invoke_result_t<Open, const Caller&> admit(CallbackServerContext& context, const google::protobuf::Message& request, const Open& open) {
-        const Admission admitted = m_components.gate.admit(context, request);
+        const Admission admitted = m_components.gate.admit(headers_of(context), request);
         if (admitted.status.ok()) return open(admitted.caller);
         return new Refused<std::remove_pointer_t<std::invoke_result_t<Open, const Caller&>>>(admitted.status);
     }
@@ -161,6 +169,7 @@ struct OperatorServer::Parts {
     Parts(Host& host, std::string token, const std::optional<Gateway>& gateway) : service(host, std::move(token), gateway) {}
     OperatorService service;
     std::unique_ptr<grpc::Server> server;
+    std::shared_ptr<transport::UnaryEntry> entry;
 };
 
 OperatorServer::OperatorServer() = default;
@@ -188,6 +197,11 @@ Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::
     return self;
 }
 
+void OperatorServer::attach(std::shared_ptr<transport::UnaryEntry> entry) {
+    if (entry) entry->attach(std::bind_front(&OperatorService::serve, &m_parts->service));
+    m_parts->entry = std::move(entry);
+}
+
 Result<std::string> OperatorServer::serve_metrics(const std::string& listen, const std::string& identity_file) { return m_parts->service.serve_metrics(listen, identity_file); }
 Text OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadable(); }
 Result<> OperatorServer::load_users() { return m_parts->service.load(); }
@@ -205,7 +219,11 @@ void OperatorServer::follow(const GatewayRole& role) {
 void OperatorServer::stop(int deadline_ms) {
     if (!m_parts || !m_parts->server) return;
     m_parts->service.sharing().stop();
-    m_parts->server->Shutdown(std::chrono::system_clock::now() + std::chrono::milliseconds(deadline_ms));
+    const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(deadline_ms);
+    // Both at once, because a call of one transport may be queued behind a call of the other.
+    const auto detached = std::async(std::launch::async, [&] { m_parts->entry ? m_parts->entry->detach(deadline) : void(); });
+    m_parts->server->Shutdown(deadline);
+    detached.wait();
     m_parts->service.stop();
     m_parts->server.reset();
 }

@@ -12,6 +12,10 @@
 #include "service/host/gateway_role.h"
 #include "service/host/host.h"
 
+namespace indoubt::transport {
+class UnaryEntry;
+}
+
 namespace indoubt::operators {
 
 class OperatorServer {
@@ -29,6 +33,8 @@ class OperatorServer {
     OperatorServer(const OperatorServer&) = delete;
     OperatorServer& operator=(const OperatorServer&) = delete;
 
+    // Also serves the calls of `entry`, unless it is null, until stop().
+    void attach(std::shared_ptr<transport::UnaryEntry> entry);
     // Where Prometheus may ask, with the same token or a user's (service/alerts/metrics_endpoint.h). The address, with the port that it has.
     Result<std::string> serve_metrics(const std::string& listen, const std::string& identity_file = {});
     // Why no alert rule is watched: their file is damaged. Empty: they are.

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Serves the unary RPCs of OperatorService. For each call it decodes the request, checks the permission, and runs the handler on a worker,
-// because gRPC's own threads must not wait. Add all handlers before the first call; after that it is thread-safe.
+// Serves the unary RPCs of OperatorService. It checks the permission of each call, and runs the handler on a worker, because the threads of
+// the transports must not wait. Add all handlers before the first call; after that it is thread-safe.
 #pragma once
-#include <grpcpp/generic/async_generic_service.h>
-
 #include <functional>
 #include <unordered_map>
 #include <utility>
@@ -69,7 +67,7 @@ class UnaryCalls {
     }
 
     bool serves(const google::protobuf::MethodDescriptor& method) const;
-    grpc::ServerGenericBidiReactor* start(const google::protobuf::MethodDescriptor& method, grpc::CallbackServerContext& context);
+    void serve(const UnaryCallPtr& call);
 
   private:
     using Message = google::protobuf::Message;
@@ -79,8 +77,7 @@ class UnaryCalls {
         std::function<grpc::Status(Message& request, Message& reply, const Call& call)> run;
         std::function<Result<>(const Message& request, Message& reply, const Call& call)> run_for_application = {};
     };
-    class Reactor;
-
+    grpc::Status run(const Route& route, transport::UnaryCall& call, const Caller& caller);
     static grpc::Status as_status(grpc::Status status) { return status; }
     static grpc::Status as_status(const Result<>& result) { return result ? grpc::Status::OK : to_status(result.error()); }
     static Result<> as_result(Result<> result) { return result; }

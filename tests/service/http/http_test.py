@@ -37,6 +37,8 @@ def curl(url, token, method, body, *options, content_type="application/json"):
 
 
 class HttpDaemon(Daemon):
+    launcher = "prlimit", "--nofile=640:640"  # This allows CONNECTIONS_MAX.
+
     def __init__(self, programs, port=0):
         super().__init__(programs, "--http", f"127.0.0.1:{port}")
 

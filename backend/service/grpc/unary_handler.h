@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Receives the gRPC calls of a unary method as transport::UnaryCall.
+#pragma once
+#include <grpcpp/impl/rpc_service_method.h>
+
+#include "net/transport/unary_call.h"
+
+namespace indoubt::operators {
+
+// For grpc::Service::MarkMethodRawCallback(), which takes ownership.
+grpc::internal::MethodHandler* make_unary_handler(const google::protobuf::MethodDescriptor& method, transport::UnaryEntry::Serve serve);
+
+}  // namespace indoubt::operators
