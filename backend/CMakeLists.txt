@@ -17,6 +17,7 @@ indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto
 indoubt_library(net/hosts     PART_OF security ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
 indoubt_library(net/http      ARROWS rpcs transport rpc security base PRIVATE_LIBRARIES api_descriptors Boost::headers OpenSSL::SSL nlohmann_json::nlohmann_json)
+target_compile_definitions(http PRIVATE BOOST_DISABLE_ASSERTS)  # Beast 1.74 has a wrong one about an empty chunked body.
 indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_LIBRARIES transport etcd_messages fmt::fmt)
 
 indoubt_library(payments/types ARROWS events base)

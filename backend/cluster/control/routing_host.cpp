@@ -17,6 +17,7 @@ void RoutingHost::start_routing() {
 }
 
 void RoutingHost::stop_routing() {
+    m_key_asker.stop();
     if (m_admission) m_admission->stop();
     if (m_leaders) m_leaders->stop();
 }
@@ -41,7 +42,21 @@ base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<eve
     if ((events::is_stored_first(*payment) || (day && *day > today())) && m_roster.replicated(m_roster.shape().protocol.name))
         protocol.reset();
     Submission submission{std::move(payment), std::move(protocol), std::move(progress)};
-    return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
+    if (m_admission) return m_admission->submit(std::move(submission));
+    if (!accepts_only_retries(*submission.payment)) return begin_or_count(std::move(submission));
+    // The coordinator must be asked about the key, and the caller must not wait for that.
+    const bool queued = m_key_asker.run([this, submission = std::move(submission)] {
+        if (const auto begun = begin_or_count(submission); !begun) submission.progress(operators::rejected_with(begun.error()));
+    });
+    return queued ? base::Result<>(base::Ok{}) : operators::cluster_stopping();
+}
+
+bool RoutingHost::accepts_only_retries(const events::Payment& payment) {
+    const auto awaits_controls = [this](const events::Leg& leg) {
+        const Member* bank = m_roster.find(leg.node);
+        return bank && bank->safeguards().awaits_controls();
+    };
+    return !node_below_reserve(payment).empty() || std::ranges::any_of(payment.legs, awaits_controls);
 }
 
 std::vector<bool> RoutingHost::keys_are_unused(const std::vector<std::string>& keys) {

@@ -70,6 +70,7 @@ class RoutingHost : public ServiceHost {
   private:
     void publish_pending() override { m_rejections.report(); }
     base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
+    bool accepts_only_retries(const events::Payment& payment);
     base::Result<> begin(Submission submission);
     operators::AnswerCallback notifying_schedule(runtime::AccountChanged change, operators::AnswerCallback answer);
     base::NodeId leader();                                            // of the Raft group, as the view showed it a moment ago; empty: none
@@ -77,6 +78,7 @@ class RoutingHost : public ServiceHost {
 
     const LogQueries m_queries{m_roster, m_clock, m_options.index_wait_ms};
     ControlCopier m_copier{m_roster, m_hub, m_clock};
+    operators::Worker m_key_asker{"key-asker"};
     std::atomic<std::int64_t> m_disks_fine_until_ns = 0, m_leader_until_ns = 0;
     std::atomic<base::NodeId> m_leader{};
     std::unique_ptr<LeaderDesk> m_leaders;  // where any of several managers may lead

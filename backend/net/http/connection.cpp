@@ -20,8 +20,10 @@ using boost::system::error_code;
 constexpr std::chrono::seconds reply_time_max{10};
 constexpr std::chrono::milliseconds refusal_time_max{250};
 constexpr std::chrono::milliseconds half_closed_time_max{200};  // A client that has ended its input may still read a quick response.
-// Bodies are read before their token is checked, so their total is limited. Small ones are always accepted.
+// Slow clients hold the bodies of requests and responses in memory, so their total is limited. Small ones always pass.
 constexpr std::size_t all_bodies_bytes_max = 256 << 20, small_body_bytes_max = 64 << 10;
+
+Refusal too_many_bytes() { return {503, msg("too many large requests are in progress; try again")}; }
 
 std::string head_of(const Response& response, const RequestReader::Wishes& wishes, bool closes, const Headers& common) {
     namespace beast = boost::beast::http;
@@ -69,8 +71,10 @@ void Dispatcher::wake() {
 }
 
 void Dispatcher::close() {
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     m_loop = nullptr;
+    const auto dropped = std::exchange(m_jobs, {});
+    lock.unlock();
 }
 
 class Connection::CurrentExchange final : public Exchange, public std::enable_shared_from_this<CurrentExchange> {
@@ -83,7 +87,7 @@ class Connection::CurrentExchange final : public Exchange, public std::enable_sh
     void respond(Response response) override {
         on_connection([response = std::move(response)](Connection& connection) {
             connection.end_exchange(false);
-            connection.send(response);
+            connection.hold_body_bytes(response.body.size()) ? connection.send(response) : connection.refuse(too_many_bytes());
         });
     }
     void run(On thread, std::function<void()> job) override {
@@ -208,16 +212,18 @@ void Connection::parse() {
     if (!m_admitted)
         return refuse({503, msg("the limit of %1 HTTP connections is reached; reuse a connection", m_site.options.connections)});
     if (const auto refusal = m_reader.consume(m_input)) return refuse(*refusal);
-    const bool grows = m_reader.body_bytes() > std::max(m_body_bytes, small_body_bytes_max);
-    hold_body_bytes(m_reader.body_bytes());
-    if (grows && m_site.body_bytes > all_bodies_bytes_max) return refuse({503, msg("too many large requests are in progress; try again")});
+    if (!hold_body_bytes(m_reader.body_bytes())) return refuse(too_many_bytes());
     if (m_reader.is_complete()) return serve();
     if (!m_reader.take_continue()) return;
     m_unsent += "HTTP/1.1 100 Continue\r\n\r\n";
     flush();
 }
 
-void Connection::hold_body_bytes(std::size_t bytes) { m_site.body_bytes += bytes - std::exchange(m_body_bytes, bytes); }
+bool Connection::hold_body_bytes(std::size_t bytes) {
+    const bool grows = bytes > std::max(m_body_bytes, small_body_bytes_max);
+    m_site.body_bytes += bytes - std::exchange(m_body_bytes, bytes);
+    return !grows || m_site.body_bytes <= all_bodies_bytes_max;
+}
 
 void Connection::serve() {
     Request request = m_reader.take();
@@ -268,6 +274,7 @@ void Connection::flush() {
 
 // Closing a socket with unread data resets the connection, which can destroy the response. So the rest is read for a moment.
 void Connection::after_response() {
+    hold_body_bytes(0);
     if (m_closes) {
         error_code ignored;
         m_socket.shutdown(asio::socket_base::shutdown_send, ignored);

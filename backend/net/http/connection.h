@@ -50,7 +50,7 @@ struct Site {
     std::shared_ptr<Dispatcher> dispatcher = nullptr;
     std::set<Connection*> connections = {};
     std::size_t admitted = 0;    // the connections within the limit; the others are only told so
-    std::size_t body_bytes = 0;  // of the requests that are being read or served
+    std::size_t body_bytes = 0;  // of the current request or response of each connection
 };
 
 // It lives as long as it has a pending operation.
@@ -72,7 +72,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     void read();
     void advance();
     void parse();
-    void hold_body_bytes(std::size_t bytes);
+    bool hold_body_bytes(std::size_t bytes);  // false: that exceeds the limit of all connections
     void serve();
     void end_exchange(bool gives_up);
 

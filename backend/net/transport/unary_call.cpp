@@ -44,7 +44,7 @@ void UnaryCall::on_cancel(std::function<void()> react) {
     if (m_cancelled) cancel();
 }
 
-void UnaryEntry::enter(const UnaryCallPtr& call) {
+void UnaryEntry::enter(const UnaryCallPtr& call) noexcept {
     const std::shared_lock serving(m_serve_mutex);
     if (!m_serve) return call->finish(to_status(base::unavailable(msg("the service is starting or stopping; try again"))));
     call->m_entry = this;

@@ -68,7 +68,7 @@ class UnaryEntry {
   public:
     using Serve = std::function<void(const UnaryCallPtr&)>;
 
-    void enter(const UnaryCallPtr& call);  // It fails with UNAVAILABLE while no service is attached.
+    void enter(const UnaryCallPtr& call) noexcept;  // It fails with UNAVAILABLE while no service is attached.
     void attach(Serve serve);
     // Cancels the calls that are still running at the deadline, and returns when all have finished.
     void detach(UnaryCall::Deadline deadline);

@@ -55,7 +55,7 @@ Text permissions_text(const view::Person& person) {
 }
 
 void Users::restore(State state) {
-    const std::unique_lock lock(m_mutex);
+    const std::scoped_lock lock(m_change_mutex, m_mutex);
     m_state = std::move(state);
 }
 
@@ -206,11 +206,12 @@ base::Result<std::string> Users::apply(const Order& order) {
         if (!made) return made.error();
         token = std::move(*made);
     }
-    const std::unique_lock lock(m_mutex);
+    const std::lock_guard changing(m_change_mutex);
     auto next = changed(m_state, order, token);
     if (!next) return next.error();
     if (m_save)
         if (auto saved = m_save(*next); !saved) return saved.error();
+    const std::unique_lock lock(m_mutex);
     m_state = std::move(*next);
     return token;
 }
@@ -228,13 +229,14 @@ std::optional<Users::Known> Users::with_invitation(std::string_view secret) cons
 }
 
 base::Result<> Users::update(const std::string& name, const std::function<base::Result<>(Known&)>& edit) {
-    const std::unique_lock lock(m_mutex);
+    const std::lock_guard changing(m_change_mutex);
     State next = m_state;
     const auto known = std::ranges::find_if(next.people, [&](const Known& one) { return same_person(one.person.name, name); });
     if (known == next.people.end()) return base::not_found(msg("user %1 does not exist; `indoubtctl user list` shows all users", name));
     if (auto edited = edit(*known); !edited) return edited;
     if (m_save)
         if (auto saved = m_save(next); !saved) return saved;
+    const std::unique_lock lock(m_mutex);
     m_state = std::move(next);
     return base::Ok{};
 }

@@ -8,6 +8,7 @@
 #pragma once
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <shared_mutex>
 #include <string>
@@ -103,8 +104,9 @@ class Users {
 
     const std::string m_environment;
     const Save m_save;
+    std::mutex m_change_mutex;  // It is held while a change is saved, so that readers need not wait for the disk.
     mutable std::shared_mutex m_mutex;
-    State m_state;  // m_mutex
+    State m_state;  // written with both mutexes, and read with either
 };
 
 // Whether a reader would take the two names for the same person.

@@ -4,6 +4,8 @@
 #pragma once
 #include <grpcpp/alarm.h>
 
+#include <chrono>
+#include <deque>
 #include <memory>
 #include <mutex>
 #include <vector>
@@ -17,8 +19,9 @@ class CallBatcher : public std::enable_shared_from_this<CallBatcher> {
     explicit CallBatcher(transport::UnaryEntry::Serve serve) : m_serve(std::move(serve)) {}
 
     // A call waits until as many are waiting as are running, but for two milliseconds at most. The thread that completes a batch serves it.
+    // Calls that have been running for long are no sign of load, and do not count.
     void add(transport::UnaryCallPtr call);
-    void call_ended();
+    void call_ended(const transport::UnaryCall& call);
 
   private:
     void serve_if_due(std::unique_lock<std::mutex> lock, bool timed_out);
@@ -26,8 +29,8 @@ class CallBatcher : public std::enable_shared_from_this<CallBatcher> {
     const transport::UnaryEntry::Serve m_serve;
     std::mutex m_mutex;
     std::vector<transport::UnaryCallPtr> m_waiting;
-    std::size_t m_running = 0;
-    std::unique_ptr<grpc::Alarm> m_alarm;  // while calls are waiting
+    std::deque<std::pair<const transport::UnaryCall*, std::chrono::steady_clock::time_point>> m_running;  // with their starts
+    std::unique_ptr<grpc::Alarm> m_alarm;                                                                 // while calls are waiting
 };
 
 }  // namespace indoubt::operators

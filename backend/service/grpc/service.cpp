@@ -6,6 +6,7 @@
 #include <grpcpp/server.h>
 
 #include <future>
+#include <shared_mutex>
 
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/security/token.h"
@@ -53,14 +54,15 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
         for (int i = 0; i < methods.method_count(); ++i) {
             const auto& method = *methods.method(i);
             if (is_unary(method))
-                MarkMethodRawCallback(i, make_unary_handler(method, std::bind_front(&OperatorService::serve, this)));
+                MarkMethodRawCallback(i, make_unary_handler(method, std::bind_front(&OperatorService::serve, this), method.name() == "Submit" && !forwards(method)));
             else if (forwards(method))
                 MarkMethodGeneric(i);
         }
     }
 
-    // Every unary call enters here, from gRPC and from HTTP. It does not wait.
+    // Every unary call enters here, from gRPC and from HTTP. What has to wait continues on a worker.
     void serve(const UnaryCallPtr& call) {
+        const std::shared_lock serving(m_serving);
         if (forwards(call->method())) return m_forwarder->forward(call);
         if (m_unary.serves(call->method())) return m_unary.serve(call);
         call->finish({grpc::UNIMPLEMENTED, ""});
@@ -93,6 +95,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     Text rules_unreadable() { return m_components.alerts ? m_components.alerts->unreadable() : Text(); }
 
     void stop() {
+        const std::lock_guard lock(m_serving);  // A call can be answered before serve() has returned.
         m_metrics.reset();
         m_components.stop();
         m_feed.stop();
@@ -156,6 +159,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
         return new Refused<std::remove_pointer_t<std::invoke_result_t<Open, const Caller&>>>(admitted.status);
     }
 
+    std::shared_mutex m_serving;
     Host& m_host;
     const std::string m_token;  // the cluster's own
     Components m_components;

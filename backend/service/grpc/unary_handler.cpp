@@ -36,7 +36,7 @@ class GrpcCall final : public transport::UnaryCall, public grpc::ServerUnaryReac
     }
     void OnCancel() override { cancel(); }
     void OnDone() override {
-        if (m_batcher) m_batcher->call_ended();
+        if (m_batcher) m_batcher->call_ended(*this);
         m_self.reset();
     }
 
@@ -58,8 +58,9 @@ class GrpcCall final : public transport::UnaryCall, public grpc::ServerUnaryReac
 }  // namespace
 
 // Generated code registers its raw callback methods in the same way, but needs a class for each.
-grpc::internal::MethodHandler* make_unary_handler(const google::protobuf::MethodDescriptor& method, transport::UnaryEntry::Serve serve) {
-    const auto batcher = method.name() == "Submit" ? std::make_shared<CallBatcher>(serve) : nullptr;
+grpc::internal::MethodHandler* make_unary_handler(const google::protobuf::MethodDescriptor& method, transport::UnaryEntry::Serve serve,
+                                                  bool batches) {
+    const auto batcher = batches ? std::make_shared<CallBatcher>(serve) : nullptr;
     return new grpc::internal::CallbackUnaryHandler<grpc::ByteBuffer, grpc::ByteBuffer>(
         [&method, serve = std::move(serve), batcher](grpc::CallbackServerContext* context, const grpc::ByteBuffer* request,
                                                      grpc::ByteBuffer* reply) {

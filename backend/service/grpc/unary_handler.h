@@ -7,7 +7,8 @@
 
 namespace indoubt::operators {
 
-// For grpc::Service::MarkMethodRawCallback(), which takes ownership.
-grpc::internal::MethodHandler* make_unary_handler(const google::protobuf::MethodDescriptor& method, transport::UnaryEntry::Serve serve);
+// For grpc::Service::MarkMethodRawCallback(), which takes ownership. If it `batches`, calls pass through a CallBatcher.
+grpc::internal::MethodHandler* make_unary_handler(const google::protobuf::MethodDescriptor& method, transport::UnaryEntry::Serve serve,
+                                                  bool batches);
 
 }  // namespace indoubt::operators

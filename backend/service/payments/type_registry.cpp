@@ -218,8 +218,9 @@ Result<types::Book> TypeRegistry::book() {
     return all ? Result<types::Book>(**all) : all.error();
 }
 
-Result<std::shared_ptr<const types::Book>> TypeRegistry::shared_book() {
-    std::lock_guard lock(m_mutex);
+Result<std::shared_ptr<const types::Book>> TypeRegistry::shared_book(bool may_wait) {
+    const auto lock = may_wait ? std::unique_lock(m_mutex) : std::unique_lock(m_mutex, std::try_to_lock);
+    if (!lock) return std::shared_ptr<const types::Book>();
     if (m_all) return m_all;
     const auto loaded = read();
     if (!loaded) return loaded.error();
@@ -253,9 +254,13 @@ void TypeRegistry::expand(events::Payment payment, std::optional<events::Protoco
                           const Submitter* submitter, bool may_overtake) {
     if (!submitter) submitter = &m_usual_submitter;
     const auto valid = m_host.settings().check(storage::types_file);
-    const auto current = shared_book();
+    const auto current = shared_book(!may_overtake);
     if (!current) return progress(failed_with(current.error()));
     const auto& types = *current;
+    if (!types) {
+        if (!m_worker.run([=, this] { expand(payment, protocol, progress, submitter); })) progress(failed_with(cluster_stopping()));
+        return;
+    }
     if (!valid) return progress(rejected_with(valid.error()));
     const types::Type* type = types->find(payment.type);
     if (!type) {

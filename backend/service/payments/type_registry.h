@@ -37,8 +37,9 @@ class TypeRegistry {
     TypeRegistry& operator=(const TypeRegistry&) = delete;
     void stop();
 
-    // Makes the legs and hands the payment to the next step. Errors also come through `progress`. It does not wait.
-    // A `submitter` replaces that step, and must outlive this registry. Payments keep their order, unless they `may_overtake`.
+    // Makes the legs and hands the payment to the next step. Errors also come through `progress`.
+    // A `submitter` replaces that step, and must outlive this registry. Payments keep their order, and wait for load(),
+    // unless they `may_overtake`.
     void expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress,
                 const Submitter* submitter = nullptr, bool may_overtake = false);
 
@@ -70,7 +71,7 @@ class TypeRegistry {
         TypeRegistry* registry = nullptr;
     };
 
-    Result<std::shared_ptr<const types::Book>> shared_book();
+    Result<std::shared_ptr<const types::Book>> shared_book(bool may_wait = true);  // null: it would have to wait for load()
     bool view_is_current();
     void begin_at_once(const types::Book& types, Waiting request);
     bool enqueue(const Waiting& request);  // false: it has stopped

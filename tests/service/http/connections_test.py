@@ -98,6 +98,10 @@ def requests_may_arrive_in_any_pieces(daemon):
                 connection.sendall(sent[start:start + size])
             equal([part[:3] for part in connection.makefile("rb").read().split(b"HTTP/1.1 ")[1:]], [b"200", b"200", b"404", b"200"])
     equal(daemon.curl("Submit", body, "--http2")[1]["duplicate"], True)  # Java's client asks for that upgrade too.
+    empty = daemon.request("GetClock", "", "Connection: close\r\n").replace(b"Content-Length: 0", b"Transfer-Encoding: chunked")
+    with daemon.open_socket(empty + b"0\r\n") as connection:
+        connection.shutdown(socket.SHUT_WR)
+        equal(connection.recv(1), b"")
     equal(response_on(daemon.open_socket(b"hello\r\n\r\n")), (400, "invalid_argument"))
     equal(daemon.paid(), 1250)
 
@@ -108,7 +112,9 @@ def large_bodies_are_limited_together(daemon):
     def refuses_only_large_ones():
         with ExitStack() as held:
             statuses = [held.enter_context(daemon.open_socket(head)).recv(12)[9:] for _ in range(70)]
-            return equal((statuses, daemon.post("GetClock")[0]), ([b"100"] * 67 + [b"503"] * 3, 200))
+            filler = held.enter_context(daemon.open_socket(head.replace(b"4000000", b"400000")))
+            equal((statuses, filler.recv(12)[9:], daemon.post("GetClock")[0]), ([b"100"] * 67 + [b"503"] * 3, b"100", 200))
+            return equal(response_on(daemon.open_socket(b"GET /openapi.json HTTP/1.1\r\nConnection: close\r\n\r\n")), (503, "unavailable"))
     eventually(refuses_only_large_ones)
     eventually(lambda: equal(daemon.curl("GetClock", "{}" + " " * 4_000_000)[0], 200))
 

@@ -44,7 +44,8 @@ def a_retry_gets_its_first_answer_after_any_change(daemon):
     for change in changes:
         change()
         for key, fields in requests.items():
-            eventually(lambda: equal(submit(daemon, key, **fields), (*first[key][:2], True)))
+            answer = eventually(lambda: (found := submit(daemon, key, **fields)) != "unavailable" and found)
+            equal(answer, (*first[key][:2], True))
         equal(submit(daemon, "plain", type="gift"), "KEY_REUSED")  # The legs are the same, so the coordinator cannot tell.
         equal(submit(daemon, "plain", amount={"minor": 1, "currency": "EUR"}), "KEY_REUSED")
     equal(opening - daemon.client.balances()["A", PAYER], len(requests) * 1250)
