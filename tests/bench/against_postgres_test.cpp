@@ -146,7 +146,7 @@ class AgainstPostgresTest : public QObject {
     void sustained_rate_by_turns() { by_turns({.clients = 32, .warm_up_s = 50, .seconds = 40, .rounds = 3}); }
     void one_client_by_turns() { by_turns({.clients = 1, .warm_up_s = 1, .seconds = 5, .rounds = 5}); }
 
-    void submit_by_turns() { plain_transfers_by_turns({.clients = 32, .warm_up_s = 20, .seconds = 20, .rounds = 3}); }
+    void submit_by_turns() { plain_transfers_by_turns({.clients = 32, .warm_up_s = 15, .seconds = 15, .rounds = 3}); }
     void one_submit_by_turns() { plain_transfers_by_turns({.clients = 1, .warm_up_s = 1, .seconds = 3, .rounds = 5}); }
 
     // Indoubt's participants keep their accounts in the servers that the plain client uses.

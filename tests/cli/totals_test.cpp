@@ -94,7 +94,7 @@ class TotalsTest : public QObject {
         const auto audited = [&] { return m_daemon->ctl({"audit", "--csv"}).out.count(",checked,"); };
         QVERIFY2(QTest::qWaitFor([&] { return audited() == 1400; }, indoubt::tests::wait_limit_ms), QByteArray::number(audited()));
         const Answer report = m_daemon->ctl({"report", "shift"});
-        QVERIFY2(report.out.contains(QRegularExpression("successful +1,400 +280.00 EUR")), report.text());
+        QVERIFY2(report.out.contains(QRegularExpression("committed +1,400 +280.00 EUR")), report.text());
         QVERIFY2(report.out.contains("note, for 1,400 payments"), report.text());
     }
 
@@ -103,7 +103,7 @@ class TotalsTest : public QObject {
         QCOMPARE(m_daemon->ctl({"tx", "list", "--filter", "ref:UNKNOWN"}).out, QString("No payment matches.\n"));
         QCOMPARE(list({"--filter", "ref:EARLY"}).json().value("matched").toInt(), 700);
         const Answer report = m_daemon->ctl({"report", "shift"});
-        QVERIFY2(report.out.contains(QRegularExpression("successful +1,400 +280.00 EUR")), report.text());
+        QVERIFY2(report.out.contains(QRegularExpression("committed +1,400 +280.00 EUR")), report.text());
     }
 
     void the_sum_of_very_large_balances_is_exact() {

@@ -15,6 +15,7 @@
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/http/json_request.h"
 #include "net/http/openapi.h"
+#include "net/http/plain_json.h"
 #include "net/transport/status.h"
 #include "net/transport/unary_call.h"
 
@@ -129,6 +130,7 @@ class HttpCall final : public transport::UnaryCall, public std::enable_shared_fr
             return error_response(base::unavailable(msg("the service has stopped, so it is unknown whether the request took effect")));
         if (!status.ok()) return error_response(transport::to_error(status));
         if (!m_json) return {200, std::string(binary_type), reply().SerializeAsString()};
+        if (std::string plain; print_plain_json(reply(), plain)) return {200, std::string(json_type), plain + "\n"};
         std::string json;
         if (const auto printed = google::protobuf::util::MessageToJsonString(reply(), &json); !printed.ok())
             return error_response({ErrorCode::internal, base::verbatim(printed.message().as_string())});

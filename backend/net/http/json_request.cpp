@@ -10,6 +10,7 @@
 
 #include "base/utf8.h"
 #include "indoubt/v1/operator.pb.h"
+#include "net/http/plain_json.h"
 
 namespace indoubt::http {
 namespace {
@@ -93,15 +94,23 @@ void fill_absent_limits(nlohmann::json& lines) {
     if (limit.is_null()) limit = -1;
 }
 
+bool takes_everything(const google::protobuf::Message& request) {
+    const auto* submit = dynamic_cast<const v1::SubmitRequest*>(&request);
+    return submit && !submit->payment().follows().empty() && !submit->payment().has_amount();
+}
+
 }  // namespace
 
 base::Result<> parse_json_request(std::string_view body, google::protobuf::Message& request) {
+    const bool opens_accounts = request.GetDescriptor() == v1::OpenAccountsRequest::descriptor();
+    if (!opens_accounts && parse_plain_json(body, request) && !takes_everything(request)) return base::Ok{};
+    request.Clear();
     if (body.starts_with("\xEF\xBB\xBF")) body.remove_prefix(3);
     if (body.empty()) return base::Ok{};
     StrictJson strict;
     if (!nlohmann::json::sax_parse(body, &strict)) return base::invalid_argument(strict.problem());
     std::string completed;
-    if (request.GetDescriptor() == v1::OpenAccountsRequest::descriptor()) {
+    if (opens_accounts) {
         auto json = nlohmann::json::parse(body);
         if (json.contains("lines")) fill_absent_limits(json["lines"]);
         body = completed = json.dump();
@@ -109,9 +118,7 @@ base::Result<> parse_json_request(std::string_view body, google::protobuf::Messa
     if (const auto parsed = google::protobuf::util::JsonStringToMessage({body.data(), body.size()}, &request); !parsed.ok())
         return base::invalid_argument(
             msg("the body is not a valid %1: %2", request.GetTypeName(), parser_message(parsed.message().as_string())));
-    const auto* submit = dynamic_cast<const v1::SubmitRequest*>(&request);
-    const bool takes_everything = submit && !submit->payment().follows().empty() && !submit->payment().has_amount();
-    if (takes_everything && strict.names_amount())
+    if (takes_everything(request) && strict.names_amount())
         return base::invalid_argument(
             msg("payment.amount: must not be null; give an amount, or omit the field to use the full remaining amount"));
     return base::Ok{};

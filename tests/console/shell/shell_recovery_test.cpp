@@ -35,7 +35,12 @@ class ShellRecoveryTest : public QObject {
         QTRY_VERIFY(console.text("recoveryDetails").contains("feed.key is not the version that was saved last"));
         QVERIFY(console.text("recoveryDetails").contains("If you accept it: the event feed continues with this key"));
         QCOMPARE(console.find<QTableView>("recoveryItems")->model()->rowCount(), 1);
-        QTRY_VERIFY(firstCommands(console).contains("indoubtctl recovery accept feed.key --reason TEXT"));
+        QTRY_VERIFY(!firstCommands(console).isEmpty());
+        QVERIFY(console.window()
+                    .findChildren<QPlainTextEdit*>("findings.commands")
+                    .last()
+                    ->toPlainText()
+                    .contains("indoubtctl recovery accept feed.key --reason TEXT"));
         tests::keepPicture(console.window().grab().toImage(), "recovery-page");
         QVERIFY(console.press("recovery.accept") && tests::appears(console, "recoveryDialog"));
         QTRY_COMPARE(tests::pageFaults(*console.find<QWidget>("recoveryDialog")).join('\n'), QString());
