@@ -54,7 +54,15 @@ struct Turns {
     int rounds = 0;
 };
 
-void by_turns(const Turns& turns) {
+// INDOUBT_SECONDS replaces the length of a round and of its warm-up, and INDOUBT_ROUNDS their number.
+Turns as_requested(Turns turns) {
+    if (const int seconds = qEnvironmentVariableIntValue("INDOUBT_SECONDS"); seconds > 0) turns.warm_up_s = turns.seconds = seconds;
+    if (const int rounds = qEnvironmentVariableIntValue("INDOUBT_ROUNDS"); rounds > 0) turns.rounds = rounds;
+    return turns;
+}
+
+void by_turns(Turns turns) {
+    turns = as_requested(turns);
     const PostgresServers servers(PostgresServers::programs(), 3);
     QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
     const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
@@ -84,10 +92,9 @@ void by_turns(const Turns& turns) {
 }
 
 // A plain transfer has two participants, so two PostgreSQL servers make it. INDOUBT_BASELINE may name the programs of another version,
-// which then takes turns too. INDOUBT_SECONDS replaces the length of a round and of its warm-up, and INDOUBT_ROUNDS their number.
+// which then takes turns too.
 void plain_transfers_by_turns(Turns turns) {
-    if (const int seconds = qEnvironmentVariableIntValue("INDOUBT_SECONDS"); seconds > 0) turns.warm_up_s = turns.seconds = seconds;
-    if (const int rounds = qEnvironmentVariableIntValue("INDOUBT_ROUNDS"); rounds > 0) turns.rounds = rounds;
+    turns = as_requested(turns);
     const PostgresServers servers(PostgresServers::programs(), 2);
     QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
     const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
