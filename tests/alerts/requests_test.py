@@ -232,7 +232,7 @@ def two_gateways(programs):
 
 def a_new_primary_has_counted_the_requests_that_failed_in_the_failover(cluster):
     primary, standby, answers = cluster.primary(), cluster.standby(), []
-    cluster.retry("fault", "add", "drop ACK from B to T always")
+    cluster.retry("fault", "add", "drop ACK from B to T always", via=standby.name)  # So the standby has begun to forward.
     with ThreadPoolExecutor(1) as pool:
         forwarded = pool.submit(Transfer.between("held", "AB", random.Random(1)).submit, standby.client, 120, operator.WAIT_APPLIED)
         eventually(lambda: cluster.ctl("tx", "list").json["transactions"])
