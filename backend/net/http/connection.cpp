@@ -133,7 +133,7 @@ void Connection::start() {
     if (m_admitted) ++m_site.admitted;
     error_code ignored;
     ::fcntl(m_socket.native_handle(), F_SETFD, FD_CLOEXEC);
-    m_socket.set_option(asio::ip::tcp::no_delay(true), ignored);
+    std::ignore = m_socket.set_option(asio::ip::tcp::no_delay(true), ignored);
     m_peer = m_socket.remote_endpoint(ignored).address().to_string(ignored);
     enter(Phase::idle, m_admitted ? request_time_max : refusal_time_max);
     if (!m_site.tls) return read();
@@ -148,7 +148,7 @@ void Connection::close() {
     m_site.connections.erase(this);
     if (m_admitted) --m_site.admitted;
     error_code ignored;
-    m_socket.close(ignored);
+    std::ignore = m_socket.close(ignored);
     m_timer.cancel(ignored);
 }
 
@@ -277,7 +277,7 @@ void Connection::after_response() {
     hold_body_bytes(0);
     if (m_closes) {
         error_code ignored;
-        m_socket.shutdown(asio::socket_base::shutdown_send, ignored);
+        std::ignore = m_socket.shutdown(asio::socket_base::shutdown_send, ignored);
         m_input.clear();
     }
     enter(m_closes ? Phase::draining : Phase::idle, m_closes ? refusal_time_max : idle_time_max);

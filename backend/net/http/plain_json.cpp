@@ -78,7 +78,7 @@ class PlainReader final : public nlohmann::json_sax<nlohmann::json> {
         if (type == Field::CPPTYPE_INT64) return store(&Reflection::SetInt64, &Reflection::AddInt64, number);
         if (type == Field::CPPTYPE_UINT64 && number >= 0) return store(&Reflection::SetUInt64, &Reflection::AddUInt64, number);
         if (type == Field::CPPTYPE_INT32 && std::in_range<std::int32_t>(number))
-            return store(&Reflection::SetInt32, &Reflection::AddInt32, number);
+            return store(&Reflection::SetInt32, &Reflection::AddInt32, static_cast<std::int32_t>(number));
         return type == Field::CPPTYPE_UINT32 && std::in_range<std::uint32_t>(number) &&
                store(&Reflection::SetUInt32, &Reflection::AddUInt32, number);
     }

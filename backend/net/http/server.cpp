@@ -42,7 +42,7 @@ class LoopServer final : public Server {
         asio::post(m_loop, [this] {
             m_site.dispatcher->close();
             boost::system::error_code ignored;
-            m_acceptor.close(ignored);
+            std::ignore = m_acceptor.close(ignored);
             while (!m_site.connections.empty()) (*m_site.connections.begin())->close();
         });
         if (m_thread.joinable()) m_thread.join();
@@ -67,12 +67,12 @@ class LoopServer final : public Server {
   private:
     bool listens_at(const tcp::endpoint& address) {
         boost::system::error_code error, ignored;
-        m_acceptor.close(ignored);
+        std::ignore = m_acceptor.close(ignored);
         if (m_acceptor.open(address.protocol(), error); error) return false;
         ::fcntl(m_acceptor.native_handle(), F_SETFD, FD_CLOEXEC);
-        m_acceptor.set_option(tcp::acceptor::reuse_address(true), ignored);
-        if (address.address().is_v6()) m_acceptor.set_option(asio::ip::v6_only(false), ignored);
-        if (m_acceptor.bind(address, error); !error) m_acceptor.listen(tcp::acceptor::max_listen_connections, error);
+        std::ignore = m_acceptor.set_option(tcp::acceptor::reuse_address(true), ignored);
+        if (address.address().is_v6()) std::ignore = m_acceptor.set_option(asio::ip::v6_only(false), ignored);
+        if (m_acceptor.bind(address, error); !error) std::ignore = m_acceptor.listen(tcp::acceptor::max_listen_connections, error);
         return !error;
     }
 
@@ -114,7 +114,7 @@ base::Result<> load_identity(asio::ssl::context& tls, const std::string& file, c
     SSL_CTX_set_min_proto_version(tls.native_handle(), TLS1_2_VERSION);
     SSL_CTX_set_default_passwd_cb(tls.native_handle(), [](char*, int, int, void*) { return 0; });  // The default prompts on the terminal.
     boost::system::error_code error;
-    if (tls.use_certificate_chain_file(file, error); !error) tls.use_private_key_file(file, asio::ssl::context::pem, error);
+    if (tls.use_certificate_chain_file(file, error); !error) std::ignore = tls.use_private_key_file(file, asio::ssl::context::pem, error);
     if (error) return base::invalid_argument(msg("%1-tls: cannot read a private key and its certificate from %2", option, file));
     return base::Ok{};
 }

@@ -2,6 +2,7 @@
 #include "net/transport/unary_call.h"
 
 #include <utility>
+#include <vector>
 
 #include "base/check.h"
 #include "base/text.h"
@@ -71,7 +72,7 @@ void UnaryEntry::detach(UnaryCall::Deadline deadline) {
     const auto is_drained = [this] { return m_running.empty(); };
     std::unique_lock lock(m_running_mutex);
     m_drained.wait_until(lock, deadline, is_drained);
-    const auto late = m_running;
+    const std::vector<decltype(m_running)::value_type> late(m_running.begin(), m_running.end());
     lock.unlock();
     for (const auto& [address, running] : late)
         if (const UnaryCallPtr call = running.lock()) call->cancel();
