@@ -100,6 +100,14 @@ std::string locks_of(const Branch& branch) {
            low_bits(branch) + "'::xid)";
 }
 
+// Makes the session wait for the synchronous standbys, and report a wait that was cancelled. False: the server has none.
+bool await_standbys(PostgresConnection& server) {
+    const auto rows = server.read(
+        "SELECT set_config('client_min_messages', 'warning', false), CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') "
+        "THEN set_config('synchronous_commit', 'on', false) END WHERE current_setting('synchronous_standby_names') <> ''");
+    return !rows || !rows->empty();
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Server>> PostgresServer::open(const Opening& opening) {
@@ -365,6 +373,7 @@ std::vector<PostgresServer::Attempt> PostgresServer::send(const std::vector<Atte
     std::vector<const Branch*> branches;
     for (const Attempt& attempt : wanted) branches.push_back(attempt.branch);
     const auto may = rights(branches);
+    const bool is_replicated = m_looked_at && await_standbys(m_looked_at->connection);
     std::vector<Attempt> attempts;
     for (std::size_t at = 0; at < wanted.size(); ++at) {
         Attempt attempt = wanted[at];
@@ -396,6 +405,7 @@ std::vector<PostgresServer::Attempt> PostgresServer::send(const std::vector<Atte
         const bool lost = !answer && answer.error().code == ErrorCode::unavailable;
         const bool unknown_id = !answer && server.state() == "42704";  // another session resolved it first
         if (lost) attempt.lost = answer.error().message;
+        attempt.unreplicated = server.skipped_replication() || (lost && is_replicated);
         if (unknown_id) attempt.session = 0;
         if (answer || lost || unknown_id)
             attempts.push_back(attempt);
@@ -440,6 +450,12 @@ void PostgresServer::read_back(const std::vector<Attempt>& attempts) {
         }
         const std::string &status = text(row, 0), id = std::to_string(attempt.branch->transaction);
         const auto finished = [&](Resolution way, const Text& reported) {
+            if (attempt.unreplicated)
+                return Settled{
+                    End::unknown,
+                    {},
+                    msg("%1 on this server, but its synchronous standby has not confirmed that; after a failover, resolve the branch again",
+                        reported)};
             return Settled{attempt.session != 0 && attempt.resolution == way ? End::done : End::before, way, reported};
         };
         if (status == "committed") return finished(Resolution::commit, msg("transaction %1 is committed", id));

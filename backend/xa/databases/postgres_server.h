@@ -55,8 +55,9 @@ class PostgresServer : public Server {
         const Branch* branch = nullptr;
         Settled* result = nullptr;
         Resolution resolution = Resolution::rollback;
-        int session = 0;  // that was asked to resolve it; 0: none was
-        Text lost = {};   // why no answer came; empty: one came
+        int session = 0;            // that was asked to resolve it; 0: none was
+        Text lost = {};             // why no answer came; empty: one came
+        bool unreplicated = false;  // The wait for the synchronous standby may have ended early.
     };
     std::vector<Attempt> send(const std::vector<Attempt>& wanted);  // all of one database; returns those to read back
     void read_back(const std::vector<Attempt>& attempts);           // all of one database
