@@ -5,6 +5,12 @@
 
 namespace indoubt::sql {
 
+Text LockHolder::text() const {
+    if (!branch.empty()) return msg("prepared transaction %1 holds a database lock", branch);
+    if (prepared) return msg("a prepared transaction holds a database lock");
+    return session != 0 ? msg("session %1 of user %2 holds a database lock", session, user) : msg("another session holds a database lock");
+}
+
 std::string shared_account(const events::Payment& waiting, const events::Payment& holding) {
     std::string first;
     for (const events::Leg& wanted : waiting.legs)
@@ -39,16 +45,7 @@ ports::AccountsWait explain_wait(const ports::AccountsCall& call, std::int64_t s
         wait.account = legs.front().name();
 
     wait.foreign = wait.blocker.empty() && !(holder->prepared && holder->branch.empty());
-    if (!wait.blocker.empty())
-        wait.text = msg("payment %1 holds a database lock", wait.blocker.short_text());
-    else if (!holder->branch.empty())
-        wait.text = msg("prepared transaction %1 holds a database lock", holder->branch);
-    else if (holder->prepared)
-        wait.text = msg("a prepared transaction holds a database lock");
-    else if (holder->session != 0)
-        wait.text = msg("session %1 of user %2 holds a database lock", holder->session, holder->user);
-    else
-        wait.text = msg("another session holds a database lock");
+    wait.text = wait.blocker.empty() ? holder->text() : msg("payment %1 holds a database lock", wait.blocker.short_text());
     return wait;
 }
 

@@ -13,6 +13,8 @@ struct LockHolder {
     std::string user = {};
     bool prepared = false;
     std::string branch = {};  // Only PostgreSQL names a prepared transaction.
+
+    Text text() const;
 };
 using LockWaits = std::map<std::int64_t, LockHolder>;  // by the waiting session
 

@@ -85,7 +85,8 @@ class MysqlSession final : public Session {
         }
         const auto tables = m_connection.ask("SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for%lock'");
         if (!tables) return tables.error();
-        for (const databases::Row& row : *tables) waits.emplace(databases::number<std::int64_t>(row, 0), LockHolder{});
+        const LockHolder locker = tables->empty() ? LockHolder{} : table_locker();
+        for (const databases::Row& row : *tables) waits.emplace(databases::number<std::int64_t>(row, 0), locker);
         return waits;
     }
 
@@ -150,6 +151,10 @@ class MysqlSession final : public Session {
         constexpr int pauses_max = 11;
         for (int pauses = 0;; ++pauses) {
             auto rows = identity_and_time();
+            // MariaDB omits a table that another session has locked, which must not look like a replaced journal.
+            if (rows && !rows->empty() && databases::text(rows->front(), 2).find(':') == std::string::npos)
+                if (const auto read = m_connection.ask("SELECT 1 FROM indoubt_journal LIMIT 0"); !read && is_lock_error())
+                    return read.error();
             const bool just_created =
                 rows && !rows->empty() && databases::text(rows->front(), 2).ends_with(":" + databases::text(rows->front(), 3));
             if (!just_created || !m_expected.empty() || pauses == pauses_max) return rows;
@@ -157,14 +162,27 @@ class MysqlSession final : public Session {
         }
     }
 
-    // The uptime is measured at the start of the statement, like unix_timestamp(), so their difference is constant.
     Result<databases::Rows> identity_and_time() {
-        return m_connection.ask(
-            std::string("SELECT concat(@@hostname, ':', @@port, '/', database()), concat_ws('', ") + server_expression +
-            ", (SELECT unix_timestamp() - CAST(variable_value AS SIGNED) FROM " +
-            (m_mariadb ? "information_schema" : "performance_schema") +
-            ".global_status WHERE variable_name = 'Uptime')), concat_ws(':', database(), (SELECT unix_timestamp(max(create_time)) "
-            "FROM information_schema.tables WHERE table_schema = database() AND table_name = 'indoubt_journal')), unix_timestamp()");
+        return m_connection.ask("SELECT concat(@@hostname, ':', @@port, '/', database()), " + run_expression() +
+                                ", concat_ws(':', database(), (SELECT unix_timestamp(max(create_time)) FROM information_schema.tables "
+                                "WHERE table_schema = database() AND table_name = 'indoubt_journal')), unix_timestamp()");
+    }
+
+    // The uptime is measured at the start of the statement, like unix_timestamp(), so their difference is constant.
+    std::string run_expression() const {
+        return std::string("concat_ws('', ") + server_expression + ", (SELECT unix_timestamp() - CAST(variable_value AS SIGNED) FROM " +
+               (m_mariadb ? "information_schema" : "performance_schema") + ".global_status WHERE variable_name = 'Uptime'))";
+    }
+
+    Result<databases::Rows> read_run() override { return m_connection.ask("SELECT " + run_expression()); }
+
+    // MariaDB does not list the holders of metadata locks, so this is the oldest statement that needs one for a whole table.
+    LockHolder table_locker() override {
+        const auto row = first_row(
+            "SELECT id, user FROM information_schema.processlist WHERE (db = database() OR locate(database(), info) > 0) AND "
+            "lower(info) RLIKE '^[[:space:]]*(/[*].*[*]/[[:space:]]*)?(alter|create|drop|flush|lock|optimize|rename|repair|truncate)' "
+            "ORDER BY time DESC LIMIT 1");
+        return row ? LockHolder{databases::number<std::int64_t>(*row, 0), databases::text(*row, 1)} : LockHolder{};
     }
 
     // A restore takes longer than this, so a busier session runs during the restore and finds its required id missing.
@@ -277,7 +295,9 @@ class MysqlSession final : public Session {
         return m_harm.empty() ? vote : Vote{events::Refusal::accounts_error, m_harm};
     }
 
-    bool is_lock_error() const { return m_connection.error_number() == lock_wait_timeout || m_connection.error_number() == lock_not_free; }
+    bool is_lock_error() const override {
+        return m_connection.error_number() == lock_wait_timeout || m_connection.error_number() == lock_not_free;
+    }
 
     Result<Outcome> end(const std::string& branch, Outcome outcome) override {
         // For a branch of another connection, MariaDB can answer OK and do nothing. It also lets a replica end it.
@@ -302,6 +322,7 @@ class MysqlSession final : public Session {
     }
 
     // XA RECOVER lists the branches of the whole server.
+    bool lists_only_own_database() const override { return false; }
     Result<bool> is_in_this_database(const std::string& prepared_branch) override {
         const auto outcome = row_outcome(prepared_branch);
         return outcome ? Result<bool>(*outcome == Outcome::none) : outcome.error();

@@ -48,15 +48,15 @@ class PostgresSession final : public Session {
 
     Result<> set_up(const adapter::Settings& settings, bool install) {
         m_strict = settings.strict;
+        m_lock_timeout = std::to_string(std::max<std::int64_t>(1, settings.lock_timeout_ms));
         // A pooler reports a process id of its own. It tracks the encoding for each client.
         const auto server = m_connection.pipeline({{"SELECT pg_backend_pid(), set_config('client_encoding', 'UTF8', false)"}});
         if (!server) return server.error();
         m_pooled = server->empty() || databases::number<std::int64_t>(server->front(), 0) != m_connection.session();
         // Behind a pooler, the next transaction may belong to another client, so nothing may stay in the session.
         const std::string scope = m_pooled ? ", true)" : ", false)";
-        m_settings = "SELECT set_config('lock_timeout', '" + std::to_string(std::max<std::int64_t>(1, settings.lock_timeout_ms)) + "'" +
-                     scope + ", set_config('statement_timeout', '" + std::to_string(settings.call_timeout_ms) + "'" + scope +
-                     ", set_config('client_min_messages', 'warning'" + scope +
+        m_settings = "SELECT set_config('lock_timeout', '" + m_lock_timeout + "'" + scope + ", set_config('statement_timeout', '" +
+                     std::to_string(settings.call_timeout_ms) + "'" + scope + ", set_config('client_min_messages', 'warning'" + scope +
                      ", CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') THEN set_config('synchronous_commit', 'on'" +
                      scope + " END";
         if (!m_pooled)
@@ -137,6 +137,26 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
                                        run_expression + ", " + journal_expression}});
     }
 
+    Result<databases::Rows> read_run() override { return m_connection.pipeline({{std::string("SELECT ") + run_expression}}); }
+
+    // Replication, a restart and a restore from a base backup keep a row's transaction and position. A replayed dump does not.
+    bool has_versions() const override { return true; }
+    Result<databases::Rows> journal_versions(const std::string& condition) override {
+        return read_at_expected_server(
+            "SELECT branch, concat_ws(':', (SELECT system_identifier FROM pg_control_system()), xmin, ctid) FROM indoubt_journal WHERE " +
+            condition);
+    }
+
+    bool is_lock_error() const override { return m_connection.state() == lock_timeout_state; }
+
+    LockHolder table_locker() override {
+        const auto rows = m_connection.pipeline(
+            {{"SELECT pid, usename FROM pg_locks l JOIN pg_stat_activity USING (pid) WHERE relation = to_regclass('indoubt_journal') "
+              "AND datname = current_database() AND mode = 'AccessExclusiveLock' ORDER BY granted DESC LIMIT 1"}});
+        if (!rows || rows->empty()) return {};
+        return {databases::number<std::int64_t>(rows->front(), 0), databases::text(rows->front(), 1)};
+    }
+
     // COMMIT PREPARED cannot share a transaction with a check.
     bool may_have_moved(ports::AccountsMethod method, std::chrono::nanoseconds) const override {
         return m_pooled && (method == ports::AccountsMethod::commit || method == ports::AccountsMethod::abort);
@@ -145,8 +165,10 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
     // A pooler can send each transaction to another server, so the check and the query share one. With row_security off, a policy that
     // could hide a row causes an error.
     Result<databases::Rows> read_at_expected_server(const std::string& query) {
-        auto rows = m_connection.pipeline(
-            {{"SELECT set_config('row_security', 'off', true), 1 / (" + is_incarnation("$1") + ")::int", {m_expected}}, {query}});
+        auto rows = m_connection.pipeline({{"SELECT set_config('row_security', 'off', true), set_config('lock_timeout', $2, true), 1 / (" +
+                                                is_incarnation("$1") + ")::int",
+                                            {m_expected, m_lock_timeout}},
+                                           {query}});
         if (!rows && m_connection.state() == division_by_zero) return mismatch();
         if (!rows && m_connection.state() == undefined_table) return base::data_loss(rows.error().message);
         return rows;
@@ -257,6 +279,7 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
         for (const databases::Row& row : *rows) ids.push_back(databases::text(row, 0));
         return ids;
     }
+    bool lists_only_own_database() const override { return true; }
     Result<bool> is_in_this_database(const std::string&) override { return true; }
 
     Result<databases::Rows> journal_rows(const std::string& condition, bool dated) override {
@@ -280,6 +303,7 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
     PostgresConnection m_connection;
     std::size_t m_defined = 0;
     bool m_pooled = false, m_strict = false, m_has_unlogged = false;
+    std::string m_lock_timeout;
     std::string m_settings;  // a statement
 };
 

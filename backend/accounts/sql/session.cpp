@@ -33,6 +33,12 @@ Result<> Session::confirm_server(const ports::AccountsCall& call) {
     const auto idle = now - std::exchange(m_used, now);
     m_expected = call.server ? call.server->incarnation() : "";
     if (m_attached) return base::Ok{};
+    // Maintenance that waits for a prepared branch locks the journal, so ending the branch must not depend on that table.
+    if (call.method == AccountsMethod::commit || call.method == AccountsMethod::abort) {
+        if (!call.server || (m_run == call.server->run && !may_have_moved(call.method, idle))) return base::Ok{};
+        if (auto updated = update_run(); !updated) return updated;
+        return m_run == call.server->run ? Result<>(base::Ok{}) : mismatch();
+    }
     const bool due = call.method == AccountsMethod::recover || (call.payment && now - m_checked > check_interval);
     if (due) {
         if (auto checked = check_server(); !checked) return checked;
@@ -45,23 +51,33 @@ Result<> Session::confirm_server(const ports::AccountsCall& call) {
 
 bool Session::is_expected_server() const { return m_expected.empty() || (m_server && m_server->incarnation() == m_expected); }
 
+Result<> Session::update_run() {
+    const auto rows = read_run();
+    if (!rows) return rows.error();
+    m_run = rows->empty() ? "" : databases::text(rows->front(), 0);
+    m_server.reset();  // The journal may have changed too.
+    return base::Ok{};
+}
+
 Result<> Session::identify() {
     const auto rows = read_identity();
     if (!rows) return rows.error();
     const databases::Row row = rows->empty() ? databases::Row() : rows->front();
     m_server = std::make_shared<const ports::AccountsServer>(
-        ports::AccountsServer{databases::text(row, 0), databases::text(row, 1), databases::text(row, 2)});
+        ports::AccountsServer{databases::text(row, 0), databases::text(row, 1), databases::text(row, 2), 0, has_versions()});
+    m_run = m_server->run;
     return is_expected_server() ? Result<>(base::Ok{}) : mismatch();
 }
 
 Result<ports::AccountsAnswer> Session::look_up(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
     constexpr std::int64_t second_ns = 1'000'000'000;
-    const auto rows =
-        journal_rows(call.ids.empty() ? "branch > '" + call.id + "' AND branch < '" + ids.last() + "'" : one_of(call.ids), call.describes);
+    const std::string condition = call.ids.empty() ? "branch > '" + call.id + "' AND branch < '" + ids.last() + "'" : one_of(call.ids);
+    const auto rows = call.versions ? journal_versions(condition) : journal_rows(condition, call.describes);
     if (!rows) return rows.error();
     ports::AccountsAnswer answer{.method = call.method, .server = m_server};
     for (const databases::Row& row : *rows) {
         answer.committed.push_back(databases::text(row, 0));
+        if (call.versions) answer.described.push_back({.id = answer.committed.back(), .version = databases::text(row, 1)});
         if (!call.describes) continue;
         const auto seconds = databases::number<std::uint32_t>(row, 1);
         answer.described.push_back({answer.committed.back(), seconds * second_ns, databases::text(row, 1) == "0"});
@@ -70,6 +86,26 @@ Result<ports::AccountsAnswer> Session::look_up(const ports::AccountsCall& call, 
 }
 
 Result<ports::AccountsAnswer> Session::run(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
+    auto answer = execute(call, ids);
+    return answer || answer.error().code == base::ErrorCode::unavailable || !is_lock_error() ? answer : answer_while_locked(call, ids);
+}
+
+// The session with the lock may be waiting for a branch that the node must still find. So Recover lists those of the expected server.
+Result<ports::AccountsAnswer> Session::answer_while_locked(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
+    const LockHolder holder = table_locker();
+    if (const auto updated = update_run(); !updated) return updated.error();
+    ports::AccountsAnswer answer{.method = call.method, .xid = call.xid, .failed = true, .text = holder.text(), .locked = true};
+    answer.server = std::make_shared<const ports::AccountsServer>(ports::AccountsServer{.name = {}, .run = m_run});
+    if (call.method != AccountsMethod::recover || !call.server || call.server->run != m_run || !lists_only_own_database()) return answer;
+    const auto listed = prepared_branches();
+    if (!listed) return listed.error();
+    for (const std::string& id : *listed)
+        if (const auto xid = ids.parse(id)) answer.branches.push_back({*xid});
+    answer.behind = true;
+    return answer;
+}
+
+Result<ports::AccountsAnswer> Session::execute(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
     if (const auto confirmed = confirm_server(call); !confirmed) return confirmed.error();
     if (call.method == AccountsMethod::look_up) return look_up(call, ids);
     ports::AccountsAnswer answer{call.method, call.xid};

@@ -59,6 +59,7 @@ class Session {
     virtual Result<events::Outcome> end(const std::string& branch, events::Outcome outcome) = 0;
     // Those that may belong to this database.
     virtual Result<Ids> prepared_branches() = 0;
+    virtual bool lists_only_own_database() const = 0;
     virtual Result<bool> is_in_this_database(const std::string& prepared_branch) = 0;
     // The first rows that fit this condition, by ascending id. With `dated`, a second column has the Unix time, or 0 for a permanent row.
     virtual Result<databases::Rows> journal_rows(const std::string& condition, bool dated) = 0;
@@ -67,6 +68,11 @@ class Session {
     // Fails on a server that cannot report how a branch ended, such as a replica. Otherwise it updates `unsuitable`.
     virtual Result<> check_server() = 0;
     virtual Result<databases::Rows> read_identity() = 0;  // one row with the texts of ports::AccountsServer
+    virtual Result<databases::Rows> read_run() = 0;       // only `run`; no lock on a table delays it
+    virtual bool has_versions() const { return false; }
+    virtual Result<databases::Rows> journal_versions(const std::string& /*condition*/) { return databases::Rows(); }  // ids and versions
+    virtual bool is_lock_error() const = 0;  // of the last statement
+    virtual LockHolder table_locker() = 0;   // the session that has locked a whole table, or waits to do so
     // Whether the incarnation may have changed under this connection, without the call's own statements noticing it.
     virtual bool may_have_moved(ports::AccountsMethod method, std::chrono::nanoseconds idle) const = 0;
 
@@ -82,6 +88,9 @@ class Session {
 
   private:
     using Clock = std::chrono::steady_clock;
+    Result<ports::AccountsAnswer> execute(const ports::AccountsCall& call, const adapter::BranchIds& ids);
+    Result<ports::AccountsAnswer> answer_while_locked(const ports::AccountsCall& call, const adapter::BranchIds& ids);
+    Result<> update_run();
     Result<> confirm_server(const ports::AccountsCall& call);
     Result<ports::AccountsAnswer> look_up(const ports::AccountsCall& call, const adapter::BranchIds& ids);
     bool is_expected_server() const;
@@ -91,6 +100,7 @@ class Session {
     Result<std::vector<ports::AccountsBranch>> recover(const ports::AccountsCall& call, const adapter::BranchIds& ids);
 
     ports::AccountsServerPtr m_server;
+    std::string m_run;
     Clock::time_point m_checked = Clock::now(), m_used = m_checked;
     bool m_spent = false;
 };

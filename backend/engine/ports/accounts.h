@@ -27,6 +27,7 @@ struct AccountsServer {
     std::string run = {};           // differs after a restart or a failover
     std::string journal = {};       // differs after the journal was created again, as by a restore
     std::uint64_t connections = 0;  // how often a service was connected
+    bool has_versions = false;      // It can report CommittedBranch::version.
 
     std::string incarnation() const { return run + journal; }
 };
@@ -38,6 +39,7 @@ struct CommittedBranch {
     std::int64_t prepared_ns = 0;  // 0: unknown
     bool permanent = false;        // It is known never to be pruned.
     events::PaymentPtr payment = nullptr;
+    std::string version = {};  // A physical copy of the server keeps it. Any other way of writing the id again changes it.
 };
 
 struct AccountsCall {
@@ -55,7 +57,9 @@ struct AccountsCall {
     std::string id = {};                     // book: its id. look_up without `ids`: asks for the first own ids that sort after this one.
     std::vector<std::string> ids = {};       // look_up
     bool describes = false;                  // look_up with `ids`: asks for `described`
-    AccountsServerPtr server = nullptr;      // At any other incarnation, the call fails with `mismatch` and does nothing.
+    // At any other incarnation, the call fails with `mismatch` and does nothing. Commit and Abort need only the same `run`.
+    AccountsServerPtr server = nullptr;
+    bool versions = false;  // look_up with `ids`: asks for `described`, with only their versions
 };
 
 struct AccountsBranch {
@@ -82,6 +86,7 @@ struct AccountsAnswer {
     bool unsupported = false;  // The service does not implement the method.
     bool denied = false;       // The service, or a proxy before it, does not permit the method.
     bool behind = false;       // recover: the store may have lost commits, so no branch may begin, but `branches` is valid.
+    bool locked = false;       // Another session has locked the journal. `server` has only `run`.
 };
 
 // Says why a Prepare has not been answered yet.
