@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "base/result.h"
 #include "base/visited.h"
 #include "events/payment.h"
 
@@ -68,7 +69,13 @@ struct StoreRequest {
     std::vector<std::string> book = {}, skip = {};  // missing ids. The repair ends at the first one that neither list has.
     StoreState accept = StoreState::unknown;        // The store is used as it is, if it is in this state...
     std::uint64_t accept_total = 0;                 // ...and differs by this many entries.
+    std::vector<std::string> confirmed = {};        // ids to book although a balance may include them
 };
+
+inline base::Error unconfirmed_bookings(std::ptrdiff_t count) {
+    return base::failed_precondition(
+        msg("later balances may already include %1 of these payments; check each one, and choose to book or skip it", count));
+}
 
 template <class V>
 constexpr void visit_fields(V& v, base::In<V, StoreRequest>& x) {
@@ -77,6 +84,7 @@ constexpr void visit_fields(V& v, base::In<V, StoreRequest>& x) {
     v.texts(3, "skip", x.skip);
     v.word(4, "accept", x.accept, static_cast<int>(StoreState::ahead));
     v.number(5, "accept_total", x.accept_total);
+    v.texts(6, "confirmed", x.confirmed);
 }
 
 }  // namespace indoubt::events

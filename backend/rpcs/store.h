@@ -38,6 +38,7 @@ constexpr void visit_fields(V& v, In<V, StoreRepair>& x) {
     v.text(6, "actor", x.actor);
     v.text(7, "reason", x.reason);
     v.text(8, "idempotency_key", x.idempotency_key);
+    v.texts(9, "confirmed", x.repair.confirmed);
 }
 
 }  // namespace indoubt::rpcs

@@ -31,9 +31,7 @@ Result<events::StoreReport> compare_store(OperatorClient& client, NodeId node, s
 
 Result<> StoreRepair::check_choices() const {
     const auto open = std::ranges::count_if(preview.entries, [this](const events::StoreEntry& entry) { return needs_choice(entry); });
-    if (open == 0) return base::Ok{};
-    return base::failed_precondition(
-        msg("later balances may already include %1 of these payments; check each one, and choose to book or skip it", open));
+    return open == 0 ? Result<>(base::Ok{}) : events::unconfirmed_bookings(open);
 }
 
 Result<events::StoreReport> rebook(OperatorClient& client, const StoreRepair& repair) {
@@ -42,8 +40,11 @@ Result<events::StoreReport> rebook(OperatorClient& client, const StoreRepair& re
     for (std::span rest(repair.preview.entries); !rest.empty();) {
         rpcs::StoreRepair request{repair.node.name(), repair.actor, repair.reason};
         const auto page = rest.first(std::min(rest.size(), events::store_page_entries));
-        for (const events::StoreEntry& entry : page)
-            (repair.skipped.contains(entry.id) ? request.repair.skip : request.repair.book).push_back(entry.id);
+        for (const events::StoreEntry& entry : page) {
+            const bool skips = repair.skipped.contains(entry.id);
+            (skips ? request.repair.skip : request.repair.book).push_back(entry.id);
+            if (!skips && repair.confirmed.contains(entry.id)) request.repair.confirmed.push_back(entry.id);
+        }
         report = call(client, request, store_timeout);
         if (!report || report->state != events::StoreState::behind || report->entries.empty()) break;
         const auto next = std::ranges::find(rest, report->entries.front().id, &events::StoreEntry::id);

@@ -24,7 +24,7 @@ struct StoreRepair {
     bool needs_choice(const events::StoreEntry& entry) const {
         return entry.may_be_included && !skipped.contains(entry.id) && !confirmed.contains(entry.id);
     }
-    Result<> check_choices() const;
+    Result<> check_choices() const;  // The service checks each page too, but only after it has booked the earlier ones.
 };
 // Books the entries of the preview again, and returns the report after that. After an error, the earlier entries are booked.
 Result<events::StoreReport> rebook(OperatorClient& client, const StoreRepair& repair);

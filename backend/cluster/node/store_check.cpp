@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "cluster/node/store_lineage.h"
+
 namespace indoubt::cluster {
 
 using events::StoreState;
@@ -71,6 +73,12 @@ base::Result<StoreState> StoreCheck::judge(bool is_copy) {
     m_unknown.clear();
     m_recognised = false;
     auto own = identify();
+    if (own.locked) {  // The session with the lock may be waiting for a branch, so those of the known server can still be ended.
+        m_recognised = before == claimed && m_server->run == m_claim.run;
+        if (m_recognised) m_identity = {m_ids.store()};
+        m_server = std::make_shared<const ports::AccountsServer>(ports::AccountsServer{m_claim.server, m_claim.run, m_claim.journal});
+        return base::unavailable(own.text);
+    }
     const bool forgot_server = before != fresh && m_claim.run.empty() && m_server && !m_server->run.empty();
     if ((m_outdated || forgot_server) && !m_audit) {
         const auto first = m_server;
@@ -129,8 +137,15 @@ base::Result<StoreState> StoreCheck::judge_commits(const Branches& prepared) {
     advance_audit(std::chrono::seconds(1));
     const bool only_node_restarted = m_starting && m_claim.in_step && m_server->incarnation() == m_claim.run + m_claim.journal;
     if (is_auditing() && only_node_restarted && lost.empty()) return StoreState::in_step;
+    const bool only_server_restarted =
+        !m_outdated && m_claim.in_step && m_server->run != m_claim.run && m_server->journal == m_claim.journal;
+    if (is_auditing() && only_server_restarted && lost.empty() && continues_lineage(m_claim.lineage, m_log, m_ids, look_up())) {
+        const auto adopted = adopt_server(m_claim.pruned);
+        return adopted ? base::Result<StoreState>(StoreState::in_step) : adopted.error();
+    }
     StoreClaim doubted = m_claim;
     doubted.in_step = false;
+    doubted.lineage = {};
     if (auto saved = save(doubted); !saved) return saved.error();
     if (is_auditing())
         return base::unavailable(msg("the store at %1 is being audited, and payments resume if it has lost nothing", m_server->name));
@@ -148,7 +163,7 @@ base::Result<StoreState> StoreCheck::judge_commits(const Branches& prepared) {
 }
 
 base::Result<> StoreCheck::adopt_server(const LogPoint& pruned) {
-    StoreClaim claim{m_claim.kind, m_server->name, m_server->run, m_server->journal, m_claim.server_mark, pruned, true};
+    StoreClaim claim{m_claim.kind, m_server->name, m_server->run, m_server->journal, m_claim.server_mark, pruned, true, m_claim.lineage};
     if (!m_has_server_mark || (!m_claim.run.empty() && m_claim.run != claim.run)) {
         claim.server_mark = m_now_ns();
         if (auto marked = record(server_mark(claim.server_mark), m_identity); !marked) return marked;
@@ -156,6 +171,22 @@ base::Result<> StoreCheck::adopt_server(const LogPoint& pruned) {
     }
     m_accepted_run.clear();
     return save(claim);
+}
+
+void StoreCheck::note_lineage(std::uint64_t lsn, StoreIds newest) {
+    if (m_state != StoreState::in_step || !m_claim.in_step || !m_server->has_versions || Clock::now() < m_next_lineage) return;
+    const auto is_in = [&newest](const StoreLineage& lineage) {
+        return std::ranges::all_of(newest, [&](const std::string& id) { return lineage.versions.contains(id); });
+    };
+    if (is_in(m_claim.lineage)) return;
+    StoreIds rows = newest;
+    if (!m_last_booked.empty()) rows.push_back(m_last_booked);
+    auto lineage = read_lineage(m_log, lsn, std::move(rows), look_up());
+    if (!lineage) m_next_lineage = Clock::now() + std::chrono::minutes(1);  // An administrator may have revoked a function.
+    if (!lineage || !is_in(*lineage)) return;
+    StoreClaim claim = m_claim;
+    claim.lineage = std::move(*lineage);
+    (void)save(claim);  // The earlier lineage stays valid.
 }
 
 void StoreCheck::new_audit() {

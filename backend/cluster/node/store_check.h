@@ -33,6 +33,9 @@ class StoreCheck {
     // Books `id` without legs.
     base::Result<> record(const std::string& id, StoreIds required);
 
+    // Remembers the rows by which a restarted server can prove that it has the commits up to `lsn`. `newest` stands for those commits.
+    void note_lineage(std::uint64_t lsn, StoreIds newest);
+
     // Begins an audit of a store that is in step, if one is due or `now` is set.
     void begin_audit(bool now);
     void advance_audit(std::chrono::milliseconds time);
@@ -84,10 +87,11 @@ class StoreCheck {
     LostCommits m_found;
     std::vector<base::Xid> m_unknown;
     bool m_ahead_accepted = false, m_has_server_mark = false, m_outdated = false, m_saw_prepared = false;
+    std::string m_last_booked;   // by a repair, and so perhaps after the newest commit
     std::string m_accepted_run;  // An operator has chosen this outdated server.
     bool m_recognised = false;   // The last comparison has reached the store of this participant.
     bool m_starting = true;      // No comparison has had a result yet.
-    Clock::time_point m_next_comparison;
+    Clock::time_point m_next_comparison, m_next_lineage;
 
     std::optional<StoreAudit> m_audit;
     bool m_audit_began_behind = false;

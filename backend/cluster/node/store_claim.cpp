@@ -31,7 +31,12 @@ StoreClaim StoreClaim::read(const std::filesystem::path& log) {
     in >> std::quoted(claim.server) >> std::quoted(claim.run) >> std::quoted(claim.journal) >> claim.server_mark >> claim.pruned.lsn >>
         claim.pruned.hlc >> claim.in_step;
     // No server has this mark, so an operator must confirm the right one.
-    return in ? claim : StoreClaim{.kind = claim.kind, .server = "unknown", .run = "unknown", .server_mark = 1};
+    if (!in) return {.kind = claim.kind, .server = "unknown", .run = "unknown", .server_mark = 1};
+    std::size_t rows = 0;
+    in >> claim.lineage.until.lsn >> claim.lineage.until.hlc >> rows;
+    for (std::string id, version; in >> id >> std::quoted(version);) claim.lineage.versions[id] = version;
+    if (claim.lineage.versions.size() != rows) claim.lineage = {};
+    return claim;
 }
 
 base::Result<> StoreClaim::write(const std::filesystem::path& log) const {
@@ -39,6 +44,8 @@ base::Result<> StoreClaim::write(const std::filesystem::path& log) const {
     out << claim_words.at(static_cast<std::size_t>(kind)) << '\n'
         << std::quoted(server) << ' ' << std::quoted(run) << ' ' << std::quoted(journal) << ' ' << server_mark << ' ' << pruned.lsn << ' '
         << pruned.hlc << ' ' << in_step << '\n';
+    if (!lineage.versions.empty()) out << lineage.until.lsn << ' ' << lineage.until.hlc << ' ' << lineage.versions.size() << '\n';
+    for (const auto& [id, version] : lineage.versions) out << id << ' ' << std::quoted(version) << '\n';
     return security::write_private_file(claim_file(log), out.str());
 }
 

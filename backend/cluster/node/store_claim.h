@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <string>
 
 #include "base/result.h"
@@ -16,6 +17,13 @@ struct LogPoint {
     bool operator==(const LogPoint&) const = default;
 };
 
+// Rows that the store wrote after all commits that the log has up to `until` (store_lineage.h).
+struct StoreLineage {
+    LogPoint until = {};
+    std::map<std::string, std::string> versions = {};  // ports::CommittedBranch, by id
+    bool operator==(const StoreLineage&) const = default;
+};
+
 struct StoreClaim {
     // `none` follows an upgrade or a restore. With `fresh`, the first store that is reached becomes the participant's.
     enum class Kind : std::uint8_t { none, fresh, claimed, unchecked };
@@ -26,6 +34,7 @@ struct StoreClaim {
     std::int64_t server_mark = 0;                     // names the id that was written when `run` last changed; 0: none
     LogPoint pruned = {};                             // The store need not have the branches up to here.
     bool in_step = false;                             // No comparison has found a difference since.
+    StoreLineage lineage = {};                        // as of the last Recover
 
     static StoreClaim read(const std::filesystem::path& log);
     base::Result<> write(const std::filesystem::path& log) const;

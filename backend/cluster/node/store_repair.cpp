@@ -78,6 +78,7 @@ base::Result<> StoreCheck::book(const events::StoreEntry& entry, StoreIds requir
         m_ask({.method = AccountsMethod::book, .payment = payment, .required = std::move(required), .id = entry.id, .server = m_server});
     if (answer.failed) return base::unavailable(answer.text);
     if (answer.refusal != events::Refusal::none) return base::failed_precondition(answer.text);
+    m_last_booked = entry.id;
     return base::Ok{};
 }
 
@@ -133,8 +134,13 @@ base::Result<> StoreCheck::repair(const events::StoreRequest& request) {
     }
     if (m_state != StoreState::behind)
         return m_state == StoreState::in_step ? base::Result<>(base::Ok{}) : base::failed_precondition(m_text);
-    accept_outdated_server();
     const std::set<std::string> booked(request.book.begin(), request.book.end()), skipped(request.skip.begin(), request.skip.end());
+    const auto is_unconfirmed = [&](const LoggedBooking& lost) {
+        const std::string id = booking_id(m_ids, lost.xid, lost.reversal);
+        return lost.may_be_included && booked.contains(id) && !skipped.contains(id) && std::ranges::count(request.confirmed, id) == 0;
+    };
+    if (const auto open = std::ranges::count_if(m_found.lost, is_unconfirmed); open > 0) return events::unconfirmed_bookings(open);
+    accept_outdated_server();
     const auto until = Clock::now() + std::chrono::seconds(3);
     base::Result<> result = base::Ok{};
     auto next = m_found.lost.begin();

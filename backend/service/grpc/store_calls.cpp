@@ -54,12 +54,14 @@ Result<> repair_store(Host& host, const v1::RepairStoreRequest& request, v1::Sto
     if (!node) return node.error();
     events::StoreRequest repair{.book = {request.book().begin(), request.book().end()},
                                 .skip = {request.skip().begin(), request.skip().end()},
-                                .accept_total = request.accept_total()};
+                                .accept_total = request.accept_total(),
+                                .confirmed = {request.confirmed().begin(), request.confirmed().end()}};
     const std::size_t entries = repair.book.size() + repair.skip.size();
     const bool accepts = request.accept() >= v1::STORE_STATE_FOREIGN && request.accept() <= v1::STORE_STATE_AHEAD;
     if (accepts == (entries > 0) || accepts != (request.accept() != v1::STORE_STATE_UNSPECIFIED) || entries > events::store_page_entries)
         return base::invalid_argument(
             msg("book, skip, accept: give either 1 to %1 ids, or a state in which the store differs", events::store_page_entries));
+    if (repair.confirmed.size() > repair.book.size()) return base::invalid_argument(msg("confirmed: must list only ids of `book`"));
     repair.accept = static_cast<events::StoreState>(request.accept());
     const Requester by = requester_of(request);
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to repair a store"));
