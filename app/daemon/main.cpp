@@ -27,6 +27,7 @@
 #include "daemon/run_host.h"
 #include "daemon/xa_start.h"
 #include "net/http/connect.h"
+#include "net/transport/unary_call.h"
 
 namespace {
 
@@ -57,6 +58,7 @@ sigset_t block_stop_signals() {
     sigemptyset(&signals);
     sigaddset(&signals, SIGTERM);
     sigaddset(&signals, SIGINT);
+    sigaddset(&signals, indoubt::restart_signal);
     pthread_sigmask(SIG_BLOCK, &signals, nullptr);
     ::signal(SIGPIPE, SIG_IGN);
     ::signal(SIGHUP, SIG_IGN);   // the terminal was closed: others may pay here
@@ -206,6 +208,7 @@ int main(int argc, char** argv) {
     options.log_line = [logger](cluster::Remark remark, const std::string& line) { logger->log(remark == cluster::Remark::trouble ? spdlog::level::warn : spdlog::level::info, base::shown(line)); };  // one line, whatever names it holds
     for (const base::NodeId node : options.accept_loss)
         logger->warn("--accept-loss {0} is set, so {0} continues without any records that it has lost. Use this option for one start only, and do not leave it in a service file", node.name());
+    if (!databases) options.restart = [] { ::kill(::getpid(), restart_signal); };
     if (several->count() > 0) {
         for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--share", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms", "--lock-timeout-ms", "--bank", "--time-zone"})
             if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));
@@ -219,7 +222,7 @@ int main(int argc, char** argv) {
     const http::ConnectApi connect = http::make_connect_api();
     options.entry = connect.entry;
     const bool metrics_tls = !options.metrics_tls.empty();
-    auto started = cluster::Cluster::start(std::move(options));
+    auto started = cluster::Cluster::start(options);
     if (!started) return refuse_start(started.error().message);
     auto running = std::move(started).value();
     if (!share.empty()) {
@@ -235,7 +238,16 @@ int main(int argc, char** argv) {
     std::cout << (!json && ::isatty(STDOUT_FILENO) == 1 ? base::shown(ready) : ready) << std::endl;
 
     int signal = 0;
-    sigwait(&signals, &signal);
+    while (sigwait(&signals, &signal) == 0 && signal == restart_signal) {
+        if (databases) continue;
+        logger->info("restarting with the changed configuration");
+        const auto held_calls = connect.entry->hold();
+        running->prepare_restart(options);
+        running.reset();
+        started = cluster::Cluster::start(options);
+        if (!started) return refuse_start(started.error().message);
+        running = std::move(started).value();
+    }
     logger->info("stopping on {}", signal == SIGINT ? "SIGINT" : "SIGTERM");
     running->stop();
     api->reset();

@@ -10,6 +10,7 @@
 #include "cluster/distributed/host_process.h"
 #include "daemon/ready_line.h"
 #include "net/http/connect.h"
+#include "net/transport/unary_call.h"
 
 namespace indoubt {
 namespace {
@@ -63,14 +64,27 @@ base::Result<> run_host(const HostArguments& arguments, cluster::ClusterOptions 
         result = error;
         ::kill(::getpid(), SIGTERM);
     };
-    const cluster::HostOptions options{*file, std::move(local), arguments.take_over, stop_is_pending, failed};
+    cluster::HostOptions options{*file, std::move(local), arguments.take_over, stop_is_pending, failed};
     auto host = cluster::HostProcess::start(options);
     if (!host) return host.error();
     const auto api = serve_http(arguments, connect.handlers, (*host)->entry());
     if (!api) return api.error();
     std::cout << host_ready_line(options, **host, *api ? (*api)->url() : "", json) << '\n' << std::flush;
     int signal = 0;
-    ::sigwait(&signals, &signal);
+    // The program on disk may be newer, so the restart stays within this process.
+    while (::sigwait(&signals, &signal) == 0 && signal == restart_signal) {
+        const auto next = hosts::ClusterFile::read(arguments.cluster_file);
+        if (!next || next->generation() <= options.file.generation()) continue;
+        const auto held_calls = connect.entry->hold();
+        if (!(*host)->metrics_address().empty()) options.local.metrics = (*host)->metrics_address();
+        host->reset();
+        options.file = *next;
+        options.restarted = true;
+        options.take_over = options.local.attach_accounts = false;
+        options.local.accept_loss.clear();
+        host = cluster::HostProcess::start(options);
+        if (!host) return host.error();
+    }
     host->reset();
     options.local.log_line(cluster::Remark::progress, "stopped");
     return result;

@@ -7,6 +7,8 @@
 
 namespace indoubt {
 
+inline constexpr int restart_signal = SIGUSR1;  // The daemon sends it to itself, to restart within its process.
+
 struct HostArguments {
     std::string cluster_file;
     bool take_over = false;

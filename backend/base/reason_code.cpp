@@ -31,7 +31,10 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::key_reserved, "KEY_RESERVED"},
     {ReasonCode::adoption_required, "ADOPTION_REQUIRED"},
 };
-constexpr std::string_view key_reused_name = "KEY_REUSED";
+constexpr std::pair<ReasonCode, std::string_view> cause_names[] = {
+    {ReasonCode::key_reused, "KEY_REUSED"},
+    {ReasonCode::bank_unavailable, "BANK_UNAVAILABLE"},
+};
 
 // The names of gRPC's status codes, indexed by their numbers.
 // clang-format off
@@ -54,12 +57,18 @@ std::string_view reason_name(const Error& error) {
     return status_name(error.code);
 }
 
-std::string_view cause_name(const Error& error) { return error.reason == ReasonCode::key_reused ? key_reused_name : ""; }
+std::string_view cause_name(const Error& error) {
+    for (const auto& [reason, name] : cause_names)
+        if (reason == error.reason) return name;
+    return {};
+}
 
 ReasonCode reason_named(std::string_view name) {
     for (const auto& [reason, known] : reason_names)
         if (known == name) return reason;
-    return name == key_reused_name ? ReasonCode::key_reused : ReasonCode::general;
+    for (const auto& [reason, known] : cause_names)
+        if (known == name) return reason;
+    return ReasonCode::general;
 }
 
 }  // namespace indoubt::base

@@ -46,13 +46,15 @@ enum class ReasonCode : unsigned char {
     rate_limited,            // it has made too many calls, and this one had no effect
     key_reserved,            // the idempotency key is in the namespace of an application
     adoption_required,       // earlier payments have the prefix of the new application
+
+    bank_unavailable,  // a cause, like key_reused: the payment needs a bank that is absent or draining, and was not started
 };
 
 // gRPC's name for a status code, such as "NOT_FOUND".
 std::string_view status_name(ErrorCode code);
 // The name of the error's reason, such as "APPROVAL_PENDING". A general reason is named after the status code.
 std::string_view reason_name(const Error& error);
-// "KEY_REUSED", or empty if the error has no cause.
+// A name such as "KEY_REUSED", or empty if the error has no cause.
 std::string_view cause_name(const Error& error);
 // A name that this version does not know is a general reason.
 ReasonCode reason_named(std::string_view name);

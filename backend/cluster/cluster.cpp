@@ -77,6 +77,16 @@ const std::string& Cluster::address() const { return m_impl->host->facts().addre
 std::string Cluster::metrics_address() const { return m_impl->host->metrics_address(); }
 const std::filesystem::path& Cluster::token_file() const { return m_impl->host->token_file(); }
 const events::ClusterShape& Cluster::shape() const { return m_impl->host->facts().shape; }
+void Cluster::prepare_restart(ClusterOptions& options) const {
+    if (options.listen != "unix") options.listen = address();
+    options.metrics = metrics_address();
+    options.token = m_impl->host->token();
+    options.participants.reset();
+    options.banks.clear();
+    options.accounts.clear();
+    options.accept_loss.clear();
+    options.attach_accounts = false;
+}
 void Cluster::stop() { m_impl->host->stop(); }
 
 }  // namespace indoubt::cluster

@@ -27,7 +27,9 @@ class Cluster {
     std::string metrics_address() const;                 // "127.0.0.1:9464"; empty: there is none
     const std::filesystem::path& token_file() const;
     const events::ClusterShape& shape() const;
-    // Everything appended is made durable, streams end, threads are joined. Within a second.
+    // Sets the options with which the next start serves the same clients, and uses the stored configuration.
+    void prepare_restart(ClusterOptions& options) const;
+    // Lets the payments in progress finish, for three seconds at most. Then everything appended is made durable, and streams end.
     void stop();
 
   private:

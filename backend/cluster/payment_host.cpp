@@ -10,6 +10,7 @@
 #include "cluster/config/copies.h"
 #include "cluster/config/known_clusters.h"
 #include "cluster/config/memory.h"
+#include "cluster/control/drain.h"
 #include "cluster/examine/running_cluster.h"
 #include "storage/backup/findings.h"
 #include "view/queries/demo_accounts.h"
@@ -145,10 +146,26 @@ void PaymentHost::examine_files(rpcs::Findings& findings) {
                           backup::operator+(site.stop(), site.start())}});
 }
 
+base::Result<> PaymentHost::apply_configuration(const std::string& cluster_file, const std::function<base::Result<>()>& audit) {
+    if (!cluster_file.empty()) return base::invalid_argument(msg("cluster_file: must be empty, because this cluster runs in one process"));
+    if (!m_options.restart) return Host::apply_configuration(cluster_file, audit);
+    if (const auto stored = m_directory.configuration(); !stored) return stored.error();
+    for (const auto& node : m_members)
+        if (!node->reach() || node->drain() != view::Drain::none)
+            return base::failed_precondition(
+                msg("node %1 is down, suspended or drained, and a restart would end that; start or resume it first", node->id().name()));
+    if (auto logged = audit(); !logged) return logged;
+    m_options.restart();
+    return base::Ok{};
+}
+
 void PaymentHost::stop() {
     if (m_stopped) return;
     m_stopped = true;
+    const auto deadline = std::chrono::steady_clock::now() + drain_before_stop_max;
+    if (m_repairer) m_node_control.drain_all({}, deadline);
     stop_serving();
+    if (m_repairer) m_node_control.drain_all({}, deadline);  // for the payments that had just passed the gate
     stop_routing();
     if (m_repairer) m_repairer->stop();
     m_node_control.stop(msg("the cluster stops"), events::NoteTopic::shutdown);

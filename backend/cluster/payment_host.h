@@ -34,6 +34,7 @@ class PaymentHost final : public RoutingHost {
         return journalled(m_fault_control.clear(id, note));
     }
 
+    base::Result<> apply_configuration(const std::string& cluster_file, const std::function<base::Result<>()>& audit) override;
     base::Result<std::int64_t> cut_logs() override { return journalled(cut_of(m_members, m_clock)); }
     std::int64_t view_complete_since() const override;
     void examine_files(std::vector<rpcs::Finding>& findings) override;

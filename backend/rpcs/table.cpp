@@ -81,6 +81,7 @@ constexpr auto rpc_table = std::to_array<Policy>({
     {"RepairStore", Right::act, primary, safe, translatable("repair store"), "node"},
     {"Settle", Right::act, primary, unsafe, translatable("settlement")},
     {"ControlNode", Right::act, primary, unsafe},
+    {"ApplyCluster", Right::administer, primary, unsafe, translatable("apply the changed configuration")},
     {"AddFault", Right::act, primary, unsafe, translatable("add fault"), "rule"},
     {"ClearFaults", Right::act, primary, unsafe, translatable("clear faults")},
     {"SetRule", Right::act, primary, unsafe, translatable("set rule")},

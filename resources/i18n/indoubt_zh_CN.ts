@@ -13462,10 +13462,6 @@
         <translation>%1 已恢复运行。</translation>
     </message>
     <message>
-        <source>the node is not suspended</source>
-        <translation>节点未挂起</translation>
-    </message>
-    <message>
         <source>Not available: %1.</source>
         <translation>不可用：%1。</translation>
     </message>
@@ -13542,10 +13538,6 @@
         <translation>显示 %1 某账户的分录…</translation>
     </message>
     <message>
-        <source>%1 is running. A restart aborts or delays its payments in progress.</source>
-        <translation>%1 正在运行。重启会中止或延迟其进行中的支付。</translation>
-    </message>
-    <message>
         <source>this cluster does not allow faults</source>
         <translation>此集群不允许注入故障</translation>
     </message>
@@ -13576,6 +13568,22 @@
     <message>
         <source>Abort at the coordinator...</source>
         <translation>在协调者处中止…</translation>
+    </message>
+    <message>
+        <source>the node is neither suspended nor drained</source>
+        <translation>该节点既未挂起也未排空</translation>
+    </message>
+    <message>
+        <source>Drain %1</source>
+        <translation>排空 %1</translation>
+    </message>
+    <message>
+        <source>%1 is drained. Its new payments are held for up to 10 s, until you resume it.</source>
+        <translation>%1 已排空。在恢复它之前，每笔新支付最多等待 10 秒。</translation>
+    </message>
+    <message>
+        <source>%1 is running. A restart delays its payments.</source>
+        <translation>%1 正在运行。重启会延迟它的支付。</translation>
     </message>
 </context>
 <context>

@@ -48,6 +48,14 @@
         <translation>必须指定订阅名称</translation>
     </message>
     <message>
+        <source>the change is stored, and takes effect at the next start: %1</source>
+        <translation>变更已保存，将在下次启动时生效：%1</translation>
+    </message>
+    <message>
+        <source>the folders are up to date, but the hosts do not restart: %1</source>
+        <translation>文件夹已更新，但主机不会重启：%1</translation>
+    </message>
+    <message>
         <source>The trainer's computer does not answer. Your moves are kept in this browser.</source>
         <translation>培训师的电脑没有响应。你的操作仍保存在此浏览器中。</translation>
     </message>
@@ -392,10 +400,6 @@
         <translation>主机 %1：%2</translation>
     </message>
     <message>
-        <source>payment %1 holds a database lock</source>
-        <translation>支付 %1 持有数据库锁</translation>
-    </message>
-    <message>
         <source>prepared transaction %1 holds a database lock</source>
         <translation>已准备的事务 %1 持有数据库锁</translation>
     </message>
@@ -410,6 +414,10 @@
     <message>
         <source>another session holds a database lock</source>
         <translation>另一个会话持有数据库锁</translation>
+    </message>
+    <message>
+        <source>payment %1 holds a database lock</source>
+        <translation>支付 %1 持有数据库锁</translation>
     </message>
     <message>
         <source>the address names no database; expected a URI such as mysql://USER@HOST:3306/DATABASE</source>
@@ -692,6 +700,18 @@
         <translation>银行无法使用其外部账户</translation>
     </message>
     <message>
+        <source>a node is drained, restarting or joining</source>
+        <translation>有节点已排空、正在重启或正在加入</translation>
+    </message>
+    <message>
+        <source>payments are rejected because a bank is still drained</source>
+        <translation>有银行仍处于排空状态，支付因此被拒绝</translation>
+    </message>
+    <message>
+        <source>a change of the cluster file waits for a host</source>
+        <translation>集群文件的变更正在等待某台主机</translation>
+    </message>
+    <message>
         <source>payments wait for a link that is cut</source>
         <translation>支付在等待已切断的链路</translation>
     </message>
@@ -814,6 +834,10 @@
     <message>
         <source>free some space, or enlarge the disk</source>
         <translation>释放部分空间，或扩容磁盘</translation>
+    </message>
+    <message>
+        <source>after a drain, resume the bank on the cluster map or with `indoubtctl node resume %1`</source>
+        <translation>排空之后，在集群图上或用 `indoubtctl node resume %1` 恢复该银行</translation>
     </message>
     <message>
         <source>check the disk</source>
@@ -962,6 +986,22 @@
     <message>
         <source>%1 (stuck payments: %2)</source>
         <translation>%1（滞留支付：%2 笔）</translation>
+    </message>
+    <message>
+        <source>node %1 is restarting, and its payments are held</source>
+        <translation>节点 %1 正在重启，它的支付正在等待</translation>
+    </message>
+    <message>
+        <source>bank %1 has been added, and has not started yet</source>
+        <translation>银行 %1 已添加，但尚未启动</translation>
+    </message>
+    <message>
+        <source>bank %1 is still drained, and its payments are rejected</source>
+        <translation>银行 %1 仍处于排空状态，它的支付被拒绝</translation>
+    </message>
+    <message>
+        <source>bank %1 is drained, and its payments are held</source>
+        <translation>银行 %1 已排空，它的支付正在等待</translation>
     </message>
     <message>
         <source>%1 free</source>
@@ -1758,10 +1798,6 @@
     <message>
         <source>the store has changed while it was being listed; try again</source>
         <translation>列出期间存储已发生变化；请重试</translation>
-    </message>
-    <message>
-        <source>later balances may already include %1 of these payments; check each one, and choose to book or skip it</source>
-        <translation>之后的余额可能已包含其中 %1 笔支付；请逐笔核对，并选择入账或跳过</translation>
     </message>
     <message>
         <source>nothing was booked; try again</source>
@@ -3484,6 +3520,14 @@
         <translation>原因：%1。</translation>
     </message>
     <message>
+        <source>%1 on %2</source>
+        <translation>%1 位于 %2</translation>
+    </message>
+    <message>
+        <source>machines now</source>
+        <translation>当前机器</translation>
+    </message>
+    <message>
         <source>Causes</source>
         <translation>故障原因</translation>
     </message>
@@ -4336,6 +4380,22 @@
         <translation>目录 %1 中的集群只有 1 个协调者节点；请以 --faults 0 启动，或选择其他目录</translation>
     </message>
     <message>
+        <source>bank %1 has not finished its branches (%2 open: %3), and it keeps draining. Resolve them and drain it again, or resume it</source>
+        <translation>银行 %1 的分支尚未结束（%2 个进行中：%3），它会继续排空。请处置这些分支后再次排空，或恢复该银行</translation>
+    </message>
+    <message>
+        <source>bank %1 is still busy, and it keeps draining. Drain it again, or resume it</source>
+        <translation>银行 %1 仍然繁忙，它会继续排空。请再次排空，或恢复该银行</translation>
+    </message>
+    <message>
+        <source>bank %1 stays drained, because it cannot use its external accounts: %2</source>
+        <translation>银行 %1 无法使用其外部账户，因此保持排空状态：%2</translation>
+    </message>
+    <message>
+        <source>they have not answered</source>
+        <translation>它们没有响应</translation>
+    </message>
+    <message>
         <source>the limit of %1 fault rules is reached; remove some, then try again</source>
         <translation>故障规则已达 %1 条上限；请移除一些后重试</translation>
     </message>
@@ -4378,6 +4438,14 @@
     <message>
         <source>no replica is up</source>
         <translation>没有运行中的副本</translation>
+    </message>
+    <message>
+        <source>drain node %1</source>
+        <translation>排空节点 %1</translation>
+    </message>
+    <message>
+        <source>resume node %1</source>
+        <translation>恢复节点 %1</translation>
     </message>
     <message>
         <source>node %1 is already down</source>
@@ -4452,10 +4520,6 @@
         <translation>节点 %1 未挂起</translation>
     </message>
     <message>
-        <source>resume node %1</source>
-        <translation>恢复节点 %1</translation>
-    </message>
-    <message>
         <source>resumed by %1</source>
         <translation>由 %1 恢复</translation>
     </message>
@@ -4524,6 +4588,18 @@
         <translation>protocol：3pc 会把不可达的节点当作已崩溃，在多主机上不安全；请使用 3pc-quorum</translation>
     </message>
     <message>
+        <source>bank %1 is being added, and has not started yet; try again later</source>
+        <translation>银行 %1 正在添加，尚未启动；请稍后重试</translation>
+    </message>
+    <message>
+        <source>a live change needs etcd; copy each host's folder, and restart the hosts one at a time</source>
+        <translation>在线变更需要 etcd；请复制每台主机的文件夹，然后逐台重启主机</translation>
+    </message>
+    <message>
+        <source>host %1 is unreachable, or has not completed the previous change</source>
+        <translation>主机 %1 不可达，或尚未完成上一次变更</translation>
+    </message>
+    <message>
         <source>kill host %1</source>
         <translation>终止主机 %1</translation>
     </message>
@@ -4542,6 +4618,10 @@
     <message>
         <source>its host %1 is unreachable</source>
         <translation>其主机 %1 不可达</translation>
+    </message>
+    <message>
+        <source>its host %1 is stopping</source>
+        <translation>它的主机 %1 正在停止</translation>
     </message>
     <message>
         <source>host %1 became unreachable before it responded, so the result is unknown</source>
@@ -4698,6 +4778,26 @@
     <message>
         <source>its host was stopped</source>
         <translation>其主机已停止</translation>
+    </message>
+    <message>
+        <source>it is new, and waits until the other hosts run the new cluster file</source>
+        <translation>它是新主机，正在等待其他主机使用新的集群文件</translation>
+    </message>
+    <message>
+        <source>its restart with the new cluster file waits until %1 runs all its nodes</source>
+        <translation>它要等 %1 的所有节点都运行后，才会用新的集群文件重启</translation>
+    </message>
+    <message>
+        <source>its restart with the new cluster file waits until %1 has restarted</source>
+        <translation>它要等 %1 重启后，才会用新的集群文件重启</translation>
+    </message>
+    <message>
+        <source>another change of the cluster file is not complete; see `indoubtctl cluster check`</source>
+        <translation>集群文件的另一次变更尚未完成；请查看 `indoubtctl cluster check`</translation>
+    </message>
+    <message>
+        <source>it cannot use the new cluster file: %1</source>
+        <translation>它无法使用新的集群文件：%1</translation>
     </message>
     <message>
         <source>its log is new, copied or incomplete, so it waits until the gateways have reached all hosts</source>
@@ -5170,6 +5270,14 @@
     <message>
         <source>Remove the option if it is in a service file, and start the cluster again without it.</source>
         <translation>如果该选项在服务文件中，请将其删除，然后不带该选项重新启动集群。</translation>
+    </message>
+    <message>
+        <source>cluster_file: must be empty, because this cluster runs in one process</source>
+        <translation>cluster_file：必须为空，因为此集群在单个进程中运行</translation>
+    </message>
+    <message>
+        <source>node %1 is down, suspended or drained, and a restart would end that; start or resume it first</source>
+        <translation>节点 %1 已宕机、挂起或排空，而重启会结束该状态；请先启动或恢复它</translation>
     </message>
     <message>
         <source>the cluster stops</source>
@@ -7390,6 +7498,10 @@
     <message>
         <source>file</source>
         <translation>文件</translation>
+    </message>
+    <message>
+        <source>later balances may already include %1 of these payments; check each one, and choose to book or skip it</source>
+        <translation>之后的余额可能已包含其中 %1 笔支付；请逐笔核对，并选择入账或跳过</translation>
     </message>
     <message>
         <source>durable %1</source>
@@ -9808,6 +9920,10 @@
         <translation>重写 cluster.json，不保留其中的注释</translation>
     </message>
     <message>
+        <source>a live change can only append banks and hosts; other changes need a stop of all hosts</source>
+        <translation>在线变更只能追加银行和主机；其他变更需要停止所有主机</translation>
+    </message>
+    <message>
         <source>identity: '%1' must be 16 hexadecimal digits that are not all zero</source>
         <translation>identity：“%1”必须是 16 位十六进制数字，且不能全为零</translation>
     </message>
@@ -9886,6 +10002,10 @@
     <message>
         <source>this release of Indoubt reads only version %1</source>
         <translation>当前的 Indoubt 只能读取版本 %1</translation>
+    </message>
+    <message>
+        <source>it is too large</source>
+        <translation>它太大了</translation>
     </message>
     <message>
         <source>environment: '%1' is not sandbox, drill, test or production</source>
@@ -10104,6 +10224,10 @@
         <translation>请发送请求头 Content-Type: application/json</translation>
     </message>
     <message>
+        <source>too many large requests are in progress; try again</source>
+        <translation>正在处理的大请求过多，请重试</translation>
+    </message>
+    <message>
         <source>the request did not arrive within %1 seconds</source>
         <translation>请求没有在 %1 秒内到达</translation>
     </message>
@@ -10114,10 +10238,6 @@
     <message>
         <source>the limit of %1 HTTP connections is reached; reuse a connection</source>
         <translation>已达到 %1 个 HTTP 连接的上限；请复用连接</translation>
-    </message>
-    <message>
-        <source>too many large requests are in progress; try again</source>
-        <translation>正在处理的大请求过多，请重试</translation>
     </message>
     <message>
         <source>the request is nested more than %1 levels deep</source>
@@ -11760,6 +11880,10 @@
         <translation>修复存储</translation>
     </message>
     <message>
+        <source>apply the changed configuration</source>
+        <translation>应用变更后的配置</translation>
+    </message>
+    <message>
         <source>add fault</source>
         <translation>注入故障</translation>
     </message>
@@ -12796,8 +12920,12 @@
         <translation>在“%1”环境中不能注入故障；请使用沙箱或演练环境</translation>
     </message>
     <message>
-        <source>action: must be start, stop, crash, restart, pause or resume</source>
-        <translation>action：应为 start、stop、crash、restart、pause 或 resume</translation>
+        <source>action: must be start, stop, crash, restart, pause, drain or resume</source>
+        <translation>action：应为 start、stop、crash、restart、pause、drain 或 resume</translation>
+    </message>
+    <message>
+        <source>node: %1 is a coordinator; only a bank can be drained</source>
+        <translation>node：%1 是协调者；只有银行可以排空</translation>
     </message>
     <message>
         <source>idempotency_key: already used for another request; use a new key for each request</source>
@@ -13540,6 +13668,10 @@
         <translation>该幂等键已用于另一笔支付；未发起新的支付</translation>
     </message>
     <message>
+        <source>a bank of the payment is unavailable, so the payment was not started; repeat the same request later</source>
+        <translation>该支付涉及的某家银行不可用，因此支付未开始；请稍后重复同一请求</translation>
+    </message>
+    <message>
         <source>an operator has closed the payment with this key, and the key cannot pay again</source>
         <translation>操作员已将使用此幂等键的支付结案，该键不能再次支付</translation>
     </message>
@@ -13848,6 +13980,10 @@
         <translation>没有主网关</translation>
     </message>
     <message>
+        <source>a restart has interrupted the request, so it is unknown whether it took effect; repeat it to get its result</source>
+        <translation>重启中断了该请求，因此不知道它是否已生效；请重复该请求以获取结果</translation>
+    </message>
+    <message>
         <source>none has been elected yet</source>
         <translation>尚未选出</translation>
     </message>
@@ -14030,6 +14166,10 @@
     <message>
         <source>book, skip, accept: give either 1 to %1 ids, or a state in which the store differs</source>
         <translation>book, skip, accept：请给出 1 至 %1 个 ID，或存储不一致时所处的状态</translation>
+    </message>
+    <message>
+        <source>confirmed: must list only ids of `book`</source>
+        <translation>confirmed：只能列出 `book` 中的标识</translation>
     </message>
     <message>
         <source>reason: required to repair a store</source>
@@ -14248,6 +14388,10 @@
         <translation>终止主机</translation>
     </message>
     <message>
+        <source>drain</source>
+        <translation>排空</translation>
+    </message>
+    <message>
         <source>%1 is damaged</source>
         <translation>%1 已损坏</translation>
     </message>
@@ -14278,6 +14422,10 @@
     <message>
         <source>the XID %1 belongs to another cluster (XIDs of this cluster %2); select the cluster that issued it with --connect</source>
         <translation>XID %1 属于其他集群（本集群的 XID %2）；请用 --connect 指定签发它的集群</translation>
+    </message>
+    <message>
+        <source>this cluster cannot restart itself; restart the program that runs it</source>
+        <translation>此集群无法自行重启；请重启运行它的程序</translation>
     </message>
     <message>
         <source>node %1 has not logged the action yet; check the result before retrying</source>
@@ -14418,6 +14566,30 @@
     <message>
         <source>the daily total is unknown, because %1; try again</source>
         <translation>当日累计金额未知，因为%1；请重试</translation>
+    </message>
+    <message>
+        <source>the service is stopping, so this call was not executed; repeat it with the same key</source>
+        <translation>服务正在停止，因此本次调用未执行；请用同一个键重复调用</translation>
+    </message>
+    <message>
+        <source>%1 was draining</source>
+        <translation>%1 当时正在排空</translation>
+    </message>
+    <message>
+        <source>%1 was unavailable</source>
+        <translation>%1 当时不可用</translation>
+    </message>
+    <message>
+        <source>node %1 is draining, so the payment was not started; try again later</source>
+        <translation>节点 %1 正在排空，因此支付未开始；请稍后重试</translation>
+    </message>
+    <message>
+        <source>bank %1 is unavailable, so the payment was not started; try again later</source>
+        <translation>银行 %1 不可用，因此支付未开始；请稍后重试</translation>
+    </message>
+    <message>
+        <source>another call with this idempotency key is waiting for node %1; repeat this one later</source>
+        <translation>使用此幂等键的另一个调用正在等待节点 %1；请稍后重复本次调用</translation>
     </message>
     <message>
         <source>in addition to %1 for the same account and reference, %2</source>
@@ -19834,6 +20006,10 @@
     <message>
         <source>it is still prepared</source>
         <translation>该分支仍处于已准备状态</translation>
+    </message>
+    <message>
+        <source>%1 on this server, but its synchronous standby has not confirmed that; after a failover, resolve the branch again</source>
+        <translation>在此服务器上%1，但其同步备库尚未确认；故障切换后请再次处置该分支</translation>
     </message>
     <message>
         <source>transaction %1 is committed</source>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// node list|crash|restart|pause|resume|start|stop|kill-host, fault add|list|clear.
+// node list|crash|restart|pause|drain|resume|start|stop|kill-host, fault add|list|clear.
 #include <fmt/format.h>
 
 #include "cli/common/confirm.h"
@@ -21,15 +21,20 @@ std::string role_of(const client::NodeStatus& node, const events::ClusterShape& 
     return node.leads_term > 0 ? fmt::format("{}, leader in term {}", role, node.leads_term) : role;
 }
 
+Text problem_of(const client::NodeStatus& node) {
+    if (node.drain != view::Drain::none) return base::verbatim(node.drain == view::Drain::requested ? "drained" : std::string(word(node.drain)));
+    return node.problem.empty() && !node.accounts_problem.empty() ? msg("external accounts unavailable") : node.problem;
+}
+
 void list_hosts(const client::ClusterInfo& info) {
-    Table table({{"HOST"}, {"ADDRESS"}, {"NODES"}, {"GATEWAY"}, {"STATE"}});
+    Table table({{"HOST"}, {"ADDRESS"}, {"NODES"}, {"GATEWAY"}, {"STATE"}, {"MACHINE"}});
     for (const auto& host : info.hosts) {
         std::vector<std::string> nodes;
         for (const auto& node : info.nodes)
             if (node.host == host.name) nodes.push_back(node.node.name());
         const std::string role = !host.gateway ? "-" : host.primary ? "primary" : host.reachable ? "standby" : "unknown";
         table.row({host.name, host.address, join(nodes, " "), role + (host.serving ? ", connected" : ""),
-                   host.reachable ? "reachable" : "unreachable"});
+                   host.reachable ? "reachable" : "unreachable", host.machine});
     }
     say("\n");
     table.print();
@@ -67,7 +72,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
         table.row({node.node.name(), events::stored_name(node.title), role_of(node, info->shape), state_colour(node.state),
                    std::to_string(node.incarnation), count_text(node.last_lsn), count_text(node.forced_writes), count_text(node.syncs),
                    count_text(node.messages), count_text(node.in_doubt),
-                   node.problem.empty() && !node.accounts_problem.empty() ? msg("external accounts unavailable") : node.problem});
+                   problem_of(node)});
     table.print();
     say("Forced writes, syncs and messages are counted since each node last started.\n");
     for (const auto& node : info->nodes)  // whole, since it says what to do: the table cuts it
@@ -81,14 +86,15 @@ void list_nodes(Context& context, client::OperatorClient& client) {
 void act_on_node(Context& context, client::OperatorClient& client, const std::string& name, client::NodeAction action, const std::string* accepted, bool yes) {
     auto id = node_by_name(name);
     if (!context.take(id)) return;
-    bool ran = false;
+    bool ran = false, crashes = false;
     if (action == client::NodeAction::restart) {
         const auto info = client.info();
         if (!context.take(info)) return;
         for (const auto& node : info->nodes) ran = ran || (node.node == *id && node.state != "down");
+        crashes = info->faults_allowed;
         // Released scripts restart nodes without a question, so only a person is asked.
         const bool asks = ran && info->shape.environment == "production" && can_answer(context);
-        const std::string intention = fmt::format("{} is running in production. A restart aborts or delays its payments in progress. Restart {}", id->name(), id->name());
+        const std::string intention = fmt::format("{} is running in production. A restart delays its payments. Restart {}", id->name(), id->name());
         if (asks && !confirmed(context, yes, intention)) return;
     }
     client::Coverages coverage;
@@ -97,7 +103,9 @@ void act_on_node(Context& context, client::OperatorClient& client, const std::st
     if (context.json) return context.print(with_coverage(to_json(*status), coverage));
     if (action == client::NodeAction::kill_host)
         return say("host {} is being killed with all its nodes; start indoubtd there to bring it back\n", status->host);
-    if (ran) say("{} was running and was crashed first; its in-memory state is lost\n", status->node.name());
+    if (action == client::NodeAction::drain)
+        return say("{0} is drained. Each new payment for it is held for up to 10 s, until you run: indoubtctl node resume {0}\n", id->name());
+    if (ran && crashes) say("{} was running and was crashed first; its in-memory state is lost\n", status->node.name());
     say("{} is {}{}{}\n", status->node.name(), state_colour(status->state),
                status->incarnation > 0 ? fmt::format(", incarnation {}", status->incarnation) : "",
                status->problem.empty() ? "" : ": " + status->problem);
@@ -182,18 +190,19 @@ void add_faults_group(CLI::App& app, Context& context) {
 }  // namespace
 
 void add_node_commands(CLI::App& app, Context& context) {
-    auto* node = add_group(app, "node", "list, start, stop, crash, pause and resume nodes");
+    auto* node = add_group(app, "node", "list, start, stop, crash, pause, drain and resume nodes");
     node->add_subcommand("list", "list the nodes with their states and counters")->callback([&context] { context.connected(list_nodes); });
     const struct {
         const char* word;
         client::NodeAction action;
         const char* help;
     } actions[] = {{"crash", client::NodeAction::crash, "crash a node immediately; it loses its memory and its unsynced writes"},
-                   {"restart", client::NodeAction::restart, "restart a node from its log; a running node is crashed first"},
+                   {"restart", client::NodeAction::restart, "restart a node from its log; a running node is drained and stopped first, or crashed in a sandbox or a drill"},
                    {"pause", client::NodeAction::pause, "suspend a node; it keeps its memory but stops responding"},
-                   {"resume", client::NodeAction::resume, "resume a suspended node"},
+                   {"resume", client::NodeAction::resume, "resume a suspended node or a drained bank"},
+                   {"drain", client::NodeAction::drain, "finish a bank's open branches, and hold its new payments until it is resumed"},
                    {"start", client::NodeAction::start, "start a node that is down"},
-                   {"stop", client::NodeAction::stop, "shut down a node cleanly"},
+                   {"stop", client::NodeAction::stop, "drain a node and shut it down"},
                    {"kill-host", client::NodeAction::kill_host, "kill the process that hosts a node, in a cluster on several hosts"}};
     for (const auto& one : actions) {
         auto* command = node->add_subcommand(one.word, one.help);

@@ -125,7 +125,11 @@ void show_status(Context& context, client::OperatorClient& client) {
     const OpenIncident* incident = open && *open ? &**open : nullptr;
     if (!context.json) {
         if (incident) print_incident(*incident);
-        return print_nodes(*info);
+        print_nodes(*info);
+        for (const auto& host : info->hosts)
+            if (!host.machine.empty())
+                say("Host {} {} on the machine {}.\n", host.name, host.reachable ? "runs" : "last ran", host.machine);
+        return;
     }
     Json incidents = open ? Json::array() : Json();
     if (incident)
@@ -140,7 +144,8 @@ void show_status(Context& context, client::OperatorClient& client) {
                                  {"requests", requests ? requests_json(*requests) : Json()},
                                  {"alerts", *alerts},
                                  {"incidents", incidents},
-                                 {"nodes", list_of(info->nodes, node_health_json)}},
+                                 {"nodes", list_of(info->nodes, node_health_json)},
+                                 {"hosts", list_of(info->hosts)}},
                                 info->coverage));
 }
 

@@ -99,6 +99,7 @@ const std::map<std::string, std::string>& examples() {
         {"manual", "manual indoubt-filter"},
         {"node", "node list"},
         {"node crash", "node crash B"},
+        {"node drain", "node drain B"},
         {"node kill-host", "node kill-host B"},
         {"node list", "node list --json"},
         {"node pause", "node pause B"},

@@ -47,6 +47,11 @@ class HostFindings {
             return;
         }
         nodes();
+        add_found("change", rules::checks::cluster_change);
+        if (!m_facts->network_file_system.empty())
+            add("disk", Status::warning,
+                "its data directory is on " + m_facts->network_file_system +
+                    ", where two machines could write at once; use a block device");
         from_model("links", rules::checks::link, "none broken");
         from_model("clock", rules::checks::clock,
                    "offset of " + base::duration_text(std::abs(m_facts->clock_offset_ns)).english() + " from the gateway");

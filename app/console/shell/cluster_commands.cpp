@@ -3,6 +3,7 @@
 
 #include <unordered_set>
 
+#include "alerts/rules/built_in.h"
 #include "client/api/operator_client.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/together.h"
@@ -16,6 +17,7 @@
 #include "ui/widgets/dialog_frame.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/obstacles.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::console::shell {
 
@@ -85,13 +87,21 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
                                        }});
     };
     using view::NodeState;
+    const auto isDrained = [this, node] {
+        const view::View& view = m_context.feed->newest();
+        const auto isItsAlert = [node](const view::Cause& cause) { return rules::drained_node(cause.rule) == node; };
+        return m_drained.contains(node) || std::ranges::any_of(view.causes(view.last_hlc()), isItsAlert);
+    };
     const auto sandbox = [this] { return m_context.session->faultsAllowed() ? QString() : tr("this cluster does not allow faults"); };
     add("crash", tr("Crash %1"), theme::Glyph::Crash, NodeAction::crash, tr("%1 crashed. Writes that were not on disk are lost."),
         [=, this] { return !sandbox().isEmpty() ? sandbox() : state() == NodeState::down ? tr("the node is down") : QString(); });
     add("restart", tr("Restart %1"), theme::Glyph::Restart, NodeAction::restart, tr("%1 restarted and recovered from its log."), [=, this] { return state() == NodeState::up && !isProduction() ? tr("the node is running") : QString(); });
     add("pause", tr("Suspend %1"), theme::Glyph::Suspended, NodeAction::pause, tr("%1 is suspended."),
         [=, this] { return !sandbox().isEmpty() ? sandbox() : state() != NodeState::up ? tr("the node is not running") : QString(); });
-    add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 resumed."), [=] { return state() != NodeState::suspended ? tr("the node is not suspended") : QString(); });
+    add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 resumed."), [=] { return state() != NodeState::suspended && !isDrained() ? tr("the node is neither suspended nor drained") : QString(); });
+    if (const auto* shape = m_context.feed->newest().shape(); shape && shape->participates(node) && !view::has_databases(*shape))
+        add("drain", tr("Drain %1"), theme::Glyph::Pause, NodeAction::drain, tr("%1 is drained. Its new payments are held for up to 10 s, until you resume it."),
+            [=] { return state() != NodeState::up ? tr("the node is not running") : QString(); });
     if (view::is_external(m_context.feed->newest(), node)) {
         auto* window = qobject_cast<QWidget*>(parent());
         m_context.commands->add(m_nodeCommands, {"node.store." + id, tr("Compare the store of %1 with its log...").arg(id), tr("finds lost payments and books them again"), {}, theme::Glyph::Check,
@@ -111,7 +121,7 @@ void ClusterCommands::confirmRestart(base::NodeId node, const QString& done) {
     auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(), tr("Restart %1").arg(id), qobject_cast<QWidget*>(parent()));
     dialog->setObjectName(QStringLiteral("confirmRestart"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addWords(widgets::Markup::of(QStringLiteral("%1"), tr("%1 is running. A restart aborts or delays its payments in progress.").arg(id)));
+    dialog->addWords(widgets::Markup::of(QStringLiteral("%1"), tr("%1 is running. A restart delays its payments.").arg(id)));
     dialog->setActButton(tr("Restart %1").arg(id), true);
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, node, done] {
         actOnNode(node, NodeAction::restart, done);
@@ -121,6 +131,8 @@ void ClusterCommands::confirmRestart(base::NodeId node, const QString& done) {
 }
 
 void ClusterCommands::actOnNode(base::NodeId node, NodeAction action, const QString& done) {
+    if (action == NodeAction::drain) m_drained.insert(node);
+    if (action == NodeAction::resume) m_drained.erase(node);
     const auto* row = m_context.feed->newest().node(node);
     const base::Incarnation seen = row ? row->incarnation : 0;  // somebody else may press at the same time: it is restarted once
     m_context.executor->run(this, done,

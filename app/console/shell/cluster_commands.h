@@ -5,6 +5,7 @@
 // notice.
 #pragma once
 #include <QObject>
+#include <set>
 
 #include "feed/actions/many_orders.h"
 #include "feed/stream/place.h"
@@ -31,6 +32,7 @@ class ClusterCommands : public QObject {
     QString past() const;  // why nodes and faults cannot be controlled now; empty: they can
     feed::Context m_context;
     std::vector<base::NodeId> m_nodes;
+    std::set<base::NodeId> m_drained;  // from this window, so that it can resume them before their alert fires
     bool m_hasHosts = false;
     QObject* m_nodeCommands = nullptr;  // owns the commands for m_nodes, which another sandbox may not have
     feed::ManyOrders m_many;

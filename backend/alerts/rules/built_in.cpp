@@ -20,6 +20,9 @@ std::span<const BuiltInRule> built_in_rules() {
         {"node-suspended", warning, 10s, outage, translatable("a node is suspended")},
         {checks::flapping, critical, 0s, interrupts, translatable("a node has failed three times in quick succession")},
         {"external-accounts", critical, 5s, outage, translatable("a bank cannot use its external accounts")},
+        {checks::drain, warning, 2s, none, translatable("a node is drained, restarting or joining")},
+        {checks::drain_overdue, critical, 0s, interrupts, translatable("payments are rejected because a bank is still drained")},
+        {checks::cluster_change, warning, 60s, none, translatable("a change of the cluster file waits for a host")},
         {"cut-link", warning, 5s, outage, translatable("payments wait for a link that is cut")},
         {"no-answer", warning, 5s, interrupts, translatable("a node is slow or does not respond")},
         {"held-message", warning, 10s, interrupts, translatable("payments wait for a held message")},
@@ -83,6 +86,13 @@ BuiltInName built_in_name(std::string_view name) {
     return {};
 }
 
+base::NodeId drained_node(std::string_view alert) {
+    const BuiltInName name = built_in_name(alert);
+    if (!name.rule || (name.rule->word != checks::drain && name.rule->word != checks::drain_overdue)) return {};
+    const auto node = base::NodeId::parse(name.subject);
+    return node ? *node : base::NodeId();
+}
+
 std::string alert_name(const view::Cause& cause) { return cause.kind == view::Cause::Kind::rule ? cause.rule : cause.place(); }
 
 Severity severity_of(const view::Cause& cause) {
@@ -98,7 +108,7 @@ Severity severity_of(const view::Cause& cause) {
 
 bool only_warns(const view::Cause& cause) {
     const BuiltInName name = built_in_name(cause.rule);
-    return !name.subject.empty() && name.rule->word == checks::insufficient_funds;
+    return !name.subject.empty() && (name.rule->word == checks::insufficient_funds || name.rule->word == checks::drain);
 }
 
 Text traffic_stopped_text() { return msg("traffic has stopped or is too low to judge, so the problem may persist"); }
@@ -108,6 +118,8 @@ Text next_step_of(std::string_view alert) {
     if (name.subject.empty() || name.rule->is_cause()) return {};
     const std::string_view rule = name.rule->word;
     if (rule == checks::disk_full || rule == checks::disk_space) return msg("free some space, or enlarge the disk");
+    if (rule == checks::drain || rule == checks::drain_overdue)
+        return msg("after a drain, resume the bank on the cluster map or with `indoubtctl node resume %1`", name.subject);
     if (rule == checks::disk_stall) return msg("check the disk");
     if (rule == checks::recovery) return msg("open the review, or run `indoubtctl recovery show`");
     if (rule == checks::settlement) return msg("open the positions, or run `indoubtctl settle positions`");

@@ -22,6 +22,7 @@ inline constexpr std::string_view no_primary = "no-primary", host = "host", link
 inline constexpr std::string_view insufficient_funds = "insufficient-funds";
 inline constexpr std::string_view accepted_loss = "accepted-loss", history_unwritable = "history-unwritable";
 inline constexpr std::string_view logs_ahead = "logs-ahead";
+inline constexpr std::string_view drain = "drain", drain_overdue = "drain-overdue", cluster_change = "cluster-change";
 }  // namespace checks
 inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other
 
@@ -51,6 +52,8 @@ struct BuiltInName {
     base::NodeId node() const;                // the first node of the subject; empty if the rule is not about nodes
 };
 BuiltInName built_in_name(std::string_view name);
+
+base::NodeId drained_node(std::string_view alert);  // empty unless the alert is about a drain
 
 // The name by which operators acknowledge or silence the alert of a cause.
 std::string alert_name(const view::Cause& cause);

@@ -81,6 +81,7 @@ void add_host(Findings& found, const view::HostFacts& host, const std::vector<vi
         add(checks::clock, msg("%1 has a clock that differs from the gateway's by %2 ms", host.name, offset / 1'000'000),
             offset > hosts::clock_offset_max_ns);
     if (!host.problem.empty()) add(checks::host, msg("%1: %2", host.name, host.problem), true);
+    if (!host.change.empty()) add(checks::cluster_change, msg("%1: %2", host.name, host.change));
     if (host.mirror_lag_records > mirror_lag_max)
         add(checks::mirror_lag, msg("the gateway has not copied %1 records of %2 yet", host.mirror_lag_records, host.name));
     for (const auto& link : host.broken_links) {
@@ -104,11 +105,25 @@ std::string size_text(std::uint64_t bytes) {
 
 }  // namespace
 
-Findings findings_of_causes(const view::View& view, std::int64_t now_hlc) {
+Findings findings_of_drain(const view::NodeFacts& node, std::int64_t rejected_ns) {
+    const std::string name = node.node.name();
+    // Lost commits and a log that cannot be opened are never a part of the maintenance.
+    const bool cannot_start = node.lacks_records || (node.drain == view::Drain::requested && node.state == "down" && !node.problem.empty());
+    if (node.drain == view::Drain::none || node.store_differs || cannot_start) return {};
+    if (node.drain == view::Drain::restarting)
+        return {{checks::drain, name, msg("node %1 is restarting, and its payments are held", name)}};
+    if (node.drain == view::Drain::joining) return {{checks::drain, name, msg("bank %1 has been added, and has not started yet", name)}};
+    if (rejected_ns > node.drain_since_ns)
+        return {{checks::drain_overdue, name, msg("bank %1 is still drained, and its payments are rejected", name), node.drain_since_ns}};
+    return {{checks::drain, name, msg("bank %1 is drained, and its payments are held", name), node.drain_since_ns}};
+}
+
+Findings findings_of_causes(const view::View& view, std::int64_t now_hlc, const Findings& drains) {
     Findings found;
     for (const view::Cause& cause : view.causes(now_hlc)) {
         const BuiltInName name = built_in_name(cause.place());
         if (name.subject.empty() || cause.repaired_hlc != 0 || view::settles_itself(cause.node)) continue;
+        if (view::is_expected_while_drained(cause) && std::ranges::count(drains, "drain." + name.subject, &Finding::name) > 0) continue;
         found.push_back({name.rule->word,
                          name.subject,
                          with_impact(view, cause),

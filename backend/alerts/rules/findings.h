@@ -23,8 +23,10 @@ struct Finding {
 };
 using Findings = std::vector<Finding>;
 
-// The causes of the view that have not been repaired.
-Findings findings_of_causes(const view::View& view, std::int64_t now_hlc);
+// The causes of the view that have not been repaired, except for the outages that these findings of drains explain.
+Findings findings_of_causes(const view::View& view, std::int64_t now_hlc, const Findings& drains = {});
+// Empty unless the node is draining. `rejected_ns` is when a payment was last rejected because of a drain of that node.
+Findings findings_of_drain(const view::NodeFacts& node, std::int64_t rejected_ns);
 // The primary, then unreachable hosts, then the other problems of hosts. Empty for a cluster in one process.
 Findings findings_of_hosts(const std::vector<view::HostFacts>& all, const std::vector<view::NodeFacts>& nodes, std::int64_t now_ns);
 // One finding for each host. The nodes of a host share a data directory.

@@ -236,6 +236,10 @@ base::Result<Report> of_span(client::OperatorClient& client, const Text& title, 
         report.summary.insert(report.summary.begin(), std::move(cause));
     if (!range->complete_until.exact())
         report.summary.insert(report.summary.begin(), view::incomplete_text(range->complete_until, reader.zone));
+    std::vector<Text> machines;
+    for (const view::HostFacts& host : info->hosts)
+        if (!host.machine.empty()) machines.push_back(msg("%1 on %2", host.name, host.machine));
+    if (!totals && !machines.empty()) report.facts.push_back({msg("machines now"), base::join(machines)});
     add_reader(report, nodes, reader, !range->databases);
     report.figures = std::make_shared<const Figures>(Figures{span, std::move(*range)});
     return report;

@@ -71,6 +71,8 @@ struct ClusterOptions {
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
     base::Clock* service_clock = &base::real_clock();  // of the operator service's schedulers and deadlines; tests replace it
     ProgramLog log_line = [](Remark, const std::string&) {};
+    std::function<void()> restart = {};          // asks the program to start the cluster again with its stored configuration; any thread
+    std::string token = {};                      // the owner's, if it must stay valid across such a restart; empty: a new one
     bool time_zone_given = false, environment_given = false;  // by the user, and not taken from the data directory; set by complete()
 };
 

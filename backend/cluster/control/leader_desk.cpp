@@ -17,8 +17,11 @@ base::Result<> LeaderDesk::submit(Payment payment) { return offer(std::make_shar
 base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
     base::Result<> result = base::Error{base::ErrorCode::unavailable, msg("no replica is up")};
     const std::size_t first = payment->place.value_or(m_leader);
-    for (std::size_t i = 0; i < m_managers.size(); ++i) {
+    for (std::size_t i = 0; i < 2 * m_managers.size(); ++i) {
         const std::size_t place = (first + i) % m_managers.size();
+        // A manager that is about to stop is asked only in the second round.
+        const bool is_leaving = m_managers[place]->drain() == view::Drain::restarting && m_managers[place]->id() != payment->running_at;
+        if (is_leaving != (i >= m_managers.size())) continue;
         if (!payment->only.empty() && std::ranges::count(payment->only, m_managers[place]->id()) == 0) continue;
         auto life = m_managers[place]->reach();
         if (!life) {

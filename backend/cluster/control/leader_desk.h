@@ -25,6 +25,7 @@ class LeaderDesk {
         std::optional<ports::Paid> paid = {};  // as Life::submit
         std::optional<std::size_t> place = {};  // the manager to ask next, instead of the one that took the last payment
         std::vector<base::NodeId> only = {};    // if not empty, no other manager is asked
+        base::NodeId running_at = {};           // It has an open attempt, so it is asked even while it drains.
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     };
     explicit LeaderDesk(std::vector<Member*> managers) : m_managers(std::move(managers)) {}

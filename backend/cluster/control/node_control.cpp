@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "cluster/config/memory.h"
+#include "cluster/control/drain.h"
 #include "storage/disk/vfs_shim.h"
 
 namespace indoubt::cluster {
@@ -109,11 +110,43 @@ void NodeControl::stop(const Text& why, events::NoteTopic topic) {
     for (auto& thread : ending) thread.join();
 }
 
+void NodeControl::drain_all(std::chrono::milliseconds quiet, std::chrono::steady_clock::time_point deadline) {
+    for (const auto& node : m_members)
+        if (node->drain() == view::Drain::none && node->reach()) node->set_drain(view::Drain::restarting);
+    drain_before_stop(m_members.all(), quiet, deadline);
+}
+
+base::Result<> NodeControl::drain(Node& bank, const events::OperatorNote& note) {
+    if (!bank.reach()) return base::failed_precondition(not_running(bank.facts()).message);
+    m_audit.write(msg("drain node %1", bank.id().name()), note, bank.id());
+    bank.set_drain(view::Drain::requested);
+    return await_drained(bank);
+}
+
+base::Result<> NodeControl::end_drain(Node& bank, const events::OperatorNote& note) {
+    if (auto usable = await_accounts(bank); !usable) return usable;
+    m_audit.write(msg("resume node %1", bank.id().name()), note, bank.id());
+    bank.set_drain(view::Drain::none);
+    return base::Ok{};
+}
+
 base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAction action, const events::OperatorNote& note, bool gently,
                                                         std::optional<base::Incarnation> seen) {
     auto known_node = m_members.known(id);
     if (!known_node) return known_node.error();
     Node& node = *m_members.find(id);
+    const auto life = node.life();
+    const bool ends_drain = action == NodeAction::resume && node.drain() == view::Drain::requested && !(life && life->paused());
+    const auto done = action == NodeAction::drain ? drain(node, note)
+                      : ends_drain                ? end_drain(node, note)
+                                                  : act(node, action, note, gently, seen);
+    if (!done) return done.error();
+    return node.facts();
+}
+
+base::Result<> NodeControl::act(Node& node, NodeAction action, const events::OperatorNote& note, bool gently,
+                                std::optional<base::Incarnation> seen) {
+    const base::NodeId id = node.id();
     std::lock_guard lock(m_mutex);
     if (const auto last = node.life(); last && last->crashed()) take_down(node, {}, false);  // ended() has not done so yet.
     auto life = node.life();
@@ -123,7 +156,15 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
     if (!life && (action == NodeAction::pause || action == NodeAction::resume))
         return base::failed_precondition(msg("node %1 is down; start it first", name));
     const auto with_reason = [&](const Text& done) { return note.reason.empty() ? done : msg("%1: %2", done, note.reason); };
+    // The node's payments are held until this function returns. A drain that an operator has requested outlasts it.
+    std::shared_ptr<Node> draining;
     const auto end = [&](bool stops) {
+        if (stops && node.drain() == view::Drain::none) {
+            node.set_drain(view::Drain::restarting);
+            draining.reset(&node, [](Node* drained) { drained->set_drain(view::Drain::none); });
+        }
+        const auto quiet = node.has_remote_peers() ? drain_notice_time : 50ms;
+        if (stops) drain_before_stop({&node}, quiet, std::chrono::steady_clock::now() + drain_before_stop_max);
         take_down(node, with_reason(stops ? msg("stopped by %1", note.actor) : msg("crashed by %1", note.actor)), stops);
     };
     switch (action) {
@@ -169,10 +210,12 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
                 return base::unavailable(msg("node %1 went down before it could be resumed", name));
             life->wait_until_published();
             break;
+        case NodeAction::drain:  // control() handles it.
+            break;
         case NodeAction::kill_host:
             return base::failed_precondition(msg("this cluster runs in one process, so it has no host to kill; crash the node instead"));
     }
-    return node.facts();
+    return base::Ok{};
 }
 
 // This includes the announcing node, whose driver marks its next messages for the payments that its sampler keeps.

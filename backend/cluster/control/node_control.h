@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Manages the lifecycle of the nodes, one at a time: start, stop, crash, suspend, resume and spontaneous failure. It also notifies the
-// other nodes when one has ended, and asks nodes to keep the trace of a payment.
+// Manages the lifecycle of the nodes, one at a time: start, stop, crash, suspend, drain, resume and spontaneous failure. It also notifies
+// the other nodes when one has ended, and asks nodes to keep the trace of a payment.
 //
 // Threads: run() and stop() on the thread that starts and stops the cluster; control() and keep_trace() on any that may block; ended() and
 // announce() on a node's loop thread, where they only enqueue.
@@ -44,6 +44,8 @@ class NodeControl {
                                                bool gently, std::optional<base::Incarnation> seen = {});
     // That incarnation has ended without an operator action. `broken`: its log has failed.
     void ended(base::NodeId node, base::Incarnation incarnation, const Text& why, bool broken);
+    // Marks all nodes as restarting, and lets them finish their transactions.
+    void drain_all(std::chrono::milliseconds quiet, std::chrono::steady_clock::time_point deadline);
     void stop(const Text& why, events::NoteTopic topic);
 
     void announce(const base::Xid& xid);  // a node requests that this payment's trace be kept
@@ -51,6 +53,10 @@ class NodeControl {
     void keep_trace(const base::Xid& xid);
 
   private:
+    base::Result<> drain(Node& bank, const events::OperatorNote& note);
+    base::Result<> end_drain(Node& bank, const events::OperatorNote& note);
+    base::Result<> act(Node& node, operators::NodeAction action, const events::OperatorNote& note, bool gently,
+                       std::optional<base::Incarnation> seen);
     base::Result<> begin(Node& node);                                                     // m_mutex
     base::Result<> bring_up(Node& node, const events::OperatorNote* accepted = nullptr);  // m_mutex
     void take_down(Node& node, const Text& why, bool gently, Text problem = {});

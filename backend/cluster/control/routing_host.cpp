@@ -51,6 +51,27 @@ base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<eve
     return queued ? base::Result<>(base::Ok{}) : operators::cluster_stopping();
 }
 
+operators::Availability RoutingHost::availability() {
+    operators::Availability found;
+    bool manager_is_draining = false;
+    for (const Member* node : m_roster) {
+        const bool is_bank = m_roster.shape().participates(node->id());
+        if (node->drain() == view::Drain::requested || node->drain() == view::Drain::restarting) {
+            if (is_bank) found.draining.insert(node->id());
+            manager_is_draining = manager_is_draining || m_roster.shape().manages(node->id());
+        } else if (is_bank && !node->reach()) {
+            found.absent.insert(node->id());
+        }
+    }
+    if (!manager_is_draining) return found;
+    const std::vector<Member*> beginners = m_roster.beginners();
+    const auto is_draining = [](const Member* node) { return node->drain() == view::Drain::restarting; };
+    const auto can_serve = [&](const Member* node) { return !is_draining(node) && node->reach(); };
+    const auto draining = std::ranges::find_if(beginners, is_draining);
+    if (draining != beginners.end() && std::ranges::none_of(beginners, can_serve)) found.coordinator = (*draining)->id();
+    return found;
+}
+
 bool RoutingHost::accepts_only_retries(const events::Payment& payment) {
     const auto awaits_controls = [this](const events::Leg& leg) {
         const Member* bank = m_roster.find(leg.node);
@@ -162,8 +183,8 @@ base::Result<> RoutingHost::begin(Submission submission) {
             if (first != managers.end()) place = first - managers.begin();
         }
         const std::chrono::milliseconds patience(needs_leader ? m_options.prepare_timeout_ms : restart_ms);
-        return m_leaders->submit(
-            {std::move(payment), std::move(protocol), std::move(counted), patience, submission.paid, place, std::move(only)});
+        return m_leaders->submit({std::move(payment), std::move(protocol), std::move(counted), patience, submission.paid, place,
+                                  std::move(only), submission.running_at});
     }
     auto life = m_roster.coordinator().reach();
     if (!life && m_roster.shape().managers().size() > 1 &&
@@ -235,11 +256,14 @@ base::Result<> RoutingHost::set_account(base::NodeId id, const std::string& acco
 
 operators::AnswerCallback RoutingHost::notifying_schedule(runtime::AccountChanged change, operators::AnswerCallback answer) {
     return [this, change = std::move(change), answer = std::move(answer)](const runtime::OutAnswer& done) {
-        if (done.code == base::ErrorCode::ok)
-            for (const Member* keeper : m_roster.beginners())
-                if (const auto there = keeper->endpoint()) there->post(change);
+        if (done.code == base::ErrorCode::ok) notify_schedule(change);
         answer(done);
     };
+}
+
+void RoutingHost::notify_schedule(const runtime::AccountChanged& change) const {
+    for (const Member* keeper : m_roster.beginners())
+        if (const auto there = keeper->endpoint()) there->post(change);
 }
 
 base::Result<> RoutingHost::log_safeguards(base::NodeId id, std::vector<events::RecordPtr> records, operators::AnswerCallback answer) {

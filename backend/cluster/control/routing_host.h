@@ -20,9 +20,11 @@ class RoutingHost : public ServiceHost {
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                           operators::ProgressCallback progress) override;
     std::vector<bool> keys_are_unused(const std::vector<std::string>& keys) override;
-    void count_rejected(events::PaymentPtr payment, const Text& why) override {
-        m_rejections.add(m_roster.coordinator().id(), why, std::move(payment), m_roster.shape().protocol);
+    void count_rejected(events::PaymentPtr payment, const Text& why, base::NodeId node) override {
+        m_rejections.add(node.empty() ? m_roster.coordinator().id() : node, why, std::move(payment), m_roster.shape().protocol);
     }
+    operators::Availability availability() override;
+    void retry_stored_payments() override { notify_schedule({m_roster.coordinator().id(), {}}); }
     base::Result<> withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
                                       operators::AnswerCallback answer) override;
     base::Result<> order(base::NodeId node, runtime::OperatorOrder order, operators::AnswerCallback answer) override;
@@ -72,6 +74,7 @@ class RoutingHost : public ServiceHost {
     base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
     bool accepts_only_retries(const events::Payment& payment);
     base::Result<> begin(Submission submission);
+    void notify_schedule(const runtime::AccountChanged& change) const;
     operators::AnswerCallback notifying_schedule(runtime::AccountChanged change, operators::AnswerCallback answer);
     base::NodeId leader();                                            // of the Raft group, as the view showed it a moment ago; empty: none
     base::NodeId node_below_reserve(const events::Payment& payment);  // one that would have to log the payment; empty: none

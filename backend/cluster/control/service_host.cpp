@@ -22,7 +22,7 @@ ServiceHost::ServiceHost(ClusterOptions options, DataDirectory directory)
 ServiceHost::~ServiceHost() = default;
 
 base::Result<> ServiceHost::prepare_service(const MemoryShares& shares) {
-    auto token = security::make_token();
+    auto token = m_options.token.empty() ? security::make_token() : m_options.token;
     if (!token) return token.error();
     m_token = std::move(token).value();
     m_token_file = m_directory.token_file();

@@ -34,6 +34,7 @@ class ServiceHost : public operators::Host {
     virtual void stop() = 0;  // also after a failed start; further calls do nothing
     const std::string& metrics_address() const { return m_metrics_address; }
     const std::filesystem::path& token_file() const { return m_token_file; }
+    const std::string& token() const { return m_token; }
 
     const operators::ClusterFacts& facts() const override { return m_facts; }
     operators::Hub& hub() override { return m_hub; }

@@ -10,7 +10,8 @@
 #include "cluster/distributed/gateway/gateway.h"
 #include "cluster/distributed/host/clock_guard.h"
 #include "cluster/distributed/host/follow_session.h"
-#include "cluster/distributed/host/peer_probe.h"
+#include "cluster/distributed/host/machine.h"
+#include "cluster/distributed/host/rolling_change.h"
 #include "net/etcd/coordination.h"
 #include "net/etcd/decision_store.h"
 #include "net/etcd/health.h"
@@ -41,6 +42,8 @@ class RunningHost final : public HostProcess {
     base::Result<> listen();
     HostStatus status() const;
     KnownWrites update_writes();
+    bool is_steady() const;
+    void follow_change();
     void check_clock();
     void supervise_nodes();
     void watch_cluster();
@@ -60,6 +63,10 @@ class RunningHost final : public HostProcess {
     Terms m_terms{m_directory.path(), first_primacy(m_file), m_log};
     WriteHistory m_writes{m_directory.path(), m_file.identity};
     std::vector<std::unique_ptr<PeerProbe>> m_peers;
+    RollingChange m_change{m_file, m_entry, m_peers, m_options.restarted};
+    const std::string m_machine = machine_name(), m_file_system = network_file_system_of(m_directory.path());
+    std::atomic<bool> m_stopping = false, m_serves = !m_entry.gateway;
+    std::atomic<std::int64_t> m_steady_since_ns = 0;  // uptime; 0: it is not steady
     // Either makes the gateway unfit as the primary. A host is isolated while it reaches no majority of the hosts.
     std::atomic<bool> m_isolated = false, m_settings_outdated = false;
     std::unique_ptr<etcd::Coordination> m_coordination;
@@ -79,6 +86,7 @@ class RunningHost final : public HostProcess {
     base::PeriodicTask m_node_task{base::real_clock(), "host-nodes", 100ms, [this] { supervise_nodes(); }};
     base::PeriodicTask m_watch_task{base::real_clock(), "host-watch", 1s, [this] {
                                         watch_cluster();
+                                        follow_change();
                                         check_certificate();
                                         m_writes.save();
                                     }};
@@ -89,6 +97,7 @@ class RunningHost final : public HostProcess {
                                           if (m_failed) return;
                                           const auto supervised = supervise_gateway();
                                           m_failed = !supervised;
+                                          m_serves = m_gateway && !m_failed;
                                           if (m_failed) m_options.failed(supervised.error());
                                       }};
 };
@@ -135,10 +144,12 @@ base::Result<> RunningHost::open() {
 }
 
 RunningHost::~RunningHost() {
+    m_stopping = true;
     m_gateway_task.stop();
     m_watch_task.stop();
     m_etcd_task.stop();
     m_node_task.stop();
+    if (m_clock.state().trusted) m_nodes->drain();  // Otherwise no gateway is connected.
     if (m_nodes) m_nodes->stop();
     if (m_server) m_writes.save();
     if (m_server) std::this_thread::sleep_for(100ms);  // lets the gateways see the nodes stop
@@ -153,10 +164,11 @@ base::Result<> RunningHost::listen() {
         if (caller == m_file.hosts.end() || !has(m_file.gateway_name()))
             return base::failed_precondition(msg("the caller's certificate does not belong to a gateway of this cluster"));
         if (const auto clock = m_clock.state(); !clock.trusted) return base::failed_precondition(clock.problem);
-        return serve_gateway({caller->name, *m_nodes, m_terms, [this] { return status(); }}, stream);
+        return serve_gateway({caller->name, *m_nodes, m_terms, m_writes, [this] { return status(); }}, stream);
     };
     handlers.probe = [this] {
-        ProbeReply reply{system_time_ns(), m_terms.current(), {}, update_writes()};
+        ProbeReply reply{system_time_ns(),    m_terms.current(),     {},         update_writes(), m_file.generation(),
+                         m_file.hosts.size(), m_change.is_joining(), is_steady()};
         for (const auto& node : m_nodes->members()) reply.nodes.push_back(node->facts());
         return encode_message(reply);
     };
@@ -169,9 +181,14 @@ base::Result<> RunningHost::listen() {
 HostStatus RunningHost::status() const {
     HostStatus status{.facts = {.certificate_expires_ns = m_certificate_expires_ns,
                                 .problem = m_clock.state().problem,
-                                .etcd_problem = etcd_state().problem},
+                                .etcd_problem = etcd_state().problem,
+                                .machine = m_machine,
+                                .network_file_system = m_file_system,
+                                .change = m_change.waits_for()},
                       .wall_ns = system_time_ns(),
-                      .primacy = m_terms.current()};
+                      .primacy = m_terms.current(),
+                      .stopping = m_stopping,
+                      .generation = m_file.generation()};
     if (status.facts.problem.empty()) status.facts.problem = storage::disk_stall();
     m_nodes->describe(status);
     const std::lock_guard lock(m_members_mutex);
@@ -191,7 +208,21 @@ KnownWrites RunningHost::update_writes() {
     return m_writes.latest();
 }
 
+// The nodes need a moment to connect to those of the other hosts.
+bool RunningHost::is_steady() const {
+    constexpr std::int64_t connect_ns = 1'000'000'000;
+    const std::int64_t since_ns = m_steady_since_ns;
+    return !m_stopping && since_ns != 0 && uptime_ns() - since_ns > connect_ns;
+}
+
+void RunningHost::follow_change() {
+    if (!m_etcd || !m_options.local.restart || !m_change.follow(*m_etcd, m_writes.latest(), is_steady())) return;
+    m_log(Remark::progress, "restarting with the new cluster file");
+    m_options.local.restart();
+}
+
 void RunningHost::check_clock() {
+    m_change.check_joining();
     std::vector<std::int64_t> others;
     for (const auto& peer : m_peers)
         if (const auto answer = peer->answer()) others.push_back(answer->clock_ns);
@@ -200,7 +231,7 @@ void RunningHost::check_clock() {
     if (std::exchange(m_clock_was_off, clock.off) != clock.off)
         m_log(Remark::trouble, clock.off ? clock.problem.english() : "the host's clock was corrected");
     // Only a host that can work takes a lease.
-    if (!clock.trusted || m_coordination || m_file.etcd_endpoints.empty()) return;
+    if (!clock.trusted || m_change.is_joining() || m_coordination || m_file.etcd_endpoints.empty()) return;
     const auto known_writes = [this] {
         etcd::Positions known;
         for (const KnownWrite& write : m_writes.latest().etcd)
@@ -221,15 +252,19 @@ void RunningHost::supervise_nodes() {
     check_clock();
     const Text problem = m_clock.state().problem;
     m_nodes->follow_clock(problem);
-    if (!problem.empty()) return;
+    if (!problem.empty() || !m_serves || !m_nodes->are_steady(m_writes.latest()))
+        m_steady_since_ns = 0;
+    else if (m_steady_since_ns == 0)
+        m_steady_since_ns = uptime_ns();
+    if (!problem.empty() || m_change.is_joining()) return;
     StartGate::Hosts answering{1};
     if (m_entry.gateway) answering.gateways.insert(m_entry.name);
     for (const auto& peer : m_peers) {
-        if (const auto answer = peer->answer(); !answer || !m_clock.agrees_with(answer->clock_ns)) continue;
+        if (const auto answer = peer->answer(); !answer || answer->joining || !m_clock.agrees_with(answer->clock_ns)) continue;
         ++answering.count;
         if (peer->host().gateway) answering.gateways.insert(peer->host().name);
     }
-    m_nodes->start_due(answering, update_writes());
+    m_nodes->start_due(answering, update_writes(), m_change.all_have_same_file());
 }
 
 // Reports the coordinators that seem to be dead. A wrong report can abort payments, but no protocol's safety depends on it.
@@ -240,7 +275,11 @@ void RunningHost::watch_cluster() {
     const bool contested = etcd.available && primacy.term == etcd.term && !etcd.primary.empty() && primacy.host > etcd.primary;
     if (m_etcd && (contested || primacy.term > etcd.term)) m_etcd.load()->observe_term(primacy.term + (contested ? 1 : 0));
     const auto answering = std::ranges::count_if(m_peers, [](const auto& peer) { return peer->answer().has_value(); }) + 1;
-    m_isolated = 2 * answering <= std::ssize(m_file.hosts);
+    const KnownWrites known = m_writes.latest();
+    const auto is_missing = [&](const auto& peer) {  // A host that has never used etcd has not joined yet.
+        return !peer->answer() && (known.etcd.size() < 2 || std::ranges::count(known.etcd, peer->host().name, &KnownWrite::writer) > 0);
+    };
+    m_isolated = answering <= std::ranges::count_if(m_peers, is_missing);
     const Members& members = m_nodes->members();
     const bool uses_store = members.all_coordinate();
     std::set<base::NodeId> dead;
@@ -300,8 +339,8 @@ void RunningHost::check_etcd_members() {
 
 base::Result<> RunningHost::supervise_gateway() {
     const auto clock = m_clock.state();
-    if (clock.off && !clock.trusted) {
-        m_gateway.reset();  // it has started alone, with the wrong time
+    if ((clock.off && !clock.trusted) || m_change.is_joining()) {
+        m_gateway.reset();  // It has started alone, and has the wrong time or is unknown to the others.
         return base::Ok{};
     }
     // A gateway's hybrid clock keeps a wrong time that was corrected before any other host answered.
@@ -326,6 +365,9 @@ base::Result<> RunningHost::start_gateway() {
     setup.share_rejection = [this](Rejection rejection) { m_nodes->feed().share(std::move(rejection)); };
     if (!m_file.etcd_endpoints.empty()) {
         const auto not_yet = [this] { return base::unavailable(m_clock.state().problem); };
+        setup.publish = [this, not_yet](const std::string& text, const auto& audit) {
+            return m_etcd ? m_change.publish(*m_etcd, text, audit) : not_yet();
+        };
         setup.settings = operators::SettingsStore{
             .put = [this, not_yet](const std::string& name,
                                    const std::string& bytes) { return m_etcd ? m_etcd.load()->put_setting(name, bytes) : not_yet(); },

@@ -14,6 +14,7 @@ struct HostOptions {
     bool take_over = false;                                    // become the primary gateway, and trust the clock if no other host answers
     std::function<bool()> interrupted = [] { return false; };  // polled while the mirrors are being copied
     std::function<void(const base::Error&)> failed = {};       // the host cannot continue, and must be destroyed by another thread
+    bool restarted = false;                                    // by local.restart, for a published cluster file
 };
 
 class HostProcess {

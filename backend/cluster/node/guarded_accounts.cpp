@@ -26,9 +26,9 @@ Text not_attached() {
 }  // namespace
 
 base::Result<std::unique_ptr<GuardedAccounts>> GuardedAccounts::open(adapter::Settings settings, Access access,
-                                                                     const storage::SqliteLog& log, LogLine log_line,
+                                                                     const storage::SqliteLog& log, StoreStatus& status, LogLine log_line,
                                                                      StoreCheck::WallClock now_ns) {
-    std::unique_ptr<GuardedAccounts> self(new GuardedAccounts(settings, access, log, std::move(log_line), std::move(now_ns)));
+    std::unique_ptr<GuardedAccounts> self(new GuardedAccounts(settings, access, log, status, std::move(log_line), std::move(now_ns)));
     if (access != Access::none) {
         settings.answered = std::bind_front(&GuardedAccounts::answered, self.get());
         settings.install = self->m_check.expects_new_store();
@@ -164,6 +164,8 @@ void GuardedAccounts::check(bool now) {
     while (m_log.stats().synced_lsn < appended_lsn && !m_log.stats().failed && !m_closing)
         std::this_thread::sleep_for(std::chrono::milliseconds(2));
     m_check.compare(m_access == Access::attaching, now);
+    if (const StoreState state = m_check.state(); state != StoreState::unknown)
+        m_status.differs = state != StoreState::in_step && state != StoreState::unchecked;
     const std::lock_guard lock(m_mutex);
     m_identity = m_check.identity();
     m_server = m_check.server();
@@ -192,7 +194,8 @@ ports::AccountsAnswer GuardedAccounts::list_branches(ports::AccountsCall call) {
     const bool usable = m_check.state() == StoreState::unchecked || m_check.may_end_branches();
     if (!usable && m_check.state() == StoreState::unknown) return {.failed = true, .text = m_check.text()};
     ports::AccountsAnswer answer = usable ? ask(std::move(call)) : ports::AccountsAnswer();
-    if (answer.server && is_trusted()) {
+    answer.behind = answer.behind && m_access == Access::full;
+    if (answer.server && !answer.failed && is_trusted()) {
         const bool reconnected = std::exchange(m_connections, answer.server->connections) != answer.server->connections;
         m_check.begin_audit(reconnected && !m_check.has_audit());
         if (reconnected) {
@@ -221,6 +224,7 @@ ports::AccountsAnswer GuardedAccounts::list_branches(ports::AccountsCall call) {
 }
 
 void GuardedAccounts::recover(ports::AccountsCall call) {
+    const std::uint64_t number = ++m_status.recoveries;
     auto answer = m_access == Access::none ? ports::AccountsAnswer{.failed = true, .text = not_attached()} : list_branches(std::move(call));
     if (m_closing) return;
     // A server's error text may change with every retry, so another cause is published only when it repeats.
@@ -233,8 +237,22 @@ void GuardedAccounts::recover(ports::AccountsCall call) {
     if (!answer.failed && m_outage) report("the external accounts are available again");
     m_outage = answer.failed ? std::optional(answer.text) : std::nullopt;
     m_settings.answered(std::move(answer));
-    if (!m_outage) mark_if_idle(false);
+    if (!m_outage) {
+        m_status.last_good_recovery = number;
+        mark_if_idle(false);
+        note_lineage();
+    }
     if (m_check.has_audit() && !m_audit_queued) continue_audit();
+}
+
+// A commit is among the newest before it is logged.
+void GuardedAccounts::note_lineage() {
+    const std::uint64_t lsn = m_log.stats().synced_lsn;
+    std::unique_lock lock(m_mutex);
+    if (!m_trusted) return;
+    StoreIds newest = required();
+    lock.unlock();
+    m_check.note_lineage(lsn, std::move(newest));
 }
 
 void GuardedAccounts::continue_audit(std::chrono::milliseconds time) {

@@ -15,6 +15,7 @@
 #include "accounts/adapter/adapter.h"
 #include "cluster/config/attachment.h"
 #include "cluster/node/store_check.h"
+#include "cluster/node/store_status.h"
 #include "service/host/worker.h"
 #include "storage/log/sqlite_log.h"
 
@@ -30,19 +31,20 @@ class GuardedAccounts final : public ports::Accounts {
     using ReportCallback = std::function<void(base::Result<events::StoreReport>)>;
     using LogLine = std::function<void(const std::string&)>;
 
-    // `log` must outlive the result.
+    // `log` and `status` must outlive the result.
     static base::Result<std::unique_ptr<GuardedAccounts>> open(adapter::Settings settings, Access access, const storage::SqliteLog& log,
-                                                               LogLine log_line, StoreCheck::WallClock now_ns);
+                                                               StoreStatus& status, LogLine log_line, StoreCheck::WallClock now_ns);
     ~GuardedAccounts() override;
     void call(ports::AccountsCall call) override;
     // `done` is called on another thread, unless this returns false.
     bool serve(events::StoreRequest request, ReportCallback done);
 
   private:
-    GuardedAccounts(adapter::Settings settings, Access access, const storage::SqliteLog& log, LogLine log_line,
+    GuardedAccounts(adapter::Settings settings, Access access, const storage::SqliteLog& log, StoreStatus& status, LogLine log_line,
                     StoreCheck::WallClock now_ns)
         : m_settings(std::move(settings)),
           m_log(log),
+          m_status(status),
           m_log_line(std::move(log_line)),
           m_access(access),
           m_check(log, m_settings.ids, std::bind_front(&GuardedAccounts::ask, this), std::move(now_ns)) {}
@@ -65,6 +67,7 @@ class GuardedAccounts final : public ports::Accounts {
     void check(bool now);
     void pass_on(ports::AccountsCall call);
     void recover(ports::AccountsCall call);
+    void note_lineage();
     void mark_if_idle(bool stopping);
     ports::AccountsAnswer list_branches(ports::AccountsCall call);
     void continue_audit(std::chrono::milliseconds time = std::chrono::milliseconds(100));
@@ -77,6 +80,7 @@ class GuardedAccounts final : public ports::Accounts {
 
     const adapter::Settings m_settings;
     const storage::SqliteLog& m_log;
+    StoreStatus& m_status;
     const LogLine m_log_line;
     std::atomic<Access> m_access;
     std::atomic<bool> m_closing{false};

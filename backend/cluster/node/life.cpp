@@ -185,7 +185,7 @@ base::Result<> Life::connect_accounts() {
     settings.waiting = [this](ports::AccountsWait wait) { post(std::move(wait)); };
     using Access = GuardedAccounts::Access;
     const Access access = *original ? Access::full : m_settings.attach_accounts ? Access::attaching : Access::none;
-    auto accounts = GuardedAccounts::open(std::move(settings), access, *m_log, m_settings.log_line, [this] { return m_settings.clock.host_ns(); });
+    auto accounts = GuardedAccounts::open(std::move(settings), access, *m_log, m_store_status, m_settings.log_line, [this] { return m_settings.clock.host_ns(); });
     if (!accounts) return accounts.error();
     m_accounts = std::move(accounts).value();
     return base::Ok{};
@@ -350,6 +350,8 @@ void Life::stand_still(base::Turn& turn) {
 
 void Life::publish_figures() {
     if (m_settings.safeguards) m_settings.safeguards->publish(m_driver->core(), m_driver->core().next_lsn() - 1);
+    const std::pair work(m_driver->core().next_lsn(), m_driver->core().instances());
+    if (std::exchange(m_work, work) != work) m_worked = std::chrono::steady_clock::now();
     const auto& stats = m_driver->stats();
     m_forced.store(stats.forced_writes, std::memory_order_relaxed);
     m_messages.store(stats.messages_sent, std::memory_order_relaxed);
@@ -369,6 +371,36 @@ void Life::received(std::vector<events::Envelope>&& envelopes) {
 void Life::connected(base::NodeId node, base::Incarnation incarnation) {
     m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::PeerUp{node, incarnation})));
     if (m_settings.core.shape->manages(node)) m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::AskNow{node})));
+    const std::lock_guard lock(m_state_mutex);
+    m_links[node] = incarnation;
+}
+
+std::map<base::NodeId, base::Incarnation> Life::links() const {
+    const std::lock_guard lock(m_state_mutex);
+    return m_links;
+}
+
+std::optional<OpenWork> Life::open_work() {
+    const auto promise = std::make_shared<std::promise<OpenWork>>();
+    auto answer = promise->get_future();
+    const auto look = [this, promise] {
+        const runtime::Core& core = m_driver->core();
+        OpenWork work{.changed = m_worked};
+        for (const base::Xid& xid : core.open()) {
+            const commit::Machine* branch = core.instance(xid, false);
+            if (branch && branch->phase() != commit::Phase::heuristic) work.branches.push_back(xid);
+            if (core.instance(xid, true)) ++work.coordinated;
+        }
+        if (const auto* external = core.books().external()) {
+            for (const auto& [xid, branch] : external->branches()) work.branches.push_back(xid);
+            work.accounts_problem = external->outage();
+        }
+        std::ranges::sort(work.branches);
+        work.branches.erase(std::ranges::unique(work.branches).begin(), work.branches.end());
+        promise->set_value(std::move(work));
+    };
+    if (m_paused || m_crashed || !after(look) || answer.wait_for(1s) != std::future_status::ready) return std::nullopt;
+    return answer.get();
 }
 
 void Life::rejected(const std::string& why) { m_settings.log_line("node " + m_name + ": " + why); }

@@ -26,6 +26,7 @@
 #include "cluster/node/member.h"
 #include "cluster/node/requests.h"
 #include "cluster/node/sampler.h"
+#include "cluster/node/store_status.h"
 #include "engine/runtime/driver.h"
 #include "engine/runtime/mailbox.h"
 #include "storage/log/sqlite_log.h"
@@ -72,6 +73,14 @@ struct LifeFigures {
     storage::LogStats log;
 };
 
+// What a drain waits for.
+struct OpenWork {
+    std::vector<base::Xid> branches = {};  // without those that were forced, which only wait for an operator
+    std::size_t coordinated = 0;
+    std::chrono::steady_clock::time_point changed = {};  // when the node last wrote a record, or opened or closed a transaction
+    std::optional<Text> accounts_problem = {};
+};
+
 class Life final : public Endpoint, public RecoveredLog, public std::enable_shared_from_this<Life>, private transport::Receiver, private ports::Network {
   public:
     // Opens the log and reads it; no record is written. `recovered` stays readable until go(). Errors: the log's; FAILED_PRECONDITION:
@@ -109,6 +118,10 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     // `done` runs on the loop thread once all that was posted before was processed and handed to the hub. False: it has ended.
     bool after(std::function<void()> done);
     void wait_until_published();  // blocks until then, for at most two seconds
+    std::optional<OpenWork> open_work();  // It blocks. Nothing: the node is suspended, has ended or does not answer.
+    bool has_external_accounts() const { return m_settings.core.shape->has_external_accounts(m_settings.core.self); }
+    const StoreStatus& store_status() const { return m_store_status; }
+    std::map<base::NodeId, base::Incarnation> links() const;  // the latest incarnation of each node to which it has connected
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
                           std::optional<ports::Paid> paid = {}) override;
     base::Result<> request(NodeRequest input, operators::AnswerCallback answer) override;
@@ -168,6 +181,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     LocalNetwork::Outbox m_outbox{m_settings.local};
     std::unique_ptr<transport::PeerNetwork> m_network;  // to other hosts; null without them
     std::unique_ptr<ports::Network> m_store;
+    StoreStatus m_store_status;
     std::unique_ptr<GuardedAccounts> m_accounts;
     std::unique_ptr<runtime::Driver> m_driver;
 
@@ -185,6 +199,9 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     bool m_skipped = false;
     std::atomic<bool> m_logged_skipped_records{false};
     std::uint64_t m_snapshot_lsn = 0;  // loop thread
+    std::pair<std::uint64_t, std::size_t> m_work;     // loop thread: the next LSN and the number of instances
+    std::chrono::steady_clock::time_point m_worked;  // loop thread: when those last changed
+    std::map<base::NodeId, base::Incarnation> m_links;  // m_state_mutex
     std::thread m_thread;
     bool m_finished = false;
 };

@@ -67,6 +67,7 @@ class Member {
     virtual ~Member() = default;
     virtual base::NodeId id() const = 0;
     virtual operators::NodeFacts facts() const = 0;
+    virtual view::Drain drain() const = 0;                                  // as in facts(), but quicker
     virtual base::Result<std::shared_ptr<Endpoint>> reach() const = 0;      // UNAVAILABLE unless it is up; the message says what to do
     virtual std::shared_ptr<Endpoint> endpoint() const = 0;                 // null unless it is up or suspended
     virtual std::shared_ptr<const RecoveredLog> recovered_log() const = 0;  // null if it did not start

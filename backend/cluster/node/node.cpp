@@ -178,6 +178,11 @@ base::Result<std::shared_ptr<Endpoint>> Node::reach() const {
     }
 }
 
+void Node::set_drain(view::Drain drain) {
+    const std::lock_guard lock(m_mutex);
+    if (m_drain.exchange(drain) != drain) m_drain_since_ns = drain == view::Drain::requested ? m_settings.clock.host_ns() : 0;
+}
+
 LifeFigures Node::last_figures() const {
     std::lock_guard lock(m_mutex);
     return m_last;
@@ -197,6 +202,9 @@ operators::NodeFacts Node::facts() const {
     facts.lacks_records = m_lacks_records || (m_broken && m_broken->code == base::ErrorCode::data_loss);
     // Its alert cannot be logged. On several hosts, the host's own problem names the disk.
     if (m_life && !m_settings.remote && !storage::disk_stall().empty()) facts.problem = rules::built_in_name("disk-stall.cluster").rule->condition();
+    facts.drain = m_drain;
+    facts.drain_since_ns = m_drain_since_ns;
+    facts.store_differs = m_life && m_life->store_status().differs;
     facts.disk = m_disk.measure(m_settings.database);
     const LifeFigures figures = m_life ? m_life->figures() : m_last;
     facts.incarnation = figures.incarnation;

@@ -45,6 +45,9 @@ class Node final : public Member {
     std::shared_ptr<const RecoveredLog> recovered_log() const override { return life(); }
     const PublishedSafeguards& safeguards() const override { return m_safeguards; }
     operators::NodeFacts facts() const override;
+    view::Drain drain() const override { return m_drain; }
+    bool has_remote_peers() const { return m_settings.remote != nullptr; }
+    void set_drain(view::Drain drain);
     LifeFigures last_figures() const;                                  // of the last life in this process; none: zeroes
     // Reads the durable log in any state of the node. It waits for open(), begin() and end().
     base::Result<operators::Host::Records> read_log(std::uint64_t from_lsn, std::size_t most) override;
@@ -71,6 +74,8 @@ class Node final : public Member {
     // Wanted since nobody runs, and the last ones told to the Life at hand: one that has crashed reads its mailbox no more.
     std::deque<base::Xid> m_wanted;
     bool m_new = false, m_lacks_records = false;
+    std::atomic<view::Drain> m_drain{};
+    std::int64_t m_drain_since_ns = 0;
     mutable DiskGauge m_disk;
     LifeFigures m_last;                                                // of the last Life, once it is over
 };

@@ -192,7 +192,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         return tell(std::move(answer));
     }
     if (submit.scheduled && (end_unpayable(digest, screening, token, outputs) || hold_for_review(digest, screening, token, outputs))) return;
-    const bool may_start = !screening.review && screening.lists == BlockLists::passed && (screening.forced == ForcedOutcomes::none || screening.forced == ForcedOutcomes::unknown);
+    const bool may_start = !screening.review && !screening.bank_is_away && screening.lists == BlockLists::passed && (screening.forced == ForcedOutcomes::none || screening.forced == ForcedOutcomes::unknown);
     if (!may_start) {
         answer.code = base::ErrorCode::unavailable;
         return tell(std::move(answer));

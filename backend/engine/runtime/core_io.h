@@ -38,6 +38,7 @@ struct Screening {
     ForcedOutcomes forced = ForcedOutcomes::none;
     Xid attempt = {};                                            // if `forced` is `booked`
     std::shared_ptr<const events::Assessment> review = nullptr;  // the sum rules hold this payment of a standing order
+    bool bank_is_away = false;                                   // It is absent or draining, so the payment is offered again later.
 };
 struct Submit {                 // coordinator
     std::uint64_t request = 0;  // who asked; the answer names it

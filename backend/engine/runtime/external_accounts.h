@@ -39,6 +39,7 @@ class ExternalAccounts {
 
     Branch* find(const base::Xid& xid);
     void forget(const base::Xid& xid);
+    const std::map<base::Xid, Branch>& branches() const { return m_branches; }
 
     // These return the calls to make.
     ports::AccountsCall prepare(const base::Xid& xid, const events::PaymentPtr& payment, std::uint64_t token);

@@ -25,7 +25,9 @@ struct State {
     std::map<std::string, std::string> hosts = {};  // the addresses of the hosts with a live lease, by name
     std::string primary = {};                       // the host that holds `term`; empty if it is not known
     std::uint64_t term = 0;
+    std::string cluster_file = {};  // the setting published_cluster_file; empty while etcd is not available
 };
+inline constexpr const char* published_cluster_file = "published-cluster.json";
 
 class Coordination {
   public:

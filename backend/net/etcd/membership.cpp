@@ -8,7 +8,7 @@ namespace indoubt::etcd {
 namespace {
 
 constexpr std::chrono::seconds lease_lifetime{5};
-const std::string hosts_folder = "hosts/", unfit_folder = "unfit/";
+const std::string hosts_folder = "hosts/", unfit_folder = "unfit/", published_key = std::string("settings/") + published_cluster_file;
 
 void read_primary(const Reply& reply, State& state) {
     state.term = 0;
@@ -36,7 +36,7 @@ base::Result<State> Membership::try_refresh(const State& known, const std::stop_
     const std::string unfit_key = unfit_folder + m_member.host;
     const auto reply = m_keyspace.run(
         {.then = {put(hosts_folder + m_member.host, m_member.address, m_lease), unfit ? put(unfit_key, {}, m_lease) : erase(unfit_key),
-                  get(hosts_folder), get(unfit_folder), get(primary_key)}},
+                  get(hosts_folder), get(unfit_folder), get(primary_key), get(published_key)}},
         stop);
     if (!reply) return reply.error();
 
@@ -45,7 +45,7 @@ base::Result<State> Membership::try_refresh(const State& known, const std::stop_
     if (std::exchange(m_epoch, epoch) != epoch || !m_grace_ends) m_grace_ends = now + lease_lifetime;
     const bool in_grace = now < *m_grace_ends;
 
-    State found{.available = true};
+    State found{.available = true, .cluster_file = (*reply)[published_key].value};
     if (in_grace) found.hosts = known.hosts;
     for (const auto& [host, entry] : reply->below(hosts_folder)) found.hosts[host] = entry.value;
     read_primary(*reply, found);

@@ -189,6 +189,19 @@ base::Result<Plan<ClusterFile>> plan_change(const ClusterFile& stored, const Cha
     return plan;
 }
 
+base::Result<> check_live_change(const ClusterFile& before, const ClusterFile& after) {
+    const auto is_new = [&](base::NodeId node) { return !before.host_of(node); };
+    ClusterFile kept = after;
+    kept.participants = std::min(after.participants, before.participants);
+    std::erase_if(kept.banks, [&](const auto& bank) { return is_new(bank.first); });
+    std::erase_if(kept.accounts, [&](const auto& address) { return is_new(address.first); });
+    kept.hosts.resize(std::min(after.hosts.size(), before.hosts.size()));
+    for (HostEntry& host : kept.hosts)  // A node's port follows from its position.
+        while (!host.nodes.empty() && is_new(host.nodes.back())) host.nodes.pop_back();
+    if (kept.json() == before.json()) return base::Ok{};
+    return base::failed_precondition(msg("a live change can only append banks and hosts; other changes need a stop of all hosts"));
+}
+
 base::Result<> apply_change(const ClusterFile& after, int certificate_days, std::int64_t now_ns) {
     const auto file = after.directory / file_names::cluster;
     if (const auto stored = ClusterFile::read(file); !stored || *stored != after)

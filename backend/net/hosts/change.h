@@ -24,6 +24,9 @@ base::Result<Plan<Configuration>> plan_change(const Configuration& before, const
 // the configuration in use.
 base::Result<Plan<ClusterFile>> plan_change(const ClusterFile& stored, const Change& change);
 
+// Fails unless hosts with the two files can work together, which they can if `after` only appends banks and hosts.
+base::Result<> check_live_change(const ClusterFile& before, const ClusterFile& after);
+
 // Replaces the cluster file, and then brings the hosts' folders in line with it. After an interruption, call it again.
 base::Result<> apply_change(const ClusterFile& after, int certificate_days, std::int64_t now_ns);
 

@@ -51,7 +51,10 @@ struct ClusterFile : Configuration {
 
     // Reads and validates the file. `path` may also name its folder.
     static base::Result<ClusterFile> read(const std::filesystem::path& path);
+    static base::Result<ClusterFile> parse(const std::string& text);  // without a directory
     std::string json() const;
+    // A live change only appends banks and hosts, so each one raises this.
+    std::uint64_t generation() const { return static_cast<std::uint64_t>(participants) + hosts.size(); }
     base::Result<> validate() const;
 
     const HostEntry* find(std::string_view host) const;

@@ -224,6 +224,16 @@ base::Result<ClusterFile> ClusterFile::read(const std::filesystem::path& path) {
     return cluster;
 }
 
+base::Result<ClusterFile> ClusterFile::parse(const std::string& text) {
+    try {
+        if (text.size() > file_bytes_max) throw Malformed{msg("it is too large")};
+        const Json document = parse_document(text);
+        return decode_cluster(Field{document, {}});
+    } catch (const Malformed& malformed) {
+        return base::invalid_argument(msg("%1: %2", "cluster.json", malformed.problem));
+    }
+}
+
 std::string ClusterFile::json() const {
     Json document = encode_configuration(*this);
     document["identity"] = identity_text();

@@ -22,6 +22,10 @@ UnaryCall::UnaryCall(const google::protobuf::MethodDescriptor& method, CallHeade
       m_reply(empty_message(method.output_type())) {}
 
 void UnaryCall::finish(const grpc::Status& status) {
+    if (m_interrupted && !status.ok()) {
+        note_lost_attempt();
+        if (hand_back()) return;
+    }
     std::unique_lock lock(m_mutex);
     const bool finished_before = std::exchange(m_finished, true);
     INDOUBT_CHECK(!finished_before, "a call is answered once");
@@ -45,15 +49,46 @@ void UnaryCall::on_cancel(std::function<void()> react) {
     if (m_cancelled) cancel();
 }
 
+bool UnaryCall::hand_back() {
+    if (!m_entry) return false;
+    std::unique_lock lock(m_mutex);
+    const auto dropped = std::exchange(m_react, nullptr);
+    lock.unlock();
+    return m_entry->take_back(*this);
+}
+
 void UnaryEntry::enter(const UnaryCallPtr& call) noexcept {
     const std::shared_lock serving(m_serve_mutex);
-    if (!m_serve) return call->finish(to_status(base::unavailable(msg("the service is starting or stopping; try again"))));
+    std::unique_lock lock(m_running_mutex);
+    if (m_holds > 0) return m_held.push_back(call);
+    if (m_serve) m_running.emplace(call.get(), call);
+    lock.unlock();
     call->m_entry = this;
-    {
-        const std::lock_guard lock(m_running_mutex);
-        m_running.emplace(call.get(), call);
-    }
-    m_serve(call);
+    m_serve ? m_serve(call) : call->finish(to_status(base::unavailable(msg("the service is starting or stopping; try again"))));
+}
+
+std::shared_ptr<void> UnaryEntry::hold() {
+    const std::lock_guard lock(m_running_mutex);
+    ++m_holds;
+    return std::shared_ptr<UnaryEntry>(this, std::mem_fn(&UnaryEntry::release));
+}
+
+bool UnaryEntry::take_back(UnaryCall& call) {
+    const std::lock_guard lock(m_running_mutex);
+    if (m_holds == 0) return false;
+    if (call.m_interrupted.exchange(false)) call.m_cancelled = false;
+    call.reply().Clear();
+    m_held.push_back(m_running.extract(&call).mapped().lock());
+    if (m_running.empty()) m_drained.notify_all();
+    return true;
+}
+
+void UnaryEntry::release() {
+    std::unique_lock lock(m_running_mutex);
+    if (--m_holds > 0) return;
+    const auto held = std::exchange(m_held, {});
+    lock.unlock();
+    for (const UnaryCallPtr& call : held) call->cancelled() ? call->finish(grpc::Status::CANCELLED) : enter(call);
 }
 
 void UnaryEntry::leave(const UnaryCall& call) {
@@ -74,8 +109,12 @@ void UnaryEntry::detach(UnaryCall::Deadline deadline) {
     m_drained.wait_until(lock, deadline, is_drained);
     const std::vector<decltype(m_running)::value_type> late(m_running.begin(), m_running.end());
     lock.unlock();
-    for (const auto& [address, running] : late)
-        if (const UnaryCallPtr call = running.lock()) call->cancel();
+    for (const auto& [address, running] : late) {
+        const UnaryCallPtr call = running.lock();
+        if (!call) continue;
+        call->m_interrupted = call->method().name() == "Submit" && !call->cancelled();  // Its key makes it safe to repeat.
+        call->cancel();
+    }
     lock.lock();
     m_drained.wait(lock, is_drained);
 }

@@ -15,6 +15,7 @@
 #include <shared_mutex>
 #include <string>
 #include <unordered_map>
+#include <vector>
 
 namespace indoubt::transport {
 
@@ -46,6 +47,11 @@ class UnaryCall {
     bool cancelled() const { return m_cancelled; }
     // `react` runs at once if the call is cancelled already, and is dropped by finish().
     void on_cancel(std::function<void()> react);
+    // Instead of finish(), gives the call to the next service. False: its entry expects none, so the caller must finish it.
+    bool hand_back();
+    // An attempt whose answer was lost may have taken effect, so a later rejection or abort proves nothing.
+    void note_lost_attempt() { m_has_lost_attempt = true; }
+    bool has_lost_attempt() const { return m_has_lost_attempt; }
 
   private:
     friend class UnaryEntry;
@@ -56,8 +62,9 @@ class UnaryCall {
     const Deadline m_deadline;
     const std::unique_ptr<google::protobuf::Message> m_request, m_reply;
     UnaryEntry* m_entry = nullptr;
-    std::atomic<bool> m_cancelled = false;
-    std::mutex m_mutex;  // guards what follows
+    std::atomic<bool> m_cancelled = false, m_has_lost_attempt = false;
+    std::atomic<bool> m_interrupted = false;  // Only the stop of the service has cancelled it, so the next one may answer it.
+    std::mutex m_mutex;                       // guards what follows
     bool m_finished = false;
     std::function<void()> m_react;
 };
@@ -72,16 +79,22 @@ class UnaryEntry {
     void attach(Serve serve);
     // Cancels the calls that are still running at the deadline, and returns when all have finished.
     void detach(UnaryCall::Deadline deadline);
+    // New calls wait until the result is destroyed. Keep it while the service is being replaced.
+    [[nodiscard]] std::shared_ptr<void> hold();
 
   private:
     friend class UnaryCall;
     void leave(const UnaryCall& call);
+    bool take_back(UnaryCall& call);
+    void release();
 
     std::shared_mutex m_serve_mutex;
     Serve m_serve;
     std::mutex m_running_mutex;
     std::condition_variable m_drained;
     std::unordered_map<const UnaryCall*, std::weak_ptr<UnaryCall>> m_running;
+    int m_holds = 0;  // It and m_held are guarded by m_running_mutex too.
+    std::vector<UnaryCallPtr> m_held;
 };
 
 }  // namespace indoubt::transport

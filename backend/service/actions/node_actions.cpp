@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "engine/runtime/faults.h"
+#include "service/host/operator_notes.h"
 
 namespace indoubt::operators {
 namespace {
@@ -14,9 +15,18 @@ base::Error no_faults(const Host& host) {
 
 }  // namespace
 
+Result<> apply_configuration(Host& host, const Requester& by, const std::string& cluster_file) {
+    auto note = signed_note_of(by, msg("apply the changed configuration"));
+    if (!note) return note.error();
+    return host.apply_configuration(cluster_file, [&]() -> Result<> {
+        const auto logged = write_down(host, {}, nullptr, std::move(*note));
+        return logged ? Result<>(base::Ok{}) : logged.error();
+    });
+}
+
 Result<NodeFacts> control_node(Host& host, const Requester& by, const std::string& name, NodeAction action,
                                std::optional<base::Incarnation> seen) {
-    if (action == NodeAction{}) return base::invalid_argument(msg("action: must be start, stop, crash, restart, pause or resume"));
+    if (action == NodeAction{}) return base::invalid_argument(msg("action: must be start, stop, crash, restart, pause, drain or resume"));
     const auto node = node_named(name, "node");
     if (!node) return node.error();
     const auto note = note_of(by, word_of(action));
@@ -27,6 +37,8 @@ Result<NodeFacts> control_node(Host& host, const Requester& by, const std::strin
     if (injects_fault && !host.facts().faults_allowed) return no_faults(host);
     if (action == NodeAction::kill_host && host.hosts().empty())
         return base::failed_precondition(msg("this cluster runs in one process, so it has no host to kill; crash the node instead"));
+    if (action == NodeAction::drain && host.facts().shape.manages(*node) && !host.facts().shape.participates(*node))
+        return base::invalid_argument(msg("node: %1 is a coordinator; only a bank can be drained", node->name()));
     auto facts = host.control(*node, action, *note, seen);
     if (facts && action != NodeAction::kill_host) host.hub().refresh();
     return facts;

@@ -8,6 +8,7 @@
 
 namespace indoubt::operators {
 
+Result<> apply_configuration(Host& host, const Requester& by, const std::string& cluster_file);
 // A restart does not end an incarnation that is later than `seen`.
 Result<NodeFacts> control_node(Host& host, const Requester& by, const std::string& name, NodeAction action,
                                std::optional<base::Incarnation> seen);

@@ -74,11 +74,13 @@ void count_if_queued(RequestCounter& counter, const view::Transaction& attempt) 
 
 }  // namespace
 
-AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag, RiskControl* risk, const SettlementScheduler* settlement)
+AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag, RiskControl* risk, const SettlementScheduler* settlement,
+                               const BankGate* bank_gate)
     : m_host(host),
       m_lag(lag),
       m_risk(risk),
       m_settlement(settlement),
+      m_bank_gate(bank_gate),
       m_path(host.data_file(rules::book_file)),
       m_notified_path(host.data_file(rules::notified_file)),
       m_started_ns(host.now_ns()),

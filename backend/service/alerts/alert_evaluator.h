@@ -34,13 +34,14 @@
 namespace indoubt::operators {
 
 class RiskControl;
+class BankGate;
 class SettlementScheduler;
 
 class AlertEvaluator {
   public:
     // Rules are stored in the host's data directory. Without one, they are kept only in memory.
     explicit AlertEvaluator(Host& host, const LagMonitor* lag = nullptr, RiskControl* risk = nullptr,
-                            const SettlementScheduler* settlement = nullptr);
+                            const SettlementScheduler* settlement = nullptr, const BankGate* bank_gate = nullptr);
     ~AlertEvaluator();
     AlertEvaluator(const AlertEvaluator&) = delete;
     AlertEvaluator& operator=(const AlertEvaluator&) = delete;
@@ -142,6 +143,7 @@ class AlertEvaluator {
     const LagMonitor* const m_lag;
     RiskControl* const m_risk;
     const SettlementScheduler* const m_settlement;
+    const BankGate* const m_bank_gate;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
     bool m_first_run = true, m_resumed = false;  // used only by the task

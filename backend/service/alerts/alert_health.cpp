@@ -10,6 +10,7 @@
 #include "service/history/journal.h"
 #include "service/history/payment_history.h"
 #include "service/host/clock_review.h"
+#include "service/payments/bank_gate.h"
 #include "service/payments/risk_control.h"
 #include "service/settlement/settlement_scheduler.h"
 
@@ -59,8 +60,14 @@ void AlertEvaluator::judge_health() {
     const std::int64_t watermark = m_host.hub().watermark();
     const view::View view = m_host.hub().snapshot();
     const std::int64_t now_hlc = std::max(watermark, view.last_hlc());
-    rules::Findings found = rules::findings_of_causes(view, now_hlc);
-    for (const NodeFacts& node : m_host.nodes()) {
+    const std::vector<NodeFacts> nodes = m_host.nodes();
+    rules::Findings drains;
+    for (const NodeFacts& node : nodes)
+        std::ranges::move(rules::findings_of_drain(node, m_bank_gate ? m_bank_gate->last_rejection_ns(node.node) : 0),
+                          std::back_inserter(drains));
+    rules::Findings found = rules::findings_of_causes(view, now_hlc, drains);
+    std::ranges::move(drains, std::back_inserter(found));
+    for (const NodeFacts& node : nodes) {
         const auto down = std::ranges::find(found, "node-down." + node.node.name(), &rules::Finding::name);
         if (down != found.end() && !node.problem.empty()) down->text = msg("%1: %2", down->text, node.problem);
     }

@@ -99,6 +99,8 @@ Text sentence_of_error(const base::Error& error) {
     switch (error.reason) {
         case base::ReasonCode::key_reused:
             return msg("the idempotency key was already used for a different payment; no new payment was made");
+        case base::ReasonCode::bank_unavailable:
+            return msg("a bank of the payment is unavailable, so the payment was not started; repeat the same request later");
         case base::ReasonCode::key_spent:
             return msg("an operator has closed the payment with this key, and the key cannot pay again");
         case base::ReasonCode::forced_outcome_pending:

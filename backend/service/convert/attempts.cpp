@@ -45,6 +45,8 @@ Text node_action_name(NodeAction action, std::string_view node) {
             return msg("pause node %1", node);
         case NodeAction::resume:
             return msg("resume node %1", node);
+        case NodeAction::drain:
+            return msg("drain node %1", node);
         case NodeAction::kill_host:
             return msg("kill the host of node %1", node);
         default:

@@ -49,7 +49,8 @@ static_assert(static_cast<int>(events::OrderKind::abort) == v1::ORDER_ACTION_ABO
 static_assert(static_cast<int>(NodeAction::start) == v1::NODE_ACTION_START && static_cast<int>(NodeAction::stop) == v1::NODE_ACTION_STOP &&
               static_cast<int>(NodeAction::crash) == v1::NODE_ACTION_CRASH && static_cast<int>(NodeAction::restart) == v1::NODE_ACTION_RESTART &&
               static_cast<int>(NodeAction::pause) == v1::NODE_ACTION_PAUSE && static_cast<int>(NodeAction::resume) == v1::NODE_ACTION_RESUME &&
-              static_cast<int>(NodeAction::accept_loss) == v1::NODE_ACTION_ACCEPT_LOSS && static_cast<int>(NodeAction::kill_host) == v1::NODE_ACTION_KILL_HOST);
+              static_cast<int>(NodeAction::accept_loss) == v1::NODE_ACTION_ACCEPT_LOSS && static_cast<int>(NodeAction::kill_host) == v1::NODE_ACTION_KILL_HOST &&
+              static_cast<int>(NodeAction::drain) == v1::NODE_ACTION_DRAIN);
 
 void to_message(const view::Transaction& transaction, v1::Transaction& out) { wire::to_generated(transaction, out); }
 void to_message(const NodeFacts& facts, v1::NodeStatus& out) { wire::to_generated(facts, out); }

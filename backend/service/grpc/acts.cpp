@@ -70,6 +70,12 @@ Result<> control_node(Host& host, const v1::ControlNodeRequest& request, v1::Con
     return base::Ok{};
 }
 
+Result<> apply_cluster(Host& host, const v1::ApplyClusterRequest& request, v1::ApplyClusterReply& reply) {
+    if (auto applied = apply_configuration(host, requester_of(request), request.cluster_file()); !applied) return applied;
+    cover(host, host.facts().shape.coordinator, *reply.mutable_coverage());
+    return base::Ok{};
+}
+
 Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply) {
     const auto node = node_named(request.node(), "node");
     if (!node) return node.error();

@@ -13,6 +13,7 @@ Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const
 Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply);
 // `from_ns`: when this process began.
 Result<> set_account(Host& host, PaymentAdmission& admission, const v1::SetAccountRequest& request, v1::SetAccountReply& reply);
+Result<> apply_cluster(Host& host, const v1::ApplyClusterRequest& request, v1::ApplyClusterReply& reply);
 Result<> control_node(Host& host, const v1::ControlNodeRequest& request, v1::ControlNodeReply& reply);
 Result<> add_fault(Host& host, const v1::AddFaultRequest& request, v1::AddFaultReply& reply);
 Result<> clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::ClearFaultsReply& reply);

@@ -24,7 +24,7 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
     admission.emplace(host, &users);
     settlement.emplace(host, *admission);
     lag.emplace(host, subscriptions);
-    alerts.emplace(host, &*lag, &admission->risk(), &*settlement);
+    alerts.emplace(host, &*lag, &admission->risk(), &*settlement, &admission->bank_gate());
     recovery.emplace(host, true, reload_file);
     webhooks.emplace(host, subscriptions);
     intents.start();

@@ -164,6 +164,17 @@ grpc::ServerGenericBidiReactor* relay_call(const grpc::GenericCallbackServerCont
     return new ForwardedCall(context, channel, [address = std::move(address)] { return transport::to_status(lost_primary(address)); });
 }
 
+bool is_inconclusive(transport::UnaryCall& call, const grpc::Status& status) {
+    const auto* reply = call.has_lost_attempt() ? dynamic_cast<const v1::SubmitReply*>(&call.reply()) : nullptr;
+    return reply && (!status.ok() || reply->outcome() == v1::OUTCOME_ABORT);
+}
+
+base::Error lost_attempt() {
+    return base::unavailable(
+        msg("a restart has interrupted the request, so it is unknown whether it took effect; repeat it to get its result"),
+        base::ReasonCode::primary_lost);
+}
+
 void Forwarder::follow(const GatewayRole& role) {
     const std::lock_guard lock(m_mutex);
     m_no_primary_cause = role.no_primary_cause.empty() ? msg("none has been elected yet") : role.no_primary_cause;
@@ -195,29 +206,72 @@ grpc::Status Forwarder::unanswered(const std::string& path, const CallHeaders& h
     return status_for(headers, error);
 }
 
-void Forwarder::forward(const UnaryCallPtr& call) {
+// Its idempotency key makes it safe to repeat a Submit whose answer was lost.
+bool Forwarder::wait(const Attempt& failed) {
+    constexpr std::chrono::seconds wait_max{10};
+    transport::UnaryCall& call = *failed.call;
+    if (call.method().name() != "Submit" || call.cancelled() || call.headers().forwarded || !m_gate.identify(call.headers()).status.ok())
+        return false;
+    const bool is_worthwhile = m_host.expects_primary() && m_host.clock().now() - failed.since < wait_max;
+    std::unique_lock lock(m_mutex);
+    if (m_stopping) {
+        lock.unlock();  // The service may be destroyed as soon as its last call has left.
+        return call.hand_back();
+    }
+    if (!is_worthwhile) return false;
+    m_waiting.push_back(failed);
+    m_task.wake(std::chrono::milliseconds(50));
+    return true;
+}
+
+void Forwarder::attempt_waiting() {
+    std::unique_lock lock(m_mutex);
+    const auto waiting = std::exchange(m_waiting, {});
+    lock.unlock();
+    for (const Attempt& one : waiting) attempt(one);
+}
+
+void Forwarder::stop_waiting() {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_task.stop();
+    attempt_waiting();
+}
+
+void Forwarder::attempt(Attempt next) {
     using google::protobuf::Message;
+    const UnaryCallPtr call = next.call;
     const CallHeaders& headers = call->headers();
     const std::string path = "/" + call->method().service()->full_name() + "/" + call->method().name();
     const Primary primary = primary_for(headers);
     if (!primary.channel) {
-        if (const auto* submit = dynamic_cast<const v1::SubmitRequest*>(&call->request()))
+        if (wait(next)) return;
+        if (call->has_lost_attempt()) return call->finish(unanswered(path, headers, call->cancelled(), lost_attempt()));
+        const bool is_repeated = headers.forwarded && m_host.expects_primary();  // by the standby that has sent it
+        if (const auto* submit = dynamic_cast<const v1::SubmitRequest*>(&call->request()); submit && !is_repeated)
             return call->finish(reject_payments(m_gate, m_host, headers, *submit, status_for(headers, primary.error)));
-        const grpc::Status admitted = m_gate.admit(headers).status;
-        return call->finish(admitted.ok() ? unanswered(path, headers, call->cancelled(), primary.error) : admitted);
+        if (const grpc::Status admitted = m_gate.admit(headers).status; !admitted.ok()) return call->finish(admitted);
+        return call->finish(unanswered(path, headers, call->cancelled() || is_repeated, primary.error));
     }
     auto context = std::make_shared<grpc::ClientContext>();
     context->set_deadline(call->deadline());
     pass_on(headers, *context);
-    auto answered = [this, call, path, context, error = primary.error](const grpc::Status& status) mutable {
-        context.reset();  // It holds the channel, which must not outlive the service.
-        call->finish(is_broken_forward(status) ? unanswered(path, call->headers(), call->cancelled(), error) : status);
-    };
-    grpc::TemplatedGenericStub<Message, Message>(primary.channel)
-        .UnaryCall(context.get(), path, {}, &call->request(), &call->reply(), std::move(answered));
     call->on_cancel([running = std::weak_ptr(context)] {
         if (const auto forwarded = running.lock()) forwarded->TryCancel();
     });
+    auto answered = [this, last = std::move(next), path, context, error = primary.error](const grpc::Status& status) mutable {
+        context.reset();  // It holds the channel, which must not outlive the service.
+        transport::UnaryCall& caller = *last.call;
+        const bool is_lost = is_broken_forward(status);
+        if (is_lost) caller.note_lost_attempt();
+        if ((is_lost || (!status.ok() && transport::to_error(status).reason == base::ReasonCode::no_primary)) && wait(last)) return;
+        if (is_lost) return caller.finish(unanswered(path, caller.headers(), caller.cancelled(), error));
+        caller.finish(is_inconclusive(caller, status) ? transport::to_status(lost_attempt()) : status);
+    };
+    grpc::TemplatedGenericStub<Message, Message>(primary.channel)
+        .UnaryCall(context.get(), path, {}, &call->request(), &call->reply(), std::move(answered));
 }
 
 grpc::ServerGenericBidiReactor* Forwarder::forward(grpc::GenericCallbackServerContext* context) {

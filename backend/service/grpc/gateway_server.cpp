@@ -6,6 +6,7 @@
 
 #include "messaging/subscriptions/file.h"
 #include "net/transport/channel.h"
+#include "net/transport/unary_call.h"
 #include "service/grpc/service.h"
 #include "storage/disk/directory_files.h"
 
@@ -35,6 +36,7 @@ Result<GatewayServer::Addresses> GatewayServer::serve(const GatewayRole& role) {
 
 Result<> GatewayServer::restart() {
     const bool changes_role = m_server != nullptr;
+    const auto held_calls = m_options.entry ? m_options.entry->hold() : nullptr;
     m_server.reset();
     if (m_options.settings) {
         report(m_options.settings->refresh(m_role.primary));  // Without the store, the gateway starts with the files that it has.

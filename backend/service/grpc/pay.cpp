@@ -11,6 +11,7 @@
 #include "base/turn.h"
 #include "service/convert/application_fields.h"
 #include "service/convert/convert.h"
+#include "service/grpc/forwarder.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rejected_calls.h"
 #include "service/host/request_counter.h"
@@ -151,6 +152,10 @@ class SubmitCall : public std::enable_shared_from_this<SubmitCall> {
     void progress(const Progress& progress) {
         {
             const std::lock_guard lock(m_mutex);
+            if (progress.reason == base::ReasonCode::no_primary && m_call && m_call->hand_back()) {  // The service is being replaced.
+                m_call.reset();
+                m_counted = {};
+            }
             m_counted.progress(progress, m_wait, m_start);
             m_has_progress = true;
             if (!m_call) m_slot.reset();
@@ -180,8 +185,9 @@ class SubmitCall : public std::enable_shared_from_this<SubmitCall> {
         if (m_has_progress) m_slot.reset();
         const UnaryCallPtr call = std::exchange(m_call, nullptr);
         lock.unlock();
-        if (call && m_for_application) keep_application_fields(call->reply());
-        if (call) call->finish(status);
+        if (!call) return;
+        if (m_for_application) keep_application_fields(call->reply());
+        call->finish(is_inconclusive(*call, status) ? transport::to_status(lost_attempt()) : status);
     }
 
     const std::shared_ptr<ReplyStatuses> m_statuses;

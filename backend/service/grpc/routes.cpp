@@ -34,6 +34,8 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
                                                       [&c](const auto&, auto& reply, const Call&) { return get_clock(c.host, reply); });
     calls.add_change<v1::ControlNodeRequest, v1::ControlNodeReply>(
         c.control, [&c](const auto& request, auto& reply, const Call&) { return control_node(c.host, request, reply); });
+    calls.add_change<v1::ApplyClusterRequest, v1::ApplyClusterReply>(
+        c.control, [&c](const auto& request, auto& reply, const Call&) { return apply_cluster(c.host, request, reply); });
     calls.add_change<v1::AddFaultRequest, v1::AddFaultReply>(
         c.control, [&c](const auto& request, auto& reply, const Call&) { return add_fault(c.host, request, reply); });
     calls.add_change<v1::ClearFaultsRequest, v1::ClearFaultsReply>(

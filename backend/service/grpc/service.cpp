@@ -94,6 +94,11 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     void reload_subscriptions() { m_components.subscriptions.reload(); }
     Text rules_unreadable() { return m_components.alerts ? m_components.alerts->unreadable() : Text(); }
 
+    // Answers the calls that wait for a bank or a primary, or hands them to the next service.
+    void stop_waiting() {
+        if (m_forwarder) m_forwarder->stop_waiting();
+        if (m_components.admission) m_components.admission->bank_gate().stop();
+    }
     void stop() {
         const std::lock_guard lock(m_serving);  // A call can be answered before serve() has returned.
         m_metrics.reset();
@@ -222,6 +227,7 @@ void OperatorServer::follow(const GatewayRole& role) {
 
 void OperatorServer::stop(int deadline_ms) {
     if (!m_parts || !m_parts->server) return;
+    m_parts->service.stop_waiting();
     m_parts->service.sharing().stop();
     const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(deadline_ms);
     // Both at once, because a call of one transport may be queued behind a call of the other.

@@ -77,9 +77,9 @@ inline Result<events::OperatorNote> signed_note_of(const Requester& by, Text act
 inline events::OperatorNote daemon_note(Text action, Text reason) { return {"indoubtd", std::move(reason), {}, std::move(action), {}}; }
 
 inline Text word_of(NodeAction action) {
-    static constexpr const char* words[] = {translatable("none"),   translatable("start"),       translatable("stop"),
-                                            translatable("crash"),  translatable("restart"),     translatable("pause"),
-                                            translatable("resume"), translatable("accept loss"), translatable("kill host")};
+    static constexpr const char* words[] = {
+        translatable("none"),  translatable("start"),  translatable("stop"),        translatable("crash"),     translatable("restart"),
+        translatable("pause"), translatable("resume"), translatable("accept loss"), translatable("kill host"), translatable("drain")};
     return base::term(words[static_cast<std::size_t>(action) < std::size(words) ? static_cast<std::size_t>(action) : 0]);
 }
 

@@ -18,6 +18,7 @@
 #include "events/likeness.h"
 #include "events/risk_forecast.h"
 #include "events/safeguards.h"
+#include "service/host/availability.h"
 #include "service/host/screening_queue.h"
 #include "service/host/settings_guard.h"
 #include "service/hub/hub.h"
@@ -125,7 +126,15 @@ class Host {
     }
 
     // Quick. Counts a payment that the service has rejected because of an outage, before it could reach submit().
-    virtual void count_rejected(events::PaymentPtr /*payment*/, const Text& /*why*/) {}
+    virtual void count_rejected(events::PaymentPtr /*payment*/, const Text& /*why*/, NodeId /*node*/ = {}) {}
+    virtual Availability availability() { return {}; }     // quick
+    virtual void retry_stored_payments() {}                // quick; call it when a bank for which they were postponed has returned
+    virtual bool expects_primary() const { return false; }  // quick; a host is restarting in order, so a missing primary will return soon
+
+    // Begins to restart with a changed configuration. `audit` is called once the change has been checked, and can still prevent it.
+    virtual Result<> apply_configuration(const std::string& /*cluster_file*/, const std::function<Result<>()>& /*audit*/) {
+        return base::failed_precondition(msg("this cluster cannot restart itself; restart the program that runs it"));
+    }
 
     // True: no payment is committed, undecided or scheduled under this idempotency key. False: one may be. It does not use the read model.
     bool key_is_unused(const std::string& key) { return keys_are_unused({key}).front(); }

@@ -190,19 +190,25 @@ PaymentAdmission::PaymentAdmission(Host& host, std::function<bool()> overloaded,
       m_overloaded(std::move(overloaded)),
       m_users(users),
       m_cleared(host),
-      m_applications{admission_of(LegsBy::application),
-                     [this](const events::Payment& request) {
-                         const auto application = application_of(request);
-                         return application ? check_own_side(m_host, **application, request) : application.error();
-                     },
-                     authorisation_days_default},
-      m_types(host, admission_of(LegsBy::service)),
-      m_duplicates(host, admission_of(LegsBy::client), std::bind_front(&PaymentAdmission::check_preview, this)) {}
+      m_calls{admission_of({LegsBy::service, true})},
+      m_applications(application_submitter(false)),
+      m_application_calls(application_submitter(true)),
+      m_types(host, admission_of({LegsBy::service}), std::bind_front(&BankGate::has, &m_bank_gate)),
+      m_duplicates(host, admission_of({LegsBy::client}), std::bind_front(&PaymentAdmission::check_preview, this)) {}
+
+TypeRegistry::Submitter PaymentAdmission::application_submitter(bool is_call) {
+    const auto check_new = [this](const events::Payment& request) {
+        const auto application = application_of(request);
+        return application ? check_own_side(m_host, **application, request) : application.error();
+    };
+    return {admission_of({LegsBy::application, is_call}), check_new, authorisation_days_default};
+}
 
 // Earlier steps stop first, because they still hand their queued payments on.
 void PaymentAdmission::stop() {
     m_duplicates.stop();
     m_types.stop();
+    m_bank_gate.stop();
     m_slowing.stop();
     m_worker.stop();
     m_daily_totals.stop();
@@ -242,15 +248,15 @@ Result<> PaymentAdmission::route(PaymentRequest&& request, ProgressCallback prog
     if (const auto withdrawn = withdrawn_before(m_host, request.payment))
         progress(*withdrawn);
     else if (request.by_application)
-        expand(&m_applications);
+        expand(request.may_overtake ? &m_application_calls : &m_applications);
     else if (request.payment.recurrence && request.payment.recurrence->is_loan())
         return prepare_and_admit(prepare_payout, std::move(request), std::move(progress));
     else if (request.payment.trade)
         return prepare_and_admit(prepare_trade, std::move(request), std::move(progress));
     else if (needs_expansion(request.payment))
-        expand(nullptr);
+        expand(request.may_overtake ? &m_calls : nullptr);
     else
-        return admit(take_payment(request), std::move(request.protocol), std::move(progress), LegsBy::client);
+        return admit(take_payment(request), std::move(request.protocol), std::move(progress), {LegsBy::client, request.may_overtake});
     return base::Ok{};
 }
 
@@ -277,7 +283,7 @@ const std::shared_ptr<DuplicateDetector::Import>& PaymentAdmission::Session::imp
 
 Result<> PaymentAdmission::submit_internal(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                            ProgressCallback progress) {
-    return admit(std::move(payment), std::move(protocol), std::move(progress), LegsBy::service);
+    return admit(std::move(payment), std::move(protocol), std::move(progress), {LegsBy::service});
 }
 
 Result<> PaymentAdmission::prepare_and_admit(Prepare prepare, PaymentRequest&& request, ProgressCallback progress) {
@@ -306,40 +312,45 @@ void PaymentAdmission::check_preview(std::vector<PreviewedRow> rows) {
     m_risk.preview(view, rows, as_admitted);
 }
 
-NextStep PaymentAdmission::admission_of(LegsBy by) {
-    return [this, by](events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
-        return admit(std::move(payment), std::move(protocol), std::move(progress), by);
+NextStep PaymentAdmission::admission_of(Origin from) {
+    return [this, from](events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+        return admit(std::move(payment), std::move(protocol), std::move(progress), from);
     };
 }
 
 Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                                 LegsBy by, Waited waited) {
+                                 Origin from, Waited waited) {
     auto named = resolve_accounts(m_host, payment);
     if (!named) return named.error();
     if (auto held = check_securities_legs(m_host.facts().shape, *named->payment); !held) return held;
-    if (by == LegsBy::client)
+    if (from.legs_by == LegsBy::client)
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
     ApplicationPtr application;
-    if (by == LegsBy::application) {
+    if (from.legs_by == LegsBy::application) {
         auto found = application_of(*payment);
         if (!found) return found.error();
         application = std::move(found).value();
         if (auto granted = check_grant(m_host, *m_users, *application, *named->payment); !granted)
             return submit_resolved(std::move(named->payment), std::move(protocol), std::move(progress), granted.error());
     }
-    if (waited == Waited::not_yet && (m_slowed != 0 || m_overloaded()))
-        return admit_slowly(std::move(payment), std::move(protocol), std::move(progress), by);
+    // After its wait, it runs through this function again, so that its accounts, grant, key and risk are checked as they are then.
+    if (waited == Waited::not_yet && m_bank_gate.must_wait(*named->payment, from.is_call)) {
+        auto again = [=, this](ProgressCallback next) { return admit(payment, protocol, std::move(next), from, Waited::at_gate); };
+        return m_bank_gate.add({std::move(named->payment), from.is_call, std::move(progress), std::move(again)});
+    }
+    if (waited < Waited::for_history && (m_slowed != 0 || m_overloaded()))
+        return admit_slowly(std::move(payment), std::move(protocol), std::move(progress), from);
     // The risk rules must see the rows of a file in their order, so a row does not overtake a payment that waits for the worker.
     const bool would_overtake = waited != Waited::for_banks && m_resolving != 0 && events::comes_from_file(*payment);
     if (!named->unowned.empty() || would_overtake)
-        return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
+        return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), from);
     if (application && payment->follows.empty()) {
         auto next = [this, resolved = named->payment, protocol](std::optional<base::Error> refusal, ProgressCallback counted) {
             return submit_resolved(resolved, protocol, std::move(counted), std::move(refusal));
         };
         return m_daily_totals.count(application, named->payment, std::move(progress), std::move(next));
     }
-    auto contradiction = by == LegsBy::client ? contradiction_in(m_host, *payment, *named->payment) : std::nullopt;
+    auto contradiction = from.legs_by == LegsBy::client ? contradiction_in(m_host, *payment, *named->payment) : std::nullopt;
     return submit_resolved(std::move(named->payment), std::move(protocol), std::move(progress), std::move(contradiction));
 }
 
@@ -365,14 +376,14 @@ Result<> PaymentAdmission::check_and_assess(events::PaymentPtr payment, std::opt
 }
 
 Result<> PaymentAdmission::admit_slowly(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
-                                        ProgressCallback progress, LegsBy by) {
+                                        ProgressCallback progress, Origin from) {
     static constexpr std::chrono::milliseconds slowed_at_most{1000}, recheck_after{10};
     const auto latest = m_host.clock().now() + slowed_at_most;
     ++m_slowed;
     const bool queued =
-        m_slowing.run([this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress), by, latest] {
+        m_slowing.run([this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress), from, latest] {
             while (m_overloaded() && m_host.clock().now() < latest) m_host.clock().sleep_for(recheck_after);
-            const Result<> done = admit(payment, protocol, progress, by, Waited::for_history);
+            const Result<> done = admit(payment, protocol, progress, from, Waited::for_history);
             --m_slowed;
             if (!done) progress(rejected_with(done.error()));
         });
@@ -380,14 +391,14 @@ Result<> PaymentAdmission::admit_slowly(events::PaymentPtr payment, std::optiona
 }
 
 Result<> PaymentAdmission::admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
-                                           std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by) {
+                                           std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, Origin from) {
     ++m_resolving;
-    const bool queued = m_worker.run([this, payment = std::move(payment), by, unowned = std::move(unowned), protocol = std::move(protocol),
-                                      progress = std::move(progress)] {
+    const bool queued = m_worker.run([this, payment = std::move(payment), from, unowned = std::move(unowned),
+                                      protocol = std::move(protocol), progress = std::move(progress)] {
         Result<> done = base::Ok{};
         for (const auto& [account, bank] : unowned)
             if (done) done = settle_bank(m_host, account, bank);
-        if (done) done = admit(payment, protocol, progress, by, Waited::for_banks);
+        if (done) done = admit(payment, protocol, progress, from, Waited::for_banks);
         --m_resolving;
         if (!done) progress(rejected_with(done.error()));
     });

@@ -4,7 +4,8 @@
 //
 // A payment with legs, or a new transfer in a call of its own, runs through all steps on the caller's thread. Steps that read a log
 // continue on a worker: the comparison of file rows, the expansion of other typed payments, and the first payment that names an account's
-// bank. While the payment history is overloaded, payments wait there for up to a second. Thread-safe.
+// bank. While the payment history is overloaded, payments wait there for up to a second. Payments for a draining or absent bank
+// continue in BankGate. Thread-safe.
 #pragma once
 #include <atomic>
 #include <functional>
@@ -18,6 +19,7 @@
 #include "service/host/host.h"
 #include "service/host/worker.h"
 #include "service/payments/account_resolver.h"
+#include "service/payments/bank_gate.h"
 #include "service/payments/daily_totals.h"
 #include "service/payments/duplicate_detector.h"
 #include "service/payments/key_guard.h"
@@ -61,42 +63,50 @@ class PaymentAdmission {
     TypeRegistry& types() { return m_types; }
     Cleared& cleared() { return m_cleared; }
     RiskControl& risk() { return m_risk; }
+    BankGate& bank_gate() { return m_bank_gate; }
     bool is_reserved(const std::string& key) const;  // for an application
 
   private:
     // With `application`, a type has made the legs for the application whose prefix the key has.
     enum class LegsBy : std::uint8_t { client, service, application };
-    enum class Waited : std::uint8_t { not_yet, for_history, for_banks };
+    struct Origin {
+        LegsBy legs_by;
+        bool is_call = false;  // BankGate::Request
+    };
+    enum class Waited : std::uint8_t { not_yet, at_gate, for_history, for_banks };
 
     using Prepare = std::function<Result<events::PaymentPtr>(Host&, const events::Payment&)>;
 
     Result<> route(PaymentRequest&& request, ProgressCallback progress);  // any valid request but a row of a file
     Result<> prepare_and_admit(Prepare prepare, PaymentRequest&& request, ProgressCallback progress);
     void check_preview(std::vector<PreviewedRow> rows);
-    NextStep admission_of(LegsBy by);
-    Result<> admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,
+    NextStep admission_of(Origin from);
+    TypeRegistry::Submitter application_submitter(bool is_call);
+    Result<> admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, Origin from,
                    Waited waited = Waited::not_yet);
     Result<ApplicationPtr> application_of(const events::Payment& payment) const;
     // The last steps of admit(). A payment with a refusal gets no further than KeyGuard, which answers it if it is a retry.
     Result<> submit_resolved(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
                              std::optional<base::Error> refusal);
-    Result<> admit_slowly(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
+    Result<> admit_slowly(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
+                          Origin from);
     Result<> check_and_assess(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
     // Stores the banks of the accounts in `unowned`, and then admits the original payment again.
     Result<> admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
-                             std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
+                             std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, Origin from);
 
     Host& m_host;
     const std::function<bool()> m_overloaded;
     const Users* const m_users;
     Cleared m_cleared;
-    RiskControl m_risk{m_host, [this] { return m_types.book(); }};
+    BankGate m_bank_gate{m_host};
+    RiskControl m_risk{m_host, [this] { return m_types.book(); }, std::bind_front(&BankGate::postpones, &m_bank_gate)};
     KeyGuard m_keys{m_host, std::bind_front(&PaymentAdmission::check_and_assess, this)};
     std::atomic<std::size_t> m_resolving = 0;  // payments that wait for m_worker
     std::atomic<std::size_t> m_slowed = 0;     // payments that wait for m_slowing; later payments do not overtake them
     Worker m_worker{"operator-bank"}, m_slowing{"operator-slow"};
     DailyTotals m_daily_totals{m_host};
-    const TypeRegistry::Submitter m_applications;
+    const TypeRegistry::Submitter m_calls, m_applications, m_application_calls;
     TypeRegistry m_types;
     DuplicateDetector m_duplicates;
 };

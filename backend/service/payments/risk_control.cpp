@@ -28,8 +28,12 @@ struct RiskControl::Loaded {
     std::optional<base::Error> damage = {};          // the file is unreadable, so payments are rejected instead of passing unchecked
 };
 
-RiskControl::RiskControl(Host& host, std::function<Result<types::Book>()> payment_types)
-    : m_host(host), m_payment_types(std::move(payment_types)), m_loaded(std::make_shared<const Loaded>()) {
+RiskControl::RiskControl(Host& host, std::function<Result<types::Book>()> payment_types,
+                         std::function<bool(const events::Payment&)> awaits_bank)
+    : m_host(host),
+      m_payment_types(std::move(payment_types)),
+      m_awaits_bank(std::move(awaits_bank)),
+      m_loaded(std::make_shared<const Loaded>()) {
     read_file();
     const auto wake = [this] { m_screener.run([this] { screen_waiting(); }); };
     host.screening().set_listener(wake);
@@ -225,7 +229,8 @@ void RiskControl::screen_waiting() {
         runtime::Screening result = screen_forced_outcomes(m_host, *request.payment);
         if (result.forced == runtime::ForcedOutcomes::none || result.forced == runtime::ForcedOutcomes::unknown) {
             result.lists = screen(*request.payment);
-            if (result.lists == runtime::BlockLists::passed) count_in_sums(*request.payment, result);
+            result.bank_is_away = m_awaits_bank && m_awaits_bank(*request.payment);
+            if (result.lists == runtime::BlockLists::passed && !result.bank_is_away) count_in_sums(*request.payment, result);
         }
         m_host.screening().answer({request.number, result});
     }

@@ -20,7 +20,8 @@ namespace indoubt::operators {
 
 class RiskControl {
   public:
-    RiskControl(Host& host, std::function<Result<types::Book>()> payment_types);
+    RiskControl(Host& host, std::function<Result<types::Book>()> payment_types,
+                std::function<bool(const events::Payment&)> awaits_bank = {});
     ~RiskControl() { stop(); }
     RiskControl(const RiskControl&) = delete;
     RiskControl& operator=(const RiskControl&) = delete;
@@ -66,7 +67,8 @@ class RiskControl {
 
     Host& m_host;
     const std::function<Result<types::Book>()> m_payment_types;
-    std::mutex m_load_mutex;  // orders the changes of the rules
+    const std::function<bool(const events::Payment&)> m_awaits_bank;  // for a stored payment that is due
+    std::mutex m_load_mutex;                                          // orders the changes of the rules
     std::mutex m_mutex;
     std::shared_ptr<const Loaded> m_loaded;
     // While the history is first read, payments wait in this queue, in their order.

@@ -180,8 +180,12 @@ std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback p
 
 }  // namespace
 
-TypeRegistry::TypeRegistry(Host& host, NextStep next)
-    : m_host(host), m_usual_submitter{std::move(next)}, m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {
+TypeRegistry::TypeRegistry(Host& host, NextStep next, std::function<bool(const std::string&)> is_held)
+    : m_host(host),
+      m_usual_submitter{std::move(next)},
+      m_is_held(std::move(is_held)),
+      m_path(host.data_file(storage::types_file)),
+      m_started_ns(host.now_ns()) {
     m_lifetime->registry = this;
     reload();  // now, because the file was compared with the logs just before
 }
@@ -420,7 +424,7 @@ void TypeRegistry::release_expired(const ChainLink& authorisation) {
     answered.wait_for(taken_most);  // one at a time, so that operators' follow-ups do not queue behind many releases
 }
 
-Result<> TypeRegistry::start_follow_up(const std::string& follows, Number number, const ProgressCallback& progress,
+Result<> TypeRegistry::start_follow_up(const std::string& follows, const std::string& key, Number number, const ProgressCallback& progress,
                                        const std::function<Result<>(const ProgressCallback&)>& start) {
     using State = Unanswered::State;
     const auto state = std::make_shared<std::atomic<State>>(State::running);
@@ -436,7 +440,9 @@ Result<> TypeRegistry::start_follow_up(const std::string& follows, Number number
     });
     if (auto sent = start(notify); !sent) return sent;
     if (!m_host.hosts().empty()) m_unanswered.emplace(follows, Unanswered{number, state, std::move(outages)});
-    if (answered.wait_for(taken_most) != std::future_status::ready) m_unaccepted[follows] = std::move(answered);
+    // The follow-ups of other banks must not queue behind one that is held.
+    const auto patience = m_is_held && m_is_held(key) ? std::chrono::milliseconds(20) : taken_most;
+    if (answered.wait_for(patience) != std::future_status::ready) m_unaccepted[follows] = std::move(answered);
     return base::Ok{};
 }
 
@@ -512,7 +518,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
             answer.duplicate = answer.duplicate || answer.xid == xid;
             progress(answer);
         };
-        return start_follow_up(follows, number, as_duplicate,
+        return start_follow_up(follows, one->payment->idempotency_key, number, as_duplicate,
                                [&](const ProgressCallback& on_progress) { return next(one->payment, protocol, on_progress); });
     }
     ChainLink link = with_rest(*before, *follow_ups);
@@ -555,7 +561,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         return base::Ok{};
     }
     if (!filled) return filled.error();
-    return start_follow_up(follows, number, progress,
+    return start_follow_up(follows, filled->idempotency_key, number, progress,
                            [&](const ProgressCallback& on_progress) { return pay(*filled, *type, asked, protocol, on_progress, next); });
 }
 

@@ -31,7 +31,8 @@ class TypeRegistry {
         std::chrono::nanoseconds default_expiry{0};                      // of an authorisation that has none; a retry keeps the first
     };
 
-    TypeRegistry(Host& host, NextStep next);
+    // `is_held` says whether a later step keeps the payment with this key waiting for its bank.
+    TypeRegistry(Host& host, NextStep next, std::function<bool(const std::string&)> is_held = {});
     ~TypeRegistry() { stop(); }
     TypeRegistry(const TypeRegistry&) = delete;
     TypeRegistry& operator=(const TypeRegistry&) = delete;
@@ -84,7 +85,7 @@ class TypeRegistry {
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
                  const ProgressCallback& progress, const NextStep& next, bool may_wait = true);
     // Wraps `progress`, calls `start` with it, and waits briefly for the first answer, so that the next follow-up counts this one.
-    Result<> start_follow_up(const std::string& follows, Number number, const ProgressCallback& progress,
+    Result<> start_follow_up(const std::string& follows, const std::string& key, Number number, const ProgressCallback& progress,
                              const std::function<Result<>(const ProgressCallback&)>& start);
     // Fails if an unreachable node may know of a follow-up that the view lacks.
     Result<> require_follow_ups_known(const view::Transaction& original, Number number);
@@ -93,7 +94,8 @@ class TypeRegistry {
 
     Host& m_host;
     const Submitter m_usual_submitter;  // and the service itself
-    const std::string m_path;           // empty: nothing is stored
+    const std::function<bool(const std::string&)> m_is_held;
+    const std::string m_path;  // empty: nothing is stored
     const std::int64_t m_started_ns;
     std::mutex m_mutex;
     std::optional<types::Book> m_loaded;       // guarded by m_mutex; empty if not read yet, or unreadable

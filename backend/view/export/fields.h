@@ -260,6 +260,9 @@ constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
     v.plain(25, "vote_ns", x.vote_ns);
     v.plain(26, "sync_ns", x.sync_ns);
     v.flag(27, "lacks_records", x.lacks_records);
+    v.word(28, "drain", x.drain, static_cast<int>(Drain::joining));
+    v.fixed(29, "drain_since_ns", x.drain_since_ns);
+    v.flag(30, "store_differs", x.store_differs);
 }
 
 template <class V>
@@ -290,6 +293,10 @@ constexpr void visit_fields(V& v, In<V, HostFacts>& x) {
     v.list(15, "broken_links", x.broken_links, events::entries_most);
     v.text(16, "etcd_members_problem", x.etcd_members_problem);
     v.ids(17, "etcd_members_problem_ids", x.etcd_members_problem);
+    v.text(18, "machine", x.machine);
+    v.text(19, "network_file_system", x.network_file_system);
+    v.text(20, "change", x.change);
+    v.ids(21, "change_ids", x.change);
 }
 
 template <class V>

@@ -19,6 +19,20 @@ struct DiskFacts {
     friend bool operator==(const DiskFacts&, const DiskFacts&) = default;
 };
 
+// Why a node gets no new payments although nothing has failed. It is numbered as v1::Drain.
+enum class Drain : std::uint8_t {
+    none,
+    requested,   // by an operator, until the node is resumed
+    restarting,  // from the beginning of an orderly stop until the node can commit again, but for at most ten seconds after the stop
+    joining,     // It has been added to the cluster, and has not started yet.
+};
+constexpr std::string_view word(Drain drain) {
+    return drain == Drain::requested    ? "requested"
+           : drain == Drain::restarting ? "restarting"
+           : drain == Drain::joining    ? "joining"
+                                        : "none";
+}
+
 struct NodeFacts {
     base::NodeId node;
     std::string title, bic, state;  // "up", "down", "suspended", "unreachable"
@@ -36,6 +50,9 @@ struct NodeFacts {
     DiskFacts disk = {};
     std::int64_t vote_ns = 0, sync_ns = 0;  // as in NodeRow, from which the service takes them; 0: unknown
     bool lacks_records = false;             // It is down because its log is lost, damaged or outdated.
+    Drain drain = Drain::none;
+    std::int64_t drain_since_ns = 0;  // of a requested drain
+    bool store_differs = false;       // Its external accounts have lost commits, or are not its own.
 };
 
 // A link between two nodes that its sender cannot establish.
@@ -58,7 +75,10 @@ struct HostFacts {
     Text problem = {};       // why it is unreachable, or why its nodes do not run
     Text etcd_problem = {};  // why it cannot use etcd
     std::vector<BrokenLink> broken_links = {};
-    Text etcd_members_problem = {};  // the members of etcd that fail its gateway's checks, and why
+    Text etcd_members_problem = {};        // the members of etcd that fail its gateway's checks, and why
+    std::string machine = {};              // the name of the machine on which it runs
+    std::string network_file_system = {};  // its type, if the data directory is on one
+    Text change = {};                      // what it waits for during a change of the cluster file
 };
 
 struct ClusterFacts {
@@ -90,6 +110,6 @@ struct ParkedPayment {
 
 // An operator action on a node, numbered as v1::NodeAction. accept_loss: a restart despite lost records. kill_host: a fault in which the
 // process that hosts the node kills itself.
-enum class NodeAction : std::uint8_t { start = 1, stop, crash, restart, pause, resume, accept_loss, kill_host };
+enum class NodeAction : std::uint8_t { start = 1, stop, crash, restart, pause, resume, accept_loss, kill_host, drain };
 
 }  // namespace indoubt::view

@@ -406,6 +406,8 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
                 words.title = sentence;
                 words.steps = {SafeStep{Causes::tr("Open alerts"), QStringLiteral("watch.alerts")}};
             }
+            if (const base::NodeId drained = rules::drained_node(cause.rule); !drained.empty() && !view.is_away(drained))
+                words.steps = {SafeStep{Causes::tr("Resume %1").arg(qs(drained.name())), QStringLiteral("node.resume.") + qs(drained.name())}};
             if (view::reports_failed_requests(cause)) {  // Its text has the figures of the moment when it fired.
                 words.title = (rules::only_warns(cause) ? Causes::tr("Insufficient funds since %1") : Causes::tr("Requests failing since %1")).arg(since);
                 words.steps = {SafeStep{Causes::tr("List payments"), {}}};

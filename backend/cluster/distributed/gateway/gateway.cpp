@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/distributed/gateway/gateway.h"
 
+#include "cluster/distributed/host/clock_guard.h"
 #include "cluster/examine/running_cluster.h"
+#include "net/hosts/change.h"
 
 namespace indoubt::cluster {
 
@@ -99,7 +101,58 @@ base::Result<> Gateway::submit(events::PaymentPtr payment, std::optional<events:
     if (protocol && protocol->name == "3pc")
         return base::invalid_argument(
             msg("protocol: 3pc is unsafe on several hosts, because it takes an unreachable node for a crashed one; use 3pc-quorum"));
+    // A coordinator that does not know a new bank yet would reject a stored payment for good.
+    for (const events::Leg& leg : payment->legs) {
+        const Member* bank = m_roster.find(leg.node);
+        if (bank ? bank->drain() == view::Drain::joining
+                 : m_hub.with_view([&](const view::View& view) { return view.node(leg.node) != nullptr; }))
+            return base::unavailable(msg("bank %1 is being added, and has not started yet; try again later", leg.node.name()),
+                                     base::ReasonCode::bank_unavailable);
+    }
     return RoutingHost::submit(std::move(payment), std::move(protocol), std::move(progress));
+}
+
+bool Gateway::expects_primary() const { return uptime_ns() < std::max<std::int64_t>(m_restart_until_ns, m_start_until_ns); }
+
+// PREPARE names an incarnation, so a payment aborts unless its coordinator has connected to the current one.
+bool Gateway::can_commit(const RemoteNode& node) const {
+    const events::ClusterShape& shape = m_roster.shape();
+    return node.reach() && std::ranges::all_of(m_nodes, [&](const auto& other) {
+               const bool needs_link =
+                   other->id() != node.id() && (shape.manages(node.id()) || shape.manages(other->id())) && other->reach();
+               return !needs_link || (node.has_link_to(*other) && other->has_link_to(node));
+           });
+}
+
+void Gateway::follow_restarts() {
+    const std::int64_t until_ns = uptime_ns() + restart_time_max_ns;
+    for (const auto& host : m_hosts)
+        if (host->reachable() && host->status()->stopping) m_restart_until_ns = until_ns;
+    const std::lock_guard lock(m_restart_mutex);
+    for (const auto& node : m_nodes) {
+        const view::Drain drain = node->host().reachable() ? node->status()->facts.drain : view::Drain::none;
+        if (drain == view::Drain::restarting || (drain == view::Drain::requested && node->host().status()->stopping))
+            node->expect_restart(until_ns);
+        else if (node->expects_restart() && can_commit(*node))
+            node->expect_restart(0);
+    }
+}
+
+base::Result<> Gateway::apply_configuration(const std::string& cluster_file, const std::function<base::Result<>()>& audit) {
+    if (!m_setup.publish)
+        return base::failed_precondition(msg("a live change needs etcd; copy each host's folder, and restart the hosts one at a time"));
+    const auto next = hosts::ClusterFile::parse(cluster_file);
+    if (!next) return next.error();
+    if (auto possible = hosts::check_live_change(m_setup.file, *next); !possible) return possible;
+    const bool is_repeated = next->generation() == m_setup.file.generation();
+    for (const auto& host : m_hosts) {
+        const auto status = host->status();
+        const bool is_behind = status->generation < m_setup.file.generation() ||
+                               (status->generation != next->generation() && status->generation > m_setup.file.generation());
+        if (!is_repeated && (!host->reachable() || is_behind))
+            return base::failed_precondition(msg("host %1 is unreachable, or has not completed the previous change", host->entry().name));
+    }
+    return m_setup.publish(next->json(), audit);
 }
 
 void Gateway::keep_trace(const base::Xid& xid) {
@@ -110,12 +163,16 @@ base::Result<view::NodeFacts> Gateway::control(base::NodeId id, view::NodeAction
                                                std::optional<base::Incarnation> seen) {
     const auto known = m_roster.known(id);
     if (!known) return known.error();
-    const auto& node = static_cast<const RemoteNode&>(**known);
+    auto& node = static_cast<RemoteNode&>(**known);
     if (!node.host().reachable()) return node.host().unreachable_error(id);
-    if (action == view::NodeAction::resume && !node.facts().problem.empty())
+    if (action == view::NodeAction::resume && node.drain() != view::Drain::requested && !node.facts().problem.empty())
         return base::failed_precondition(not_running(node.facts()).message);
     if (action == view::NodeAction::kill_host) m_audit.write(msg("kill host %1", node.host().entry().name), note, id);
     if (auto done = node.host().ask(id, NodeCommand{action, note, seen}, 120s); !done) return done.error();
+    if (action == view::NodeAction::stop && m_hub.catch_up()) {  // That brings the host's status, and the node will not return.
+        const std::lock_guard lock(m_restart_mutex);
+        node.expect_restart(0);
+    }
     m_journal.sync();
     return node.facts();
 }

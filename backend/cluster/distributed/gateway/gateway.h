@@ -10,6 +10,8 @@
 
 namespace indoubt::cluster {
 
+inline constexpr std::int64_t restart_time_max_ns = 10'000'000'000;  // After that, a node or a primary counts as absent.
+
 class Gateway final : public RoutingHost {
   public:
     struct Setup {
@@ -20,6 +22,7 @@ class Gateway final : public RoutingHost {
         std::optional<operators::SettingsStore> settings;  // with etcd
         std::function<bool()> cancelled;                   // ends the wait for a long copy in start()
         std::function<void(Rejection)> share_rejection = {};
+        std::function<base::Result<>(const std::string&, const std::function<base::Result<>()>&)> publish = {};  // RollingChange; with etcd
     };
     Gateway(ClusterOptions options, DataDirectory directory, Setup setup)
         : RoutingHost(std::move(options), std::move(directory)), m_setup(std::move(setup)) {}
@@ -36,6 +39,8 @@ class Gateway final : public RoutingHost {
     void examine_files(std::vector<rpcs::Finding>& findings) override;
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                           operators::ProgressCallback progress) override;
+    bool expects_primary() const override;
+    base::Result<> apply_configuration(const std::string& cluster_file, const std::function<base::Result<>()>& audit) override;
     void keep_trace(const base::Xid& xid) override;
     base::Result<view::NodeFacts> control(base::NodeId node, view::NodeAction action, const events::OperatorNote& note,
                                           std::optional<base::Incarnation> seen) override;
@@ -62,6 +67,8 @@ class Gateway final : public RoutingHost {
     // Waits until the mirrors of the reachable nodes hold all that was written before the call, and returns that time.
     base::Result<std::int64_t> sync_mirrors();
     void send_verdicts();
+    void follow_restarts();
+    bool can_commit(const RemoteNode& node) const;
     // Gives admission the idempotency keys that another gateway may have submitted to `host`, or to any host if it is null. Regular calls
     // without `all` keep a call with `all` short.
     void learn_keys(const RemoteHost* host, bool all);
@@ -78,9 +85,13 @@ class Gateway final : public RoutingHost {
     std::atomic<std::uint64_t> m_primary_term = 0;  // 0 as a standby
     std::unique_ptr<LogRepairer> m_repairer;        // as the primary
     std::mutex m_keys_mutex;
+    std::mutex m_restart_mutex;  // orders follow_restarts() and the end of `node stop`
+    // Uptimes until which a primary is expected: after another host's orderly stop, and after this gateway's start.
+    std::atomic<std::int64_t> m_restart_until_ns = 0, m_start_until_ns = 0;
     bool m_stopped = false;
     base::PeriodicTask m_contact_task{base::real_clock(), "contacts", std::chrono::seconds(1), [this] { save_contacts(); }};
     base::PeriodicTask m_task{base::real_clock(), "gateway", std::chrono::milliseconds(100), [this] {
+                                  follow_restarts();
                                   send_verdicts();
                                   learn_keys(nullptr, false);
                                   m_faults.refresh();

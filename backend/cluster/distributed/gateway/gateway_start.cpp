@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "cluster/control/fault_control.h"
+#include "cluster/distributed/host/clock_guard.h"
 #include "cluster/history/open_orders.h"
 #include "cluster/history/recent_history.h"
 
@@ -46,6 +47,10 @@ base::Result<> Gateway::start() {
     for (const auto& [node, mirror] : m_mirrors)
         if (m_admission) mirror->collect_indexed_keys();
     connect_and_wait(m_hosts, m_setup.cancelled);
+    // This gateway has not seen the stop of its own host.
+    m_start_until_ns = uptime_ns() + restart_time_max_ns;
+    for (const auto& node : m_nodes)
+        if (node->host().entry().name == m_setup.host) node->expect_restart(m_start_until_ns);
     m_task.start();
     m_contact_task.start();
     return update_role({});
@@ -115,6 +120,11 @@ void Gateway::connect(const std::map<std::string, std::int64_t>& watermarks) {
             std::make_shared<RemoteNode>(member, !m_roster.shape().participates(member.node), host, m_mirrors.at(member.node)));
         m_roster.enrol(*m_nodes.back());
     }
+    const auto first = m_nodes.front()->read(1, 1);
+    const events::Record* original = first && !first->empty() ? first->front().record() : nullptr;
+    for (const auto& node : m_nodes)
+        if (original && original->shape && m_roster.shape().participates(node->id()) && !original->shape->participates(node->id()))
+            node->mark_as_added();
 }
 
 // In one process, the replay is followed by the start of each node, which states the shape and the balances. Here the mirrors state them.
@@ -170,6 +180,11 @@ base::Result<> Gateway::update_role(const Text& no_primary_cause) {
         cause = file.etcd_endpoints.empty()
                     ? msg("its host %1 is unreachable; restart it, or start another gateway with --take-over", other->name)
                     : msg("its host %1 is unreachable", other->name);
+        other = nullptr;
+    }
+    // A call that is forwarded while its server shuts down would have an unknown outcome.
+    if (other && m_hosts[static_cast<std::size_t>(other - file.hosts.data())]->status()->stopping) {
+        cause = msg("its host %1 is stopping", other->name);
         other = nullptr;
     }
     return serve({file.host_tls(), file.owner_token_hash, m_primary_term != 0, other ? other->gateway_address() : "", file.gateway_name(),

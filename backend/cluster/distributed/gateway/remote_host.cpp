@@ -33,7 +33,8 @@ RemoteHost::RemoteHost(LinkContext& context, const hosts::HostEntry& entry, cons
 }
 
 FollowRequest RemoteHost::request() {
-    FollowRequest request{.epoch = m_epoch, .cursor = m_cursor, .nodes = m_mirrors.size()};
+    FollowRequest request{.epoch = m_epoch, .cursor = m_cursor};
+    for (const auto& [node, mirror] : m_mirrors) request.nodes.push_back(node.name());
     if (m_observers.rejections) request.rejected_hlc = std::max(m_rejected_hlc, m_observers.rejections->earlier_run_hlc());
     for (const auto& [node, follower] : m_followers) request.mirrors.push_back(follower.end());
     if (std::ranges::any_of(m_entry.nodes, [this](base::NodeId node) { return !log_of(node).unreadable.empty(); }))
@@ -48,6 +49,8 @@ base::Result<> RemoteHost::received(HostMessage& message) {
     m_cursor = message.cursor;
     if (message.status) {
         constexpr std::size_t samples = 20;
+        std::erase_if(message.status->nodes,
+                      [this](const NodeStatus& node) { return !m_mirrors.contains(node.facts.node); });  // It is new.
         const std::lock_guard lock(m_mutex);
         m_clock_offsets.push_back(message.status->wall_ns - m_context.clock.now_ns());
         if (m_clock_offsets.size() > samples) m_clock_offsets.pop_front();
@@ -201,6 +204,7 @@ view::HostFacts RemoteHost::facts() const {
     facts.address = m_entry.gateway_address();
     facts.gateway = m_entry.gateway;
     facts.reachable = in_contact;
+    facts.machine = m_status->facts.machine;
     if (!in_contact) return facts;
     facts.clock_offset_ns = std::ranges::max(m_clock_offsets);  // the sample that was delayed least
     for (const NodeStatus& node : m_status->nodes)

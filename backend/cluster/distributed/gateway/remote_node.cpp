@@ -1,13 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/distributed/gateway/remote_node.h"
 
+#include "cluster/distributed/host/clock_guard.h"
+
 namespace indoubt::cluster {
 
 std::shared_ptr<const NodeStatus> RemoteNode::status() const {
     const auto host = m_host.status();
     for (const NodeStatus& node : host->nodes)
         if (node.facts.node == id()) return {host, &node};
-    return std::make_shared<const NodeStatus>();
+    const auto unknown = std::make_shared<NodeStatus>();
+    unknown->facts.state = "down";
+    return unknown;
+}
+
+view::Drain RemoteNode::drain() const {
+    if (m_added && m_mirror->incarnation() == 0) return view::Drain::joining;
+    const auto now = status();
+    if (now->facts.drain != view::Drain::none && m_host.reachable()) return now->facts.drain;
+    const std::int64_t until_ns = m_restart_until_ns;
+    return until_ns != 0 && uptime_ns() < until_ns && !now->facts.lacks_records ? view::Drain::restarting : view::Drain::none;
+}
+
+bool RemoteNode::has_link_to(const RemoteNode& peer) const {
+    const auto now = status();
+    return std::ranges::any_of(now->links,
+                               [&](const NodeLink& link) { return link.peer == peer.id() && link.incarnation >= peer.incarnation(); });
 }
 
 operators::NodeFacts RemoteNode::facts() const {
@@ -18,6 +36,7 @@ operators::NodeFacts RemoteNode::facts() const {
     facts.bic = m_member.bic;
     facts.coordinator = m_coordinator;
     facts.host = host.name;
+    facts.drain = drain();
     facts.database = log().path();
     facts.synced_lsn = log().stats().synced_lsn;
     const RemoteHost::NodeLog followed = m_host.log_of(id());

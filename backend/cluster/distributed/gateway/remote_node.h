@@ -14,7 +14,13 @@ class RemoteNode final : public Member, public Endpoint, public std::enable_shar
     RemoteHost& host() const { return m_host; }
     std::shared_ptr<const NodeStatus> status() const;  // as last reported
     base::Error absence() const;                       // why reach() fails
+    // The node counts as restarting until this uptime, whatever its host reports. 0 ends that.
+    void expect_restart(std::int64_t until_ns) { m_restart_until_ns = until_ns; }
+    bool expects_restart() const { return m_restart_until_ns != 0; }
+    void mark_as_added() { m_added = true; }  // to a cluster that had been running without it
+    bool has_link_to(const RemoteNode& peer) const;
 
+    view::Drain drain() const override;
     base::NodeId id() const override { return m_member.node; }
     operators::NodeFacts facts() const override;
     const PublishedSafeguards& safeguards() const override { return m_mirror->safeguards(); }
@@ -39,6 +45,8 @@ class RemoteNode final : public Member, public Endpoint, public std::enable_shar
     const bool m_coordinator;
     RemoteHost& m_host;
     const std::shared_ptr<Mirror> m_mirror;
+    std::atomic<std::int64_t> m_restart_until_ns = 0;
+    std::atomic<bool> m_added = false;
 };
 
 using RemoteNodes = std::vector<std::shared_ptr<RemoteNode>>;

@@ -50,7 +50,13 @@ bool mark_unreadable(NodePosition& position, const base::Error& error) {
 base::Result<std::uint64_t> send_records(const SessionContext& context, const FollowRequest& request, transport::HostStream& stream) {
     HostMessage end;
     end.positions = context.nodes.feed().positions(end.cursor);
-    if (!std::ranges::is_permutation(end.positions, request.mirrors, {}, &NodePosition::node, &MirrorEnd::node))
+    // While a bank is being added, the stream covers the nodes that both sides know.
+    std::erase_if(end.positions, [&](const NodePosition& one) { return std::ranges::count(request.nodes, one.node.name()) == 0; });
+    std::vector<MirrorEnd> mirrors = request.mirrors;
+    std::erase_if(mirrors, [&](const MirrorEnd& one) {
+        return !context.nodes.members().shape().participates(one.node) && !context.nodes.members().shape().manages(one.node);
+    });
+    if (!std::ranges::is_permutation(end.positions, mirrors, {}, &NodePosition::node, &MirrorEnd::node))
         return base::failed_precondition(msg("its cluster file assigns other nodes to it than the gateway's does"));
     std::vector<Backlog> logs;
     for (NodePosition& position : end.positions) {
@@ -175,6 +181,16 @@ void execute_calls(const SessionContext& context, GatewayMessage message, const 
     if (std::exchange(outbox->barrier, message.barrier) != message.barrier) outbox->changed.notify_one();
 }
 
+// A bank that only one side knows must not have started. An older gateway would omit it from backups and from the checks of keys, and an
+// older coordinator could take over its payments without a link to it.
+bool knows_same_banks(const SessionContext& context, const FollowRequest& request) {
+    const auto& members = context.nodes.members().shape().members;
+    return std::ranges::all_of(context.writes.latest().logs, [&](const KnownWrite& log) {
+        const bool is_member = std::ranges::count(members, log.writer, [](const auto& member) { return member.node.name(); }) > 0;
+        return is_member == (std::ranges::count(request.nodes, log.writer) > 0);
+    });
+}
+
 }  // namespace
 
 base::Result<> serve_gateway(const SessionContext& context, transport::HostStream& stream) {
@@ -183,7 +199,7 @@ base::Result<> serve_gateway(const SessionContext& context, transport::HostStrea
     const auto request = decode_message<FollowRequest>(bytes);
     if (!request || request->version != host_protocol_version)
         return base::failed_precondition(msg("it runs an incompatible version of Indoubt"));
-    if (request->nodes != context.nodes.members().shape().members.size())
+    if (!knows_same_banks(context, *request))
         return base::failed_precondition(
             msg("its cluster file has other banks than the gateway's; copy the current file to all hosts, and restart them"));
     const auto cursor =

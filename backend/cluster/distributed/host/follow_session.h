@@ -4,6 +4,7 @@
 
 #include "cluster/distributed/host/hosted_nodes.h"
 #include "cluster/distributed/host/terms.h"
+#include "cluster/distributed/host/write_history.h"
 #include "net/transport/host_stream.h"
 
 namespace indoubt::cluster {
@@ -12,6 +13,7 @@ struct SessionContext {
     std::string gateway;  // the host that the caller's certificate names
     HostedNodes& nodes;
     Terms& terms;
+    const WriteHistory& writes;
     std::function<HostStatus()> status;
 };
 

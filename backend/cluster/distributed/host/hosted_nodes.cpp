@@ -4,6 +4,7 @@
 #include <random>
 
 #include "cluster/config/memory.h"
+#include "cluster/control/drain.h"
 #include "cluster/control/fault_control.h"
 #include "cluster/distributed/host/clock_guard.h"
 #include "storage/disk/directory_files.h"
@@ -112,7 +113,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
     return base::Ok{};
 }
 
-void HostedNodes::start_due(const StartGate::Hosts& answering, const KnownWrites& known) {
+void HostedNodes::start_due(const StartGate::Hosts& answering, const KnownWrites& known, bool same_file) {
     for (const auto& [node, problem] : std::exchange(m_unopened, {})) refuse(*node, problem);
     if (m_waiting_since_ns == 0) m_waiting_since_ns = uptime_ns();
     StartGate::Hosts all{m_file.hosts.size()};
@@ -124,6 +125,8 @@ void HostedNodes::start_due(const StartGate::Hosts& answering, const KnownWrites
     for (auto& [id, gate] : m_gates) {
         gate.hear(known);
         decisions[id] = gate.decide(all, answering, overdue);
+        if (decisions[id] == StartGate::Decision::start && gate.summary().last_lsn == 0 && !same_file)
+            decisions[id] = StartGate::Decision::wait;
     }
     // The loss is accepted for all named nodes or for none. A node that started alone would write records, and the operator's next
     // attempt could replace its log with a mirror that lacks them. A named node without a gate has a log that could not be opened.
@@ -225,6 +228,21 @@ void HostedNodes::follow_clock(const Text& problem) {
     }
 }
 
+void HostedNodes::drain() { m_control.drain_all(drain_notice_time, std::chrono::steady_clock::now() + drain_before_stop_max); }
+
+bool HostedNodes::are_steady(const KnownWrites& known) const {
+    const auto has_started = [&known](const transport::BrokenLink& link) {
+        return std::ranges::count(known.logs, link.peer.name(), &KnownWrite::writer) > 0;
+    };
+    const std::lock_guard lock(m_mutex);
+    return std::ranges::all_of(m_members, [&](const auto& node) {
+        if (const auto gate = m_gates.find(node->id()); gate != m_gates.end()) return gate->second.summary().last_lsn == 0;
+        const auto life = node->life();
+        return life && !m_held.contains(node->id()) && node->reach() && node->drain() == view::Drain::none &&
+               std::ranges::none_of(life->broken_links(), has_started);
+    });
+}
+
 void HostedNodes::stop() {
     m_worker.stop();
     m_tracer.stop();
@@ -253,6 +271,7 @@ void HostedNodes::describe(HostStatus& status) const {
         } else if (const auto life = node->life()) {
             own.whole_until = life->whole_until();
             own.unbooked = life->unbooked();
+            for (const auto& [peer, incarnation] : life->links()) own.links.push_back({peer, incarnation});
             for (const auto& link : life->broken_links())
                 status.facts.broken_links.push_back({node->id(), link.peer, link.since_ns, link.why});
         }

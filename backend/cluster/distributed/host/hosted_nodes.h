@@ -20,14 +20,18 @@ class HostedNodes {
 
     // Opens the logs. A damaged log keeps only its node down, but a log of another cluster or version is an error.
     base::Result<> open(const hosts::HostEntry& host, const DataDirectory& directory);
-    void start_due(const StartGate::Hosts& answering, const KnownWrites& known);  // requires a trusted clock
-    void follow_clock(const Text& problem);                                       // suspends the nodes while there is a problem
+    // Requires a trusted clock. A node with an empty log also waits until all hosts have the `same_file`.
+    void start_due(const StartGate::Hosts& answering, const KnownWrites& known, bool same_file);
+    void follow_clock(const Text& problem);  // suspends the nodes while there is a problem
+    void drain();                            // before stop()
     void stop();
 
     using Reply = std::function<void(HostReply::Body)>;
     void execute(const std::string& gateway, HostCall call, const Reply& reply);
     void suspect(base::NodeId node) const;
     void describe(HostStatus& status) const;
+    // Whether all are up, connected and taking payments. Nodes that have never started do not count.
+    bool are_steady(const KnownWrites& known) const;
     std::optional<LogSummary> summary(base::NodeId node) const;  // while it waits for a verdict
 
     const Members& members() const { return m_members; }

@@ -24,7 +24,10 @@ void PeerProbe::ask() {
     m_terms.observe(reply->primacy);
     m_writes.merge(reply->writes);  // before the answer can let this host start a node or use etcd
     const std::lock_guard lock(m_mutex);
-    if (received - sent <= round_trip_max_ns) m_answer = Answer{received, reply->wall_ns - (sent + received) / 2, std::move(reply->nodes)};
+    if (received - sent <= round_trip_max_ns)
+        m_answer = Answer{
+            received,     reply->wall_ns - (sent + received) / 2, std::move(reply->nodes), reply->generation, reply->hosts, reply->joining,
+            reply->steady};
 }
 
 std::optional<PeerProbe::Answer> PeerProbe::answer() const {

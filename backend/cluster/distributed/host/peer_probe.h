@@ -19,6 +19,8 @@ class PeerProbe {
         std::int64_t received_ns = 0;  // uptime
         std::int64_t clock_ns = 0;     // as in ClockGuard::compare()
         std::vector<view::NodeFacts> nodes = {};
+        std::uint64_t generation = 0, hosts = 0;  // as in ProbeReply
+        bool joining = false, steady = false;
     };
     std::optional<Answer> answer() const;  // nothing if the host has been silent for three seconds
     const hosts::HostEntry& host() const { return m_host; }

@@ -194,6 +194,7 @@ void visit_fields(V& v, In<V, operators::ScreeningAnswer>& x) {
     v.word(3, "forced", x.result.forced, any_word);
     v.part(4, "attempt", x.result.attempt);
     v.shared(5, "review", x.result.review);
+    v.flag(6, "bank_is_away", x.result.bank_is_away);
 }
 
 template <class V>
@@ -223,6 +224,10 @@ void visit_fields(V& v, In<V, cluster::ProbeReply>& x) {
     v.part(2, "primacy", x.primacy);
     v.list(3, "nodes", x.nodes, any_length);
     always(v, 4, "writes", x.writes);
+    v.number(5, "generation", x.generation);
+    v.number(6, "hosts", x.hosts);
+    v.flag(7, "joining", x.joining);
+    v.flag(8, "steady", x.steady);
 }
 
 template <class V>
@@ -238,8 +243,8 @@ void visit_fields(V& v, In<V, cluster::FollowRequest>& x) {
     v.fixed(2, "epoch", x.epoch);
     v.number(3, "cursor", x.cursor);
     v.list(4, "mirrors", x.mirrors, any_length);
-    v.number(5, "nodes", x.nodes);
     v.fixed(6, "rejected_hlc", x.rejected_hlc);
+    v.texts(7, "nodes", x.nodes);
 }
 
 template <class V>
@@ -316,11 +321,18 @@ void visit_fields(V& v, In<V, cluster::NodePosition>& x) {
 }
 
 template <class V>
+void visit_fields(V& v, In<V, cluster::NodeLink>& x) {
+    v.node(1, "peer", x.peer);
+    v.number(2, "incarnation", x.incarnation);
+}
+
+template <class V>
 void visit_fields(V& v, In<V, cluster::NodeStatus>& x) {
     always(v, 1, "facts", x.facts);
     v.flag(2, "awaits_verdict", x.awaits_verdict);
     v.fixed(4, "whole_until", x.whole_until);
     v.number(5, "unbooked", x.unbooked);
+    v.list(6, "links", x.links, any_length);
 }
 
 template <class V>
@@ -331,6 +343,8 @@ void visit_fields(V& v, In<V, cluster::HostStatus>& x) {
     v.list(4, "nodes", x.nodes, any_length);
     v.list(5, "faults", x.faults, any_length);
     v.number(6, "last_fault", x.last_fault);
+    v.flag(7, "stopping", x.stopping);
+    v.number(8, "generation", x.generation);
 }
 
 template <class V>

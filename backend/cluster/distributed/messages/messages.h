@@ -8,7 +8,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 9;
+inline constexpr std::uint32_t host_protocol_version = 10;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {
@@ -35,6 +35,10 @@ struct ProbeReply {
     Primacy primacy = {};
     std::vector<view::NodeFacts> nodes = {};
     KnownWrites writes = {};
+    // For a change of the cluster file (host/rolling_change.h).
+    std::uint64_t generation = 0, hosts = 0;  // of the file with which it runs
+    bool joining = false;                     // It is new, and waits for the others.
+    bool steady = false;                      // Its gateway and its nodes run, except for new ones, so another host may restart.
 };
 
 // ---- from a gateway ----
@@ -50,8 +54,8 @@ struct FollowRequest {
     std::uint32_t version = host_protocol_version;
     std::uint64_t epoch = 0, cursor = 0;  // in the host's event feed, as last received
     std::vector<MirrorEnd> mirrors = {};
-    std::uint64_t nodes = 0;        // of the whole cluster, by the gateway's cluster file
-    std::int64_t rejected_hlc = 0;  // The gateway lacks the rejections after this time. 0: it wants none.
+    std::vector<std::string> nodes = {};  // of the whole cluster, by the gateway's cluster file
+    std::int64_t rejected_hlc = 0;        // The gateway lacks the rejections after this time. 0: it wants none.
 };
 
 struct KeyQuestion {
@@ -122,11 +126,17 @@ struct NodePosition {
     Text unreadable = {};  // why the records that the mirror lacks could not all be sent
 };
 
+struct NodeLink {
+    base::NodeId peer = {};
+    base::Incarnation incarnation = 0;
+};
+
 struct NodeStatus {
     view::NodeFacts facts = {};
     bool awaits_verdict = false;
     std::int64_t whole_until = 0;
     std::uint64_t unbooked = 0;
+    std::vector<NodeLink> links = {};
 };
 
 struct HostStatus {
@@ -136,6 +146,8 @@ struct HostStatus {
     std::vector<NodeStatus> nodes = {};
     std::vector<view::FaultFacts> faults = {};
     std::uint64_t last_fault = 0;  // the highest id so far
+    bool stopping = false;         // in order
+    std::uint64_t generation = 0;  // of its cluster file
 };
 
 struct HostMessage {

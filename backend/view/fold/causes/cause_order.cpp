@@ -19,7 +19,7 @@ namespace indoubt::view {
 static Harm harm_of_alert(std::string_view name) {
     const auto is = [name](std::string_view prefix) { return name.starts_with(prefix); };
     if (is("no-primary.") || is("etcd.cluster") || is("disk-full.") || is("disk-stall.")) return Harm::rejects_all;
-    if (is("etcd.") || is("link.")) return Harm::stops_some;
+    if (is("etcd.") || is("link.") || is("drain-overdue.")) return Harm::stops_some;
     return is("flapping.") || is("failing-commits.") ? Harm::symptom : Harm::alert;
 }
 

@@ -2,6 +2,7 @@
 // Cause before cases: what is wrong, grouped by why, and the counters beside it.
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 #include "events/notes.h"
 #include "view/fold/causes/cause_order.h"
@@ -86,6 +87,11 @@ std::optional<Kind> cause_kind(std::string_view written) {
     return std::nullopt;
 }
 
+bool is_expected_while_drained(const Cause& cause) {
+    return cause.payments.empty() &&
+           (cause.kind == Kind::node_down || cause.kind == Kind::node_unreachable || cause.kind == Kind::external_accounts);
+}
+
 std::int64_t cause_time(std::string_view digits) {
     std::int64_t hlc = 0;
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), hlc);
@@ -168,6 +174,9 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
     }
     std::vector<Cause> causes;
     for (Groups::Group& group : groups.all) causes.push_back(std::move(group.cause));
+    std::set<std::string> alerts;
+    for (const Cause& cause : causes) alerts.insert(cause.rule);
+    std::erase_if(causes, [&](const Cause& cause) { return is_expected_while_drained(cause) && alerts.contains("drain." + cause.node.name()); });
     sort_causes(*this, causes);
     return causes;
 }

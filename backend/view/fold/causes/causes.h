@@ -31,4 +31,7 @@ inline bool node_is_away(Cause::Kind kind) {
     return kind == Cause::Kind::node_down || kind == Cause::Kind::node_suspended || kind == Cause::Kind::node_unreachable;
 }
 
+// An outage in which no payment is stuck. The alert of a drain replaces it.
+bool is_expected_while_drained(const Cause& cause);
+
 }  // namespace indoubt::view

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "view/fold/xa.h"
+
 namespace indoubt::view {
 
 std::size_t NodeTable::index_of(NodeId id) {
@@ -57,6 +59,8 @@ void NodeTable::heard_from(NodeId id, const Transaction& tx) {
 }
 
 void NodeTable::set_shape(std::shared_ptr<const events::ClusterShape> shape) {
+    // Banks are never removed. While one is being added, the hosts that have not restarted yet still log the earlier shape.
+    if (m_shape && shape->members.size() < m_shape->members.size() && !has_databases(*shape) && !has_databases(*m_shape)) return;
     m_shape = std::move(shape);
     introduce(*m_shape);
 }
