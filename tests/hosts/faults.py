@@ -4,6 +4,8 @@ import re
 import time
 from contextlib import contextmanager
 
+from hosts.workload import pay
+from support.cases import report
 from support.checks import eventually, matches
 
 ETCD_QUOTA_BYTES = 10 << 20
@@ -101,12 +103,29 @@ def cut_from_etcd(cluster, host):
     return dropped(cluster, [(host, member) for member in cluster.hosts.values()], ports=host.port + 2)
 
 
+@contextmanager
+def move_to_standby(cluster, host):
+    """Acts as a cluster manager. It fences the machine, and starts the host's folder and address on a new one, without any option."""
+    cluster.network.disconnect(host.index)
+    for process in filter(None, (host.daemon, host.etcd)):
+        process.kill()
+    yield
+    machine = cluster.network.move_to_new_machine(host.index)
+    host.launcher, began = cluster.network.launcher(host.index), time.monotonic()
+    if host.etcd:
+        host.start_etcd()
+    host.start(environment={"XDG_STATE_HOME": str(cluster.directory / machine)})
+    pay(cluster.gateways[0].client, f"moved-{machine}", host.nodes[-1] * 2)
+    report(f"{host.nodes[-1]} committed {time.monotonic() - began:.1f} s after the start on {machine}")
+    eventually(lambda: matches(f"Host {host.name} runs on the machine {machine}", cluster.ctl("status", as_json=False)))
+
+
 def available(etcd, namespaces):
     faults = [kill_host, freeze_host, kill_all_hosts]
     if etcd:
         faults += [kill_host_and_etcd, lose_etcd_majority, fill_etcd]
     if namespaces:
-        faults += [isolate_host, cut_one_link, block_incoming_connections]
+        faults += [isolate_host, cut_one_link, block_incoming_connections, move_to_standby]
     if etcd and namespaces:
         faults += [cut_from_etcd]
     return {fault.__name__: fault for fault in faults}

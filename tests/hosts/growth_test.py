@@ -10,7 +10,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from accounts.end_to_end.stores import ServiceStore
 from hosts.checker import Books, verify
-from hosts.harness import Host, edited_json, joined, running_cluster
+from hosts.harness import edited_json, joined, running_cluster
 from hosts.node_log import read_log
 from hosts.workload import DAEMON_OPTIONS, Workload, pay
 from support.cases import run_parts
@@ -103,15 +103,6 @@ def apply(cluster, *options):
     return cluster.run([cluster.programs / "indoubtctl", "--json", "cluster", "apply", cluster.folder, "--yes", *options])
 
 
-def adopt_the_file(cluster):
-    """Replaces the hosts of the harness, and keeps their processes."""
-    for index, entry in enumerate(json.loads(cluster.file.read_text())["hosts"]):
-        old, host = cluster.hosts.get(entry["name"]), Host(cluster, index, entry)
-        host.daemon, host.etcd = (old.daemon, old.etcd) if old else (None, None)
-        cluster.hosts[host.name] = host
-    cluster.gateways = [host for host in cluster.hosts.values() if host.gateway]
-
-
 def a_bank_joins_on_a_new_host(cluster, age_s=0):
     history = [pay(cluster.primary().client, f"before-{number}") for number in range(3)]
     time.sleep(age_s)
@@ -120,13 +111,14 @@ def a_bank_joins_on_a_new_host(cluster, age_s=0):
     matches("add the bank D.*add the host h4.*run the node D on h4", apply(cluster, *change, "--dry-run").json["changes"])
     equal(files_of(cluster.folder), before)
     equal([apply(cluster, *change).json["applied"] for _ in range(2)], [True, False])
-    adopt_the_file(cluster)
+    cluster.adopt_the_file()
 
-    # The hosts restart one by one, and those with different files do not work together.
+    # The hosts restart one by one. Those with different files work together, but the new bank waits for the last one.
     cluster.hosts["h4"].start()
     cluster.hosts["h3"].stop()
     cluster.hosts["h3"].start()
-    eventually(lambda: matches("has other banks", cluster.hosts["h1"].client.hosts()["h3"].problem))
+    history.append(pay(cluster.hosts["h1"].client, "between"))
+    assert not read_log(cluster.hosts["h4"].data / "D.db")
     for name in "h1", "h2":
         cluster.hosts[name].kill()
         cluster.hosts[name].start()
@@ -166,7 +158,7 @@ def a_host_moves_with_its_etcd_member(cluster):
     for one in cluster.hosts.values():
         one.stop()
     host.etcd.kill()
-    adopt_the_file(cluster)
+    cluster.adopt_the_file()
     cluster.hosts["h3"].start_etcd()
     for daemon in [one.launch() for one in cluster.hosts.values()]:
         daemon.wait_for_line("{")

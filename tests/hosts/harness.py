@@ -45,9 +45,12 @@ class Host:
         self.launcher = cluster.network.launcher(index)
         self.client = cluster.client(self.gateway_address)
         self.daemon = self.etcd = None
+        self.http_url = f"http://127.0.0.1:{self.port + 15}"  # if the cluster serves HTTP
 
     def launch(self, *options, environment=None):
         command = [*self.launcher, self.cluster.programs / "indoubtd", "--cluster", self.file, "--json", *self.cluster.daemon_options, *options]
+        if self.cluster.serves_http and self.gateway:
+            command += ["--http", self.http_url.removeprefix("http://")]
         self.daemon = self.cluster.spawn(self.name, command, environment)
         return self.daemon
 
@@ -79,7 +82,7 @@ class Host:
 
 
 class Cluster(Sandbox):
-    actor = "owner"
+    actor, serves_http = "owner", False
     run = Sandbox.execute
 
     def __init__(self, programs, etcd=True, init_options=(), daemon_options=(), network=None):
@@ -92,7 +95,7 @@ class Cluster(Sandbox):
         self.file, self.token_file = self.folder / "cluster.json", self.folder / "owner.token"
         self.clients = []
         hosts = [f"--host=h{index + 1}={joined(*self.network.endpoint(index))}" for index in range(3)]
-        environment = [] if "--from" in init_options else ["--environment", "sandbox"]
+        environment = [] if {"--from", "--environment"} & set(init_options) else ["--environment", "sandbox"]
         made = self.run([self.programs / "indoubtctl", "cluster", "init", self.folder, *hosts, *environment,
                          *(["--etcd"] if etcd else []), *init_options])
         if made.exit_code != 0:
@@ -111,6 +114,14 @@ class Cluster(Sandbox):
 
     def spawn(self, name, command, environment=None, **options):
         return super().spawn(name, command, environment, cwd=self.folder, **options)
+
+    def adopt_the_file(self):
+        """Replaces the hosts after a change of the cluster file, and keeps their processes."""
+        for index, entry in enumerate(json.loads(self.file.read_text())["hosts"]):
+            old, host = self.hosts.get(entry["name"]), Host(self, index, entry)
+            host.daemon, host.etcd = (old.daemon, old.etcd) if old else (None, None)
+            self.hosts[host.name] = host
+        self.gateways = [host for host in self.hosts.values() if host.gateway]
 
     def certificate_name(self, name):
         return f"{name}.{self.identity}.indoubt.internal"

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The networks that test hosts run on: a reserved range of loopback ports, or one network namespace per host."""
+import itertools
 import os
 import subprocess
 import sys
@@ -40,13 +41,32 @@ class Namespaces:
 
     def __init__(self):
         isolate()
-        self.holders = [Process(["unshare", "--net", "sleep", "infinity"], os.devnull) for _ in range(3)]
         self._ip([], "link set lo up", "link add name hosts type bridge", f"address add {self.address}/24 dev hosts", "link set hosts up")
-        for index, holder in enumerate(self.holders):
-            eventually(lambda: Path(f"/proc/{holder.pid}/ns/net").readlink() != Path("/proc/self/ns/net").readlink())
-            self._ip([], f"link add name port{index} type veth peer name eth0 netns {holder.pid}", f"link set port{index} master hosts up")
-            self._ip(self.launcher(index), "link set lo up", f"address add {self.endpoint(index)[0]}/24 dev eth0", "link set eth0 up")
-            self._nft(index, "table inet faults { chain input { type filter hook input priority 0; }; }")
+        self.machines, self.holders = itertools.count(), [None] * 3
+        for index in range(3):
+            self._connect_machine(index)
+
+    def _connect_machine(self, index):
+        number = next(self.machines)
+        holder = self.holders[index] = Process(["unshare", "--net", "--uts", "sleep", "infinity"], os.devnull)
+        holder.port = f"port{number}"
+        eventually(lambda: Path(f"/proc/{holder.pid}/ns/net").readlink() != Path("/proc/self/ns/net").readlink())
+        self._ip([], f"link add name {holder.port} type veth peer name eth0 netns {holder.pid}", f"link set {holder.port} master hosts up")
+        self._ip(self.launcher(index), "link set lo up", f"address add {self.endpoint(index)[0]}/24 dev eth0", "link set eth0 up")
+        self._nft(index, "table inet faults { chain input { type filter hook input priority 0; }; }")
+        subprocess.run([*self.launcher(index), "hostname", f"machine{number}"], env={"PATH": PATH}, check=True)
+        return f"machine{number}"
+
+    def disconnect(self, index):
+        self._ip([], f"link delete {self.holders[index].port}")
+
+    def move_to_new_machine(self, index):
+        """Gives a disconnected host's address to a new machine, and returns the name of that."""
+        self.holders[index].kill()
+        name = self._connect_machine(index)
+        for launcher, device in ([], "hosts"), *((self.launcher(other), "eth0") for other in range(3)):
+            self._ip(launcher, f"neigh flush dev {device}")  # A cluster manager announces the move by ARP.
+        return name
 
     @staticmethod
     def _ip(launcher, *commands):
@@ -59,7 +79,7 @@ class Namespaces:
         return f"192.0.2.{index + 1}", 7400
 
     def launcher(self, index):
-        return ["nsenter", f"--net=/proc/{self.holders[index].pid}/ns/net"]
+        return ["nsenter", *(f"--{kind}=/proc/{self.holders[index].pid}/ns/{kind}" for kind in ("net", "uts"))]
 
     def drop(self, sender, receiver, ports="1-65535"):
         """Silently drops the packets from one host to some ports of another."""

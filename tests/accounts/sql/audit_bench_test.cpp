@@ -27,10 +27,12 @@ class AuditedParticipant {
         const auto answered = [this](const ports::AccountsAnswer& answer) {
             std::exchange(m_answer, {}).set_value(!answer.failed && answer.refusal == events::Refusal::none);
         };
-        m_accounts = cluster::GuardedAccounts::open(
-                         {.address = address, .ids = branch_ids, .answered = answered, .waiting = {}},
-                         cluster::GuardedAccounts::Access::full, *m_log, [](const std::string&) {}, wall_ns)
-                         .value();
+        m_accounts =
+            cluster::GuardedAccounts::open(
+                {.address = address, .ids = branch_ids, .answered = answered, .waiting = {}}, cluster::GuardedAccounts::Access::full,
+                *m_log, m_status,
+                [this](const std::string& line) { m_waited = m_waited || line.find("being audited") != std::string::npos; }, wall_ns)
+                .value();
     }
     bool call(const ports::AccountsCall& call) {
         auto answer = m_answer.get_future();
@@ -46,6 +48,7 @@ class AuditedParticipant {
         m_log->append(std::make_shared<events::Event>(branch_record(++m_lsn, wall_ns(), xid, events::Outcome::none, m_payment)), false);
         m_log->append(std::make_shared<events::Event>(branch_record(++m_lsn, wall_ns(), xid, events::Outcome::commit)), true);
     }
+    bool has_waited_for_audit() const { return m_waited; }
     bool is_indexed() const { return m_log->catch_up(1000) && m_log->stats().indexed_lsn == m_lsn; }
     std::future<events::StoreReport> compare() {
         const auto report = std::make_shared<std::promise<events::StoreReport>>();
@@ -58,6 +61,8 @@ class AuditedParticipant {
     std::uint64_t m_lsn = 0;
     std::shared_ptr<events::Payment> m_payment = std::make_shared<events::Payment>();
     std::promise<bool> m_answer;
+    cluster::StoreStatus m_status;
+    std::atomic<bool> m_waited = false;
     std::unique_ptr<cluster::GuardedAccounts> m_accounts;
 };
 
@@ -107,7 +112,21 @@ class AuditBenchTest : public QObject {
         QVERIFY2(report.state == events::StoreState::in_step && report.audited >= 1'000'000, report.text.c_str());
         QCOMPARE(admin.balances(), QString("%1 100000").arg(100'000 + paid));
 
-        admin.run("DELETE FROM indoubt_journal WHERE branch = '" + ids[1234] + "'");
+        if (chosen.engine == databases::Engine::postgresql) {
+            QVERIFY(participant.call({}));
+            QVERIFY(participant.pay(new_xid()));
+            server->kill();
+            QVERIFY(server->restart().ok());
+            timer.restart();
+            while (!participant.pay(new_xid())) {  // A node calls Recover one second after a failure.
+                QThread::sleep(1);
+                participant.call({});
+            }
+            QVERIFY2(!participant.has_waited_for_audit(), "the participant has waited for the whole audit");
+            qInfo("committed %.1f s after a restart of the server", static_cast<double>(timer.elapsed()) / 1000);
+        }
+
+        Administrator(address).run("DELETE FROM indoubt_journal WHERE branch = '" + ids[1234] + "'");
         const auto entries = participant.compare().get().entries;
         QCOMPARE(entries.size(), 1U);
         QCOMPARE(entries[0].id, ids[1234].toStdString());

@@ -28,7 +28,7 @@ METHODS = {
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
         ResolveDifferences RepairStore Settle SetSubscription SetRequestThreshold""",
     "approve": "DecideReview",
-    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery InviteUser ChangeApplication",
+    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery InviteUser ChangeApplication ApplyCluster",
     "owner": "SetSharing",
     "invitation": "AcceptInvitation",
 }
@@ -38,7 +38,7 @@ PAYMENT_ACTIONS = {
     "approve": "APPROVE",
     "act|resolve|approve": "DECLINE",
 }
-NODE_ACTIONS = {"act": "UNSPECIFIED START STOP CRASH RESTART PAUSE RESUME KILL_HOST", "administer": "ACCEPT_LOSS"}
+NODE_ACTIONS = {"act": "UNSPECIFIED START STOP CRASH RESTART PAUSE RESUME KILL_HOST DRAIN", "administer": "ACCEPT_LOSS"}
 STREAMS = "Watch Pay ExportTransactions ReadMoment ListCauses TryRule ReadFeed DownloadBackup"
 LOAN = {"payment": {"recurrence": {"loan": {"principal_minor": 100}}}}
 USERS = ["look", "resolve", "submit", "accounts", "publish", "act", "approve", "administer", "submit,accounts", "resolve,submit,accounts,publish,approve,administer"]

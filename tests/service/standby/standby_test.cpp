@@ -101,7 +101,8 @@ class StandbyTest : public QObject {
                                .split(' ');
         const auto forwarded =
             QString(
-                "CompareStore RepairStore Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts "
+                "ApplyCluster CompareStore RepairStore Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview "
+                "OpenAccounts "
                 "SetAccount PreviewClosing CloseAccount QuotePayoff PayOffLoan DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "GetRiskRules LoadRiskRules MarkPayment GetRecovery Examine AcceptRecovery "
