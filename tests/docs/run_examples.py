@@ -9,6 +9,7 @@ import errno
 import os
 import re
 import shlex
+import shutil
 import signal
 import socket
 import subprocess
@@ -119,7 +120,8 @@ class Terminal:
                 (self.checkout / entry.name).symlink_to(entry)
         # In this time zone it is early afternoon, so 09:15 is in the past and the date does not change during the run.
         zone = f"<page>{time.gmtime().tm_hour - 15}"
-        self.environment = {"PATH": f"{build}/bin:/usr/bin:/bin", "HOME": str(home), "XDG_RUNTIME_DIR": str(home), "USER": "ana"}
+        node = Path(shutil.which("node") or "/usr/bin/node").parent
+        self.environment = {"PATH": f"{build}/bin:{node}:/usr/bin:/bin", "HOME": str(home), "XDG_RUNTIME_DIR": str(home), "USER": "ana"}
         self.environment |= {"LC_ALL": "C.UTF-8", "TZ": zone}
 
     def close(self) -> None:

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Child processes that cannot outlive the test, and the replies of commands."""
 import json
+import os
+import shutil
 import signal
 import subprocess
 from dataclasses import dataclass
@@ -10,7 +12,8 @@ from pathlib import Path
 from support.checks import PATIENCE_S, wait_for
 from support.failures import record_command
 
-PATH = "/usr/bin:/bin:/usr/sbin:/sbin"
+# Debian's Node.js is too old, so the first directory is that of the user's.
+PATH = f"{os.path.dirname(shutil.which('node') or '/usr/bin/node')}:/usr/bin:/bin:/usr/sbin:/sbin"
 
 
 @dataclass

@@ -4,10 +4,10 @@
 "use strict";
 const fs = require("node:fs");
 const path = require("node:path");
+const { DatabaseSync } = require("node:sqlite");
 const { parseArgs } = require("node:util");
 const grpc = require("@grpc/grpc-js");
 const protoLoader = require("@grpc/proto-loader");
-const Database = require("libsql"); // This fork of SQLite installs without a compiler.
 
 const PROTO = "proto/indoubt/v1/accounts_service.proto";
 const { values: options } = parseArgs({
@@ -21,8 +21,7 @@ const { values: options } = parseArgs({
 });
 
 if (!options.db) throw new Error("pass --db FILE, and use the same file after a restart");
-const db = new Database(options.db);
-db.defaultSafeIntegers(true); // Amounts are BigInt, because a Number is rounded above 2^53.
+const db = new DatabaseSync(options.db, { readBigInts: true }); // Amounts are BigInt, because a Number is rounded above 2^53.
 db.exec(`
   PRAGMA busy_timeout = 5000;
   PRAGMA journal_mode = WAL;
@@ -34,8 +33,8 @@ db.exec(`
   CREATE INDEX IF NOT EXISTS legs_by_branch ON legs (branch);
   CREATE VIEW IF NOT EXISTS holds AS SELECT legs.* FROM branches JOIN legs ON branch = id WHERE state = 'prepared';
   INSERT OR IGNORE INTO accounts VALUES ('alice', 'EUR', 100000), ('bob', 'EUR', 100000);`);
-const run = (sql, ...values) => db.prepare(sql).run(values);
-const query = (sql, ...values) => db.prepare(sql).all(values);
+const run = (sql, ...values) => db.prepare(sql).run(...values);
+const query = (sql, ...values) => db.prepare(sql).all(...values);
 const sum = (holds) => holds.reduce((total, hold) => total + hold.amount, 0n);
 
 function prepare({ branchId, legs, payment }) {
@@ -128,7 +127,7 @@ const handler = (method) => (call, respond) => {
     db.exec(reply.vote === "VOTE_NO" ? "ROLLBACK" : "COMMIT");
     respond(null, reply);
   } catch (error) {
-    if (db.inTransaction) db.exec("ROLLBACK");
+    if (db.isTransaction) db.exec("ROLLBACK");
     respond({ code: grpc.status.INTERNAL, details: error.message });
   }
 };
