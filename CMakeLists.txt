@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(indoubt VERSION 0.6.0 LANGUAGES CXX)
 
 option(INDOUBT_CONSOLE "Build the Qt console" ON)

@@ -58,7 +58,9 @@ add_from() {
 
 step "Programs and manual"
 DESTDIR="" cmake --install "$build" --prefix "$bundle" --strip >/dev/null
-rm -r "$bundle"/{lib,share/applications,share/metainfo}  # These integrate with the system, and only work at a fixed location.
+rm -r "$bundle"/{lib/systemd,lib/sysusers.d,share/applications,share/metainfo}  # These integrate with the system, and only work at a fixed location.
+mv "$bundle"/lib/indoubt/* "$bundle/lib"
+rmdir "$bundle/lib/indoubt"
 mkdir "$bundle/libexec"
 mv "$bundle/bin/indoubt" "$bundle/libexec"
 install "$root/packaging/bundle/indoubt.sh" "$bundle/bin/indoubt"
@@ -83,7 +85,7 @@ cp "$root/packaging/bundle/fonts.conf" "$bundle/share"
 step "Libraries"
 needed=$(env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "${programs[@]}" "${modules[@]}")
 if grep 'not found' <<<"$needed"; then fail "the libraries above are missing"; fi
-# The C and C++ runtimes must match the system's loader and name service modules, so they are not bundled.
+# The C runtime must match the system's loader and name service modules, so it is not bundled. The C++ library was installed above.
 mapfile -t libraries < <(awk '$2 == "=>" && $1 !~ /^lib(c|m|mvec|dl|rt|pthread|resolv|util|gcc_s|stdc\+\+)\.so/ { print $3 }' <<<"$needed" | sort -u)
 add lib "${libraries[@]}"
 # A program's RPATH applies to all that it loads, except libraries with a path of their own. Unlike LD_LIBRARY_PATH, no child process inherits it.

@@ -25,7 +25,7 @@ for label in "${labels[@]}"; do
   left_out='nightly|bench|outside'
   [[ $label != asan-* ]] || left_out+='|long'
   # If the compiler changes, CMake forgets the preset's other settings, and would build without the sanitizer.
-  grep -qs '^CMAKE_CXX_COMPILER:.*clang++-19$' "$build/CMakeCache.txt" || rm -rf "$build"
+  grep -qs '^CMAKE_CXX_COMPILER:.*clang++-22$' "$build/CMakeCache.txt" || rm -rf "$build"
   configure
   build_targets "the tests for $label" "${label}_tests"
   [ "${1:-}" != --build-only ] || continue

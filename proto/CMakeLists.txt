@@ -71,4 +71,4 @@ add_custom_command(OUTPUT descriptors_with_comments.cpp openapi_base.cpp feed_sc
 add_library(api_descriptors STATIC ${CMAKE_CURRENT_BINARY_DIR}/descriptors_with_comments.cpp ${CMAKE_CURRENT_BINARY_DIR}/openapi_base.cpp
                                    ${CMAKE_CURRENT_BINARY_DIR}/feed_schema.cpp)
 set_target_properties(api_descriptors PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
-target_compile_features(api_descriptors PRIVATE cxx_std_20)
+target_compile_features(api_descriptors PRIVATE cxx_std_23)

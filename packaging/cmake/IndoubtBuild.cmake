@@ -1,7 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Compiler settings and the two functions that every folder uses.
 
-set(CMAKE_CXX_STANDARD 20)
+# Clang builds only the presets for development and the sanitizers. It must use the standard library of that GCC too.
+include(CheckSourceCompiles)
+check_source_compiles(CXX "#include <cstddef>\nstatic_assert(_GLIBCXX_RELEASE >= 16);\nint main() {}" INDOUBT_HAS_LIBSTDCXX_16)
+if(NOT INDOUBT_HAS_LIBSTDCXX_16)
+  unset(INDOUBT_HAS_LIBSTDCXX_16 CACHE)
+  message(FATAL_ERROR "Indoubt needs GCC 16 or later, or Clang with its standard library. ${CMAKE_CXX_COMPILER} is "
+                      "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}. Set CXX to another compiler, and delete ${CMAKE_BINARY_DIR}.")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # There are none, and a scanned file cannot be a part of a unit.
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -20,6 +30,7 @@ find_program(INDOUBT_CCACHE ccache)
 if(INDOUBT_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER
       ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      CCACHE_COMPILERCHECK=string:${CMAKE_CXX_COMPILER_ID}-${CMAKE_CXX_COMPILER_VERSION}  # The compiler may be a script that is often rewritten.
       CCACHE_PCH_EXTSUM=1 CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
       GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.trim_threshold=2000000000:glibc.malloc.mmap_threshold=1000000000:glibc.malloc.top_pad=67108864)
   if(NOT DEFINED ENV{CCACHE_NODEPEND})
@@ -79,12 +90,14 @@ else()
   # For these warnings, the narrower checks of GCC decide. Clang would bury an error among harmless reports.
   file(WRITE ${indoubt_strictness} "-Wno-deprecated-declarations -Wno-overloaded-virtual -Wno-shadow -Wno-c99-extensions")
 endif()
+file(APPEND ${indoubt_strictness} " -Wno-cpp")  # Debian 12's Abseil includes <ciso646>, which has a #warning.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # Level 2 reports the cleanup of an initializer list in a conditional expression.
+  file(APPEND ${indoubt_strictness} " -Wdangling-pointer=1")
+endif()
 add_library(indoubt_settings INTERFACE)
 target_compile_options(indoubt_settings INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-align -Wunused @${indoubt_strictness}
-  # GCC 12 sees these in the standard library's own strings, where there is nothing (its bugs 105329, 105651), and more of them behind a
-  # precompiled header.
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-error=maybe-uninitialized>)
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-error=maybe-uninitialized>)
 if(INDOUBT_UNITY)  # GCC takes the one file for a header, whose anonymous types would be another in each that includes it
   target_compile_options(indoubt_settings INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()
@@ -214,7 +227,7 @@ function(indoubt_library folder)
   endif()
   if(NOT sources)
     add_library(${name} INTERFACE)
-    target_compile_features(${name} INTERFACE cxx_std_20)
+    target_compile_features(${name} INTERFACE cxx_std_23)
     target_include_directories(${name} INTERFACE ${PROJECT_SOURCE_DIR}/backend)
     target_link_libraries(${name} INTERFACE ${A_ARROWS} ${A_LIBRARIES})
     return()
@@ -234,7 +247,7 @@ function(indoubt_library folder)
     target_link_libraries(${name}_cold PRIVATE ${name})
   endif()
   foreach(target ${targets})
-    target_compile_features(${target} PUBLIC cxx_std_20)  # for another project's files that use it
+    target_compile_features(${target} PUBLIC cxx_std_23)  # for another project's files that use it
     target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR}/backend)
     target_link_libraries(${target} PUBLIC ${A_ARROWS} ${A_LIBRARIES} PRIVATE indoubt_settings ${A_PRIVATE_LIBRARIES})
     if(INDOUBT_UNITY AND (A_COMPILE_SOON OR NOT target STREQUAL name))

@@ -17,10 +17,10 @@ step() { printf '\n\033[1m[%3d s] %s\033[0m\n' "$((SECONDS - started))" "$*"; }
 note() { printf '        %s\n' "$*"; }
 fail() { printf '\nCannot go on: %s\n' "$*" >&2; exit 1; }
 
-# What packaging/cmake/IndoubtPackages.cmake looks for, the compiler and build tools, the console's fonts and Qt's own
+# What packaging/cmake/IndoubtPackages.cmake looks for, the build tools that Debian 12 has in a suitable version, the console's fonts and Qt's own
 # words in Chinese, and what the tests use (Python runs the examples in the manual).
 packages=(
-  g++ cmake ninja-build pkgconf ccache
+  binutils libc6-dev ninja-build pkgconf ccache
   qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools libqcustomplot-dev
   libgrpc++-dev libprotobuf-dev protobuf-compiler protobuf-compiler-grpc
   libsqlite3-dev libzstd-dev libutf8proc-dev libgoogle-perftools-dev libssl-dev libpugixml-dev libfmt-dev libspdlog-dev libcli11-dev nlohmann-json3-dev
@@ -36,7 +36,17 @@ missing_packages() {
   done
 }
 
+# require_version PROGRAM VERSION: Debian 12 has only older versions of these programs, so they are not installed for the user.
+require_version() {
+  local found
+  found=$("$1" --version 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1) || true
+  [ -n "$found" ] && printf '%s\n' "$2" "$found" | sort -C -V ||
+    fail "$1 $2 or later must be on the PATH, but ${found:+version }${found:-none} was found"
+}
+
 install_packages() {
+  require_version cmake 4.4
+  require_version "${CXX:-c++}" 16
   step "Packages"
   command -v apt-get >/dev/null || fail "this script installs Debian packages and found no apt-get; on another system install: ${packages[*]}"
   local missing
@@ -86,7 +96,7 @@ missing_work() {
 sample_milliseconds() {
   local began=${EPOCHREALTIME/[.,]/} compilers=()
   for _ in $(seq "$(nproc)"); do
-    g++ -std=c++20 -O1 -x c++ -c -o /dev/null - <<<$'#include <future>\nauto sample = std::async([] {});' &
+    g++ -std=c++23 -O1 -x c++ -c -o /dev/null - <<<$'#include <future>\nauto sample = std::async([] {});' &
     compilers+=($!)
   done
   wait "${compilers[@]}"

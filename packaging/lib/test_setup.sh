@@ -3,7 +3,7 @@
 # shellcheck shell=bash
 
 build_packages=("${packages[@]}")
-sanitizer_packages=(clang-19 libclang-rt-19-dev lld-19 llvm-19)
+sanitizer_packages=(clang-22 libclang-rt-22-dev lld-22 llvm-22)
 
 # None of these packages has a system service.
 short_test_packages=(curl dbus-daemon faketime openssl poppler-utils python3-jsonschema python3-openpyxl python3-xlsxwriter python3-zstandard strace)
@@ -24,8 +24,8 @@ install_for_short_tests() {
 }
 
 install_for_all_tests() {
+  require_version node 26
   packages+=("${long_test_packages[@]}")
-  command -v npm >/dev/null || packages+=(npm)  # Debian's package conflicts with other builds of Node.js.
   install_for_short_tests
   install_test_servers
   install_node_packages resources/examples/accounts/node node-example
@@ -41,7 +41,7 @@ hide_long_test_packages() {
     return
   fi
   rm -rf "$1"
-  /usr/bin/python3 "$root/packaging/lib/hide_packages.py" "$1" "${build_packages[*]} ${short_test_packages[*]}" "${long_test_packages[*]} npm"
+  /usr/bin/python3 "$root/packaging/lib/hide_packages.py" "$1" "${build_packages[*]} ${short_test_packages[*]}" "${long_test_packages[*]}"
   export INDOUBT_HIDDEN=$1
 }
 

@@ -44,6 +44,13 @@ class PackageTest : public QObject {
         QVERIFY2(commands.contains(".SS \"indoubtctl tx list\"") && commands.contains("\\fB--limit\\fR"), commands.left(3000).toUtf8());
     }
 
+    void the_programs_load_the_installed_cxx_library() {
+        for (const QFileInfo& installed : QDir(at("opt/bin")).entryInfoList(QDir::Files)) {
+            const ToolResult loaded = run_tool("ldd", {installed.filePath()});
+            QVERIFY2(loaded.out.contains("libstdc++.so.6 => " + at("opt/bin/../lib/indoubt/libstdc++.so.6")), loaded.text());
+        }
+    }
+
     void the_filter_language_has_a_page_with_its_fields_and_values() {
         const QString page = unpacked(at("opt/share/man/man7/indoubt-filter.7.gz")).replace("\\-", "-");
         for (const char* word : {"\\fBstate:\\fR", "\\fIin-doubt\\fR", "\\fBage>\\fR", "\\fBparty:\\fR", "\\fBis:\\fR", "\\fIdamaged\\fR"})

@@ -10,7 +10,7 @@ import unittest
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 
 FILES = {
-    "CMakeLists.txt": """cmake_minimum_required(VERSION 3.25)
+    "CMakeLists.txt": """cmake_minimum_required(VERSION 4.4)
 project(miniature CXX)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 foreach(program indoubt indoubtd indoubtctl)
@@ -164,7 +164,7 @@ class TestScriptTest(MiniatureTest):
 
     def test_the_sanitized_tests_can_be_built_without_running_them(self):
         shutil.copy(SOURCE / "packaging/sanitize.sh", self.root / "packaging")
-        (self.root / "tools/clang++-19").symlink_to(shutil.which("c++"))
+        (self.root / "tools/clang++-22").symlink_to(shutil.which("c++"))
         (self.root / "tools/ld.lld").symlink_to(shutil.which("ld"))
         with open(self.root / "CMakeLists.txt", "a") as project:
             project.write("add_custom_target(asan-engine_tests touch built)\nset_tests_properties(plain PROPERTIES LABELS asan-engine)\n")

@@ -24,7 +24,7 @@ class SubprojectTest : public QObject {
         QVERIFY(QDir().mkpath(at("bank")));
         QVERIFY(write_text(
             at("bank/CMakeLists.txt"),
-            QStringLiteral("cmake_minimum_required(VERSION 3.25)\n"
+            QStringLiteral("cmake_minimum_required(VERSION 4.4)\n"
                            "project(bank CXX)\n"
                            "add_subdirectory(\"%1\" indoubt)\n"
                            "add_executable(teller teller.cpp)\n"

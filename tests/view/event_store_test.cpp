@@ -157,11 +157,11 @@ class EventStoreTest : public QObject {
 
     void what_was_sampled_out_is_counted_by_the_numbers_that_are_missing() {
         EventStore store;
-        std::uint64_t left_out = 0, kept = 0;
+        std::uint64_t left_out = 0;
         const auto log = colourful();
         for (const Event& event : log) {
             if (events::is_trace(event) && event.xid.counter % 2 == 1) ++left_out;
-            else kept += store.append(event) ? 1 : 0;
+            else store.append(event);
         }
         QVERIFY(left_out > 50);
         QCOMPARE(store.rows().unseen(), left_out);

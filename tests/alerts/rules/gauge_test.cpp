@@ -132,7 +132,6 @@ class GaugeTest : public QObject {
             Gauge gauge(rule, begin);
             rules::PaymentEnds ends;
             std::vector<Gauge::Turn> turns;
-            std::size_t notified = 0;
             // Changes are reported in intervals of random length, and repeatedly, as a view reports them.
             for (std::int64_t now = begin; now < begin + seconds * second;) {
                 now += random.between(second / 3, second);
@@ -142,7 +141,6 @@ class GaugeTest : public QObject {
                     if (!then.open() && then.ended_hlc < now - 2 * second && !random.chance(5)) continue;
                     const auto news = ends.look(then);
                     rules::tell(gauge, news, then);
-                    if (news == rules::PaymentEnds::News::over) ++notified;
                 }
                 ends.advance(now);
                 gauge.advance(now, [&](const Gauge::Turn& turn) { turns.push_back(turn); });

@@ -36,6 +36,7 @@ class RejectingNode final : public cluster::Member, public cluster::Endpoint {
 
     const cluster::PublishedSafeguards& safeguards() const override { return m_mirror->safeguards(); }
     operators::NodeFacts facts() const override { return {}; }
+    view::Drain drain() const override { return view::Drain::none; }
     std::shared_ptr<const cluster::RecoveredLog> recovered_log() const override { return m_mirror; }
     base::Result<operators::Host::Records> read_log(std::uint64_t, std::size_t) override { return operators::Host::Records{}; }
     base::Result<> submit(events::PaymentPtr, std::optional<events::ProtocolChoice>, operators::ProgressCallback,
