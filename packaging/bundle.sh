@@ -59,8 +59,8 @@ add_from() {
 step "Programs and manual"
 DESTDIR="" cmake --install "$build" --prefix "$bundle" --strip >/dev/null
 rm -r "$bundle"/{lib/systemd,lib/sysusers.d,share/applications,share/metainfo}  # These integrate with the system, and only work at a fixed location.
-mv "$bundle"/lib/indoubt/* "$bundle/lib"
-rmdir "$bundle/lib/indoubt"
+mv "$bundle"/lib/indoubt/runtime/* "$bundle/lib"
+rm -r "$bundle/lib/indoubt"
 mkdir "$bundle/libexec"
 mv "$bundle/bin/indoubt" "$bundle/libexec"
 install "$root/packaging/bundle/indoubt.sh" "$bundle/bin/indoubt"

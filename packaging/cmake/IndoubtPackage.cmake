@@ -33,6 +33,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/screenshots DESTINATION ${CMAK
 indoubt_install_made(server indoubt-server indoubtctl indoubtd)
 
 # Debian 12 and 13 have an older C++ library than the programs need, so that of the compiler is installed for their private use.
+# Directly in lib/indoubt, CPack would take it for a public library.
 execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libstdc++.so.6 OUTPUT_VARIABLE indoubt_runtime
                 OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
 add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/runtime/libstdc++.so.6 DEPENDS ${indoubt_runtime}
@@ -40,11 +41,11 @@ add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/runtime/libstdc++.so.6 DEPENDS $
   COMMAND ${CMAKE_STRIP} --strip-unneeded --remove-section=.comment -o runtime/libstdc++.so.6 ${indoubt_runtime})
 add_custom_target(indoubt_runtime DEPENDS ${PROJECT_BINARY_DIR}/runtime/libstdc++.so.6)
 add_dependencies(indoubtd indoubt_runtime)
-install(FILES ${PROJECT_BINARY_DIR}/runtime/libstdc++.so.6 DESTINATION lib/indoubt COMPONENT server)
-set_target_properties(indoubtctl indoubtd PROPERTIES INSTALL_RPATH $ORIGIN/../lib/indoubt)
+install(FILES ${PROJECT_BINARY_DIR}/runtime/libstdc++.so.6 DESTINATION lib/indoubt/runtime COMPONENT server)
+set_target_properties(indoubtctl indoubtd PROPERTIES INSTALL_RPATH $ORIGIN/../lib/indoubt/runtime)
 
 if(INDOUBT_CONSOLE)
-  set_target_properties(indoubt PROPERTIES INSTALL_RPATH $ORIGIN/../lib/indoubt)
+  set_target_properties(indoubt PROPERTIES INSTALL_RPATH $ORIGIN/../lib/indoubt/runtime)
   install(TARGETS indoubt RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT console)
   install(FILES ${PROJECT_SOURCE_DIR}/packaging/indoubt.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications COMPONENT console)
   install(FILES ${PROJECT_SOURCE_DIR}/packaging/io.github.indoubt.Indoubt.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo COMPONENT console)

@@ -47,7 +47,7 @@ class PackageTest : public QObject {
     void the_programs_load_the_installed_cxx_library() {
         for (const QFileInfo& installed : QDir(at("opt/bin")).entryInfoList(QDir::Files)) {
             const ToolResult loaded = run_tool("ldd", {installed.filePath()});
-            QVERIFY2(loaded.out.contains("libstdc++.so.6 => " + at("opt/bin/../lib/indoubt/libstdc++.so.6")), loaded.text());
+            QVERIFY2(loaded.out.contains("libstdc++.so.6 => " + at("opt/bin/../lib/indoubt/runtime/libstdc++.so.6")), loaded.text());
         }
     }
 

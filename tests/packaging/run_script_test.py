@@ -44,6 +44,7 @@ exit "$(cat asan.code || echo 0)"
     "resources/examples/accounts/node/package.json": "{}",
     "resources/examples/shop/package.json": "{}",
     "tests/service/http/package.json": "{}",
+    "tests/service/http/linter/package.json": "{}",
     # The test installs nothing.
     "tools/dpkg-query": '#!/bin/sh\necho "$3" >>wanted\necho installed\n',
     "tools/micromamba": "#!/bin/sh\nexit 1\n",
