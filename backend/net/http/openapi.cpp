@@ -134,7 +134,9 @@ Json in_openapi_dialect(const Json& schema) {
     for (const auto& [keyword, value] : schema.items()) {
         if (keyword == "$ref") {
             const std::string path = value;
-            result["allOf"].push_back({{"$ref", "#/components/schemas/" + event_schema_name(path.substr(path.rfind('/') + 1)) + "Data"}});
+            Json reference{{"$ref", "#/components/schemas/" + event_schema_name(path.substr(path.rfind('/') + 1)) + "Data"}};
+            if (schema.size() == 1) return reference;
+            result["allOf"].push_back(std::move(reference));
         } else if (keyword == "const" || keyword == "enum") {
             result["type"] = "string";
             result["enum"] = value.is_array() ? value : Json::array({value});
