@@ -352,8 +352,9 @@ class MysqlSession final : public Session {
             std::string("SELECT 1 FROM indoubt_journal WHERE branch = ? ") + (m_mariadb ? "LOCK IN SHARE MODE NOWAIT" : "FOR SHARE NOWAIT"),
             {branch});
         if (rows) return *rows == 0 ? Outcome::abort : Outcome::commit;
-        if (is_lock_error()) return Outcome::none;
-        return rows.error();
+        if (!is_lock_error()) return rows.error();
+        m_connection.forget_error();  // It is the answer, and must not be taken for a locked table.
+        return Outcome::none;
     }
 
     MariadbConnection m_connection;

@@ -26,8 +26,9 @@ class MariadbConnection {
     const std::string& state() const { return m_state; }  // the SQLSTATE of the last error
     bool reset();                                         // as pools do between two users of a connection
     unsigned error_number() const { return m_error; }     // of the last answer; 0: none
-    unsigned warnings() const;                            // how many the last answer had
-    std::string tls() const;                              // "TLSv1.3"; empty: the connection is not encrypted
+    void forget_error() { m_error = 0; }
+    unsigned warnings() const;  // how many the last answer had
+    std::string tls() const;    // "TLSv1.3"; empty: the connection is not encrypted
 
   private:
     struct End {
