@@ -244,8 +244,8 @@ def a_new_primary_has_counted_the_requests_that_failed_in_the_failover(cluster):
         return "requests" in (status := cluster.ctl("status", via=standby.name).json) and status["requests"]
 
     requests = eventually(submit, retrying=TRANSIENT)
-    unanswered = [answer.detail for answer in answers if "primary gateway" in answer.detail]
-    matches("did not respond", unanswered)
+    unanswered = [answer.detail for answer in answers if "primary gateway" in answer.detail or "it is unknown whether" in answer.detail]
+    assert answers[0].outcome == "commit" or "it is unknown whether" in answers[0].detail, answers  # The standby may have repeated it.
     assert len(unanswered) <= requests["failed"] <= requests["answered"] <= len(answers), (requests, answers)
 
 

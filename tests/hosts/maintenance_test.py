@@ -99,7 +99,7 @@ def follow_ups_of_other_banks_pass_held_ones(daemon):
     client = client_of(daemon, "refunds")
     for key, banks in [("other", "AC"), *((f"held-{number}", "AB") for number in range(4))]:
         equal(client.submit(transfer(key, banks)).outcome, "commit")
-    refund = lambda key: daemon.client.call("Submit", payment={"idempotency_key": f"back-{key}", "type": "refund", "follows": key}, wait=operator.WAIT_DECIDED).outcome
+    refund = lambda key: daemon.client.call("Submit", payment={"idempotency_key": f"back-{key}", "type": "return", "follows": key}, wait=operator.WAIT_DECIDED).outcome
     daemon.ctl("node", "drain", "B")
     with ThreadPoolExecutor(4) as callers:
         held = [callers.submit(refund, f"held-{number}") for number in range(4)]
@@ -254,7 +254,7 @@ def a_bank_in_postgres_moves_with_its_volume(site):
     cluster, store, _ = site
     host = next(host for host in cluster.hosts.values() if "B" in host.nodes)
     paid = [pay(cluster.primary().client, "before", "AB")]
-    cluster.retry("user", "add", "sam", "--role", "viewer")
+    cluster.retry("user", "add", "sam", "--permissions", "look", "--token-file", "sam.token")
     eventually((host.data / "gateway/people.json").exists)
     host.daemon.freeze()
     owner = host.daemon
@@ -359,17 +359,19 @@ def a_bank_joins_although_hosts_are_killed(cluster):
 
 
 def a_change_survives_an_emptied_etcd(cluster):
+    """The load begins afterwards, because a payment that only the lost etcd could decide would stay in doubt."""
     late = cluster.hosts["h3"]
+    cluster.retry("node", "drain", late.nodes[-1])  # No host restarts meanwhile.
+    apply_live(cluster, *DONAU)
+    eventually(lambda: all(host.file.read_text() == cluster.file.read_text() for host in cluster.hosts.values()))
+    for host in cluster.hosts.values():
+        host.etcd.kill()
+        shutil.rmtree(host.folder / "etcd")
+    for host in cluster.hosts.values():
+        host.start_etcd()
+    eventually(lambda: all("etcd was emptied" in host.daemon.output() for host in cluster.hosts.values()))
+    assert not any(map(has_restarted, cluster.hosts.values()))
     with Workload([gateway.client for gateway in cluster.gateways], "emptied", clients=2) as workload:
-        cluster.retry("node", "drain", late.nodes[-1])  # No host restarts meanwhile.
-        apply_live(cluster, *DONAU)
-        eventually(lambda: all(host.file.read_text() == cluster.file.read_text() for host in cluster.hosts.values()))
-        for host in cluster.hosts.values():
-            host.etcd.kill()
-            shutil.rmtree(host.folder / "etcd")
-        for host in cluster.hosts.values():
-            host.start_etcd()
-        assert not any(map(has_restarted, cluster.hosts.values()))
         cluster.retry("node", "resume", late.nodes[-1])
         pay_when_ready(cluster, "D")
         workload.wait_for_progress()
