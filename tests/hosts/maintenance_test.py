@@ -254,7 +254,7 @@ def a_bank_in_postgres_moves_with_its_volume(site):
     cluster, store, _ = site
     host = next(host for host in cluster.hosts.values() if "B" in host.nodes)
     paid = [pay(cluster.primary().client, "before", "AB")]
-    cluster.retry("user", "add", "sam", "--permissions", "look", "--token-file", "sam.token")
+    cluster.retry("user", "add", "sam", "--permissions", "look", "--token-file", host.folder / "sam.token")
     eventually((host.data / "gateway/people.json").exists)
     host.daemon.freeze()
     owner = host.daemon
@@ -263,9 +263,8 @@ def a_bank_in_postgres_moves_with_its_volume(site):
     host.folder = host.folder.rename(cluster.directory / "mounted")
     host.file, host.data = host.folder / "cluster.json", host.folder / "data"
     cluster.run(["chmod", "-R", "g+rwX", host.folder])
-    refused = host.launch()
-    equal(refused.wait(), 2)
-    matches("readable or writable by other users", refused.output())
+    as_sam = [cluster.programs / "indoubtctl", "--cluster", host.file, "--token-file", host.folder / "sam.token", "node", "list"]
+    matches("readable or writable by other users", cluster.run(as_sam))
     equal(cluster.run(["chmod", "-R", "go-rwx", host.folder]).exit_code, 0)
     began = time.monotonic()
     host.start(environment={"XDG_STATE_HOME": str(cluster.directory / "standby")})
