@@ -65,28 +65,33 @@ struct Sum {
 };
 using Sums = std::map<base::Currency, Sum>;
 
-// Nothing where the list does not hold every account as it is now: half the accounts agree with nothing.
-std::optional<Sums> sums_of(const client::AccountList& found, const AccountOptions& options, bool external) {
-    const bool all = options.filter.empty() && options.at.empty() && found.matched == found.accounts.size();
+// Nothing where the list does not hold every account with a known balance: half the accounts agree with nothing.
+std::optional<Sums> sums_of(const client::AccountList& found, const AccountOptions& options, bool earlier, bool external) {
+    const bool all = options.filter.empty() && found.matched == found.accounts.size();
     const bool now = std::all_of(found.coverage.begin(), found.coverage.end(), [](const auto& one) { return one.reached; });
     if (!all || !now) return std::nullopt;
     Sums sums;
-    for (const auto& row : found.accounts) {
+    for (std::size_t i = 0; i < found.accounts.size(); ++i) {
+        const auto& row = found.accounts[i];
+        const std::optional<std::int64_t> posted = earlier ? found.at_minor[i] : row.posted_minor;
+        if (!posted && !row.opened) return std::nullopt;
+        if (!posted) continue;  // It was not open yet.
         Sum& sum = sums[row.currency];
-        sum.posted += row.posted_minor;
-        sum.held += row.held_minor;
+        sum.posted += *posted;
+        sum.held += earlier ? 0 : row.held_minor;
         sum.opened += row.opening_minor;
         sum.known = sum.known && !row.unopened && !external;
     }
     return sums;
 }
 
-Json sums_json(const Sums& sums) {
+// The holds at an earlier time are not known.
+Json sums_json(const Sums& sums, bool earlier) {
     Json list = Json::array();
     for (const auto& [currency, sum] : sums)
         list.push_back({{"currency", currency.code()},
                         {"posted_minor", wide_sum_json(sum.posted)},
-                        {"held_minor", wide_sum_json(sum.held)},
+                        {"held_minor", earlier ? Json() : Json(wide_sum_json(sum.held))},
                         {"opening_minor", wide_sum_json(sum.opened)},
                         {"known", sum.known},
                         {"agrees", sum.known && sum.posted == sum.opened}});
@@ -134,11 +139,13 @@ void list(Context& context, const AccountOptions& options) {
     if (!info) return context.fail(info.error());
     auto found = client->accounts(options.filter, options.limit, *at);
     if (!context.take(found)) return;
-    if (*at != 0) context.message(balances_at(*client, *at, *found));
+    const std::string unreadable = *at != 0 ? balances_at(*client, *at, *found) : "";
+    context.message(unreadable);
     if (is_whole_day(options.at))
         context.message("These are the balances at the start of that day in your time zone. For its end, use `indoubtctl books trial-balance --day`.");
     const std::vector<Text> locations = view::external_locations(info->shape);
-    const auto sums = sums_of(*found, options, !locations.empty());
+    const auto sums = unreadable.empty() ? sums_of(*found, options, *at != 0, !locations.empty()) : std::nullopt;
+    if (*at != 0 && !sums) context.message("Banks post a payment at different times, so these balances may include it at only some of them.");
     if (options.csv) {
         print_accounts_csv(found->accounts);
         for (const Text& location : locations) context.message(location);
@@ -150,7 +157,7 @@ void list(Context& context, const AccountOptions& options) {
             rows.push_back(to_json(found->accounts[i]));
             if (*at != 0) rows.back().update(at_json(found->accounts[i], *at, found->at_minor[i]));
         }
-        return context.print({{"accounts", rows}, {"matched", found->matched}, {"sums", sums ? sums_json(*sums) : Json()},
+        return context.print({{"accounts", rows}, {"matched", found->matched}, {"sums", sums ? sums_json(*sums, *at != 0) : Json()},
                               {"external", external_json(info->shape)}, {"coverage", to_json(found->coverage)}});
     }
     const bool special = *at == 0 && std::any_of(found->accounts.begin(), found->accounts.end(), [](const auto& row) { return !settings_text(row).empty(); });

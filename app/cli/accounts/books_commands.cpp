@@ -22,6 +22,13 @@ Json books_json(const books::TrialBalance& trial, const ReportFile& file) {
             {"time_zone", trial.zone},
             {"provisional", trial.provisional},
             {"balanced", trial.balances()},
+            {"partly_posted", list_of(trial.partly_posted,
+                                      [](const books::TrialBalance::PartlyPosted& one) {
+                                          return Json{{"xid", one.xid.text()},
+                                                      {"reference", one.reference},
+                                                      {"currency", one.currency.code()},
+                                                      {"posted_minor", wide_sum_json(one.minor)}};
+                                      })},
             {"omits_external_accounts", trial.external},
             {"file", file.wanted() ? Json(file.name()) : Json()}};
 }

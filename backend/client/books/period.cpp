@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
+#include <set>
 
 #include "base/spelling.h"
 #include "base/time_zone.h"
@@ -28,6 +30,12 @@ base::Result<std::string> date_named(const std::string& day, events::Day today) 
     return date;
 }
 
+bool is_explained(const TrialBalance& trial) {
+    auto rest = trial.totals;
+    for (const TrialBalance::PartlyPosted& payment : trial.partly_posted) rest[payment.currency].credit -= payment.minor;
+    return std::ranges::all_of(rest, [](const auto& total) { return total.second.difference() == 0; });
+}
+
 // Accounts are read one after another, so postings after `until_hlc` are left out.
 base::Result<> add_account(client::OperatorClient& client, const view::AccountRow& account, std::int64_t until_hlc, const TakePosting& take,
                            TrialBalance& trial) {
@@ -50,6 +58,43 @@ base::Result<> add_account(client::OperatorClient& client, const view::AccountRo
     return take(account, {statement->opened_on, statement->opening_minor});
 }
 
+// The payments whose postings of the last day, and of so many days before it, do not add up to zero. One that has no posting after the
+// first of several days is left out, because it has probably completed a payment of the day before.
+base::Result<std::vector<TrialBalance::PartlyPosted>> unbalanced_payments(client::OperatorClient& client, const TrialBalance& trial,
+                                                                          int days_before, std::int64_t until_hlc) {
+    const std::string& last = trial.period.last;
+    const std::string first = events::date_text(events::day_of(last).value_or(0) - days_before);
+    std::map<std::pair<base::Xid, base::Currency>, TrialBalance::PartlyPosted> sums;
+    std::set<base::Xid> posted_later;
+    for (const auto& [account, balance] : trial.lines) {
+        const auto add = [&](statements::Entry&& entry) -> base::Result<> {
+            if (entry.hlc > until_hlc) return base::Ok{};
+            const auto sum = sums.try_emplace({entry.xid, account.currency}, entry.xid, entry.reference, account.currency).first;
+            if (entry.day != first || days_before == 0) posted_later.insert(entry.xid);
+            if ((sum->second.minor += entry.minor) == 0) sums.erase(sum);
+            return base::Ok{};
+        };
+        if (const auto read = client.statement_calls().scan({account.account, account.node.name(), first, last}, add); !read)
+            return read.error();
+    }
+    std::vector<TrialBalance::PartlyPosted> found;
+    for (auto& [key, payment] : sums)
+        if (posted_later.contains(payment.xid)) found.push_back(std::move(payment));
+    return found;
+}
+
+// The last day is enough unless a payment has straddled its beginning too, or the difference is older.
+base::Result<> find_partly_posted(client::OperatorClient& client, TrialBalance& trial, std::int64_t until_hlc) {
+    for (const int days_before : {0, 8}) {
+        auto found = unbalanced_payments(client, trial, days_before, until_hlc);
+        if (!found) return found.error();
+        trial.partly_posted = std::move(found).value();
+        if (is_explained(trial)) return base::Ok{};
+    }
+    trial.partly_posted.clear();  // One of them may only complete an older payment.
+    return base::Ok{};
+}
+
 base::Result<TrialBalance> read_period(client::OperatorClient& client, const Period& period, const TakePosting& take) {
     const auto info = client.info();
     if (!info) return info.error();
@@ -67,9 +112,11 @@ base::Result<TrialBalance> read_period(client::OperatorClient& client, const Per
             return base::unavailable(msg("the books would be incomplete, because %1 is down or unreachable", one.node.name()));
     const bool external = std::ranges::any_of(info->shape.members, [](const auto& member) { return !member.accounts.empty(); });
     TrialBalance trial{*days, info->time_zone, days->last >= calendar->today, external};
+    const std::int64_t until_hlc = std::max(clock->now_hlc, clock->newest_hlc);
     for (const view::AccountRow& account : accounts->accounts)
-        if (auto added = add_account(client, account, std::max(clock->now_hlc, clock->newest_hlc), take, trial); !added)
-            return added.error();
+        if (auto added = add_account(client, account, until_hlc, take, trial); !added) return added.error();
+    if (!external && !trial.balances())
+        if (auto found = find_partly_posted(client, trial, until_hlc); !found) return found.error();
     return trial;
 }
 
@@ -95,9 +142,16 @@ std::vector<Text> TrialBalance::remarks() const {
         sentences.push_back(total.difference() > 0 ? msg("Credits exceed debits by %1.", amount)
                                                    : msg("Debits exceed credits by %1.", amount));
     }
+    constexpr std::size_t named_max = 3;
+    for (const PartlyPosted& payment : partly_posted | std::views::take(named_max)) {
+        const Text xid = base::verbatim(payment.xid.short_text());
+        sentences.push_back(msg("Payment %1 had been posted by only some of its banks, or had heuristic damage.",
+                                payment.reference.empty() ? xid : msg("%1 (%2)", xid, payment.reference)));
+    }
+    if (partly_posted.size() > named_max) sentences.push_back(msg("Further such payments: %1.", partly_posted.size() - named_max));
     if (balances())
         sentences.push_back(msg("Debits equal credits."));
-    else if (!external)
+    else if (!external && partly_posted.empty())
         sentences.push_back(msg("A payment had not been posted by all of its banks, or had heuristic damage."));
     if (external) sentences.push_back(msg("External accounts are not included."));
     if (provisional) sentences.push_back(msg("The day is not over."));

@@ -29,12 +29,20 @@ struct TrialBalance {
         base::WideSum debit = 0, credit = 0, opening = 0;
         base::WideSum difference() const { return credit - debit - opening; }
     };
+    // A payment that only some of its banks had posted.
+    struct PartlyPosted {
+        base::Xid xid;
+        std::string reference;
+        base::Currency currency;
+        base::WideSum minor = 0;  // its credits minus its debits
+    };
     Period period;             // as dates; the balances are those at its end
     std::string zone;          // empty if it has no name
     bool provisional = false;  // the last day has not ended
     bool external = false;     // the cluster also has external accounts, which are left out
     std::vector<Line> lines = {};
     std::map<base::Currency, Total> totals = {};
+    std::vector<PartlyPosted> partly_posted = {};  // The causes of a difference that arose on the last day or in the week before it.
 
     bool balances() const;
     std::vector<Text> remarks() const;

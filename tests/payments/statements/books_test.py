@@ -44,6 +44,26 @@ def days_are_those_of_the_cluster(bank):
     bank.restart()
 
 
+def a_payment_that_straddles_midnight_is_named(bank):
+    """On each of two days, one payment is posted by its payee's bank only on the next."""
+    for key, amount, day in ("FIRST", 5, "2056-03-02"), ("SECOND", 70, "2056-03-03"):
+        bank.restart(day)
+        bank.pay(f"whole-{key}", 1, "--wait", "applied")
+        bank("fault", "add", "hold COMMIT from T to B always")
+        bank("fault", "add", "drop INQUIRY from B to T always")
+        bank.pay(key, amount)
+        eventually(lambda: matches(f"{amount}.00 EUR less than the opening", bank.ctl("account", "list")))
+    bank.restart("2056-03-04")
+    eventually(lambda: matches("matches the opening balances", bank.ctl("account", "list")))
+    for day, named in ("2056-03-01", [("FIRST", -500)]), ("2056-03-02", [("SECOND", -7000)]), ("2056-03-03", []):
+        trial = bank("books", "trial-balance", "--day", day, codes=(len(named),))
+        equal([(one["reference"], one["posted_minor"]) for one in trial["partly_posted"]], named)
+    matches(r"Debits exceed credits by 70.00 EUR. Payment \S+ \(SECOND\) had been posted by only some",
+            bank.ctl("books", "trial-balance", "--day", "2056-03-02", codes=(1,)))
+    matches("70.00 EUR less than the opening balances; a payment is partly applied", bank.ctl("account", "list", "--at", "2056-03-03T12:00:00Z"))
+    matches("matches the opening balances", bank.ctl("account", "list", "--at", "2056-03-01T12:00:00Z"))
+
+
 def texts_stay_texts(bank):
     bank.open(CARD, "C", 0)
     written = {"=1+1": "'=1+1", "007": '="007"', "MAR-1": '="MAR-1"', "12E3": '="12E3"', 'a;"b",工资': 'a;"b",工资', "INV-1": "INV-1"}
@@ -66,4 +86,4 @@ def funding_is_not_value_paid(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [days_are_those_of_the_cluster, texts_stay_texts, funding_is_not_value_paid], "--time-zone", "America/Los_Angeles")
+    run(__doc__, [days_are_those_of_the_cluster, a_payment_that_straddles_midnight_is_named, texts_stay_texts, funding_is_not_value_paid], "--time-zone", "America/Los_Angeles")
