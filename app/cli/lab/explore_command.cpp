@@ -19,7 +19,7 @@ using simulation::explore::ExploreOptions;
 
 struct ExploreFlags {
     ExploreOptions explore;
-    std::string detector = "none", out;
+    std::string detector = "none", out, saga;
     double memory_gib = 16;
 };
 
@@ -78,6 +78,7 @@ bool write_scenario(Context& context, ReportFile& file, const Exploration& found
 
 void run(Context& context, ExploreFlags options) {
     if (options.detector != "none" && options.detector != "perfect") return context.fail(base::invalid_argument("--detector: \"" + options.detector + "\" is invalid; use perfect or none"));
+    options.explore.saga = simulation::named_in<simulation::SagaVariant>(simulation::saga_variant_names, options.saga);
     options.explore.setup.accurate_detector = options.detector == "perfect";
     options.explore.walks.memory_bytes_max = options.explore.bounds.memory_bytes_max = static_cast<std::uint64_t>(options.memory_gib * 1024 * 1024 * 1024);
     auto file = ReportFile::open(options.out, "--output", OutputFormat::text);
@@ -106,6 +107,7 @@ void run(Context& context, ExploreFlags options) {
         for (const auto& one : found.blocking) blocked.push_back({{"who", one.who}, {"freed_by", one.freed_by}, {"states", one.states}, {"steps", one.steps}, {"scenario", nullable(one.scenario)}});
         return context.print({{"protocol", options.explore.setup.protocol.name},
                               {"participants", options.explore.setup.participants},
+                              {"saga", nullable(options.saga)},
                               {"budget", budget_of(options)},
                               {"assumptions", found.assumptions},
                               {"states", found.report.states},
@@ -129,7 +131,8 @@ void run(Context& context, ExploreFlags options) {
                               {"advisor", advisor_json(found.advisor)}});
     }
     const auto& setup = options.explore.setup;
-    say("{}  {}, F = {}; {}, {}, ballots up to {}, failure detector {}\n", setup.protocol.name, counted(setup.participants, "participant"), setup.faults,
+    if (options.explore.saga) say("saga {}  {}\n", options.saga, setup.crashes == 1 ? "1 crash" : count_text(setup.crashes) + " crashes");
+    else say("{}  {}, F = {}; {}, {}, ballots up to {}, failure detector {}\n", setup.protocol.name, counted(setup.participants, "participant"), setup.faults,
                setup.crashes == 1 ? "1 crash" : count_text(setup.crashes) + " crashes", counted(setup.restarts, "restart"),
                setup.max_ballot, options.detector);
     for (const auto& line : found.assumptions) say("  {}\n", line);
@@ -144,11 +147,11 @@ void run(Context& context, ExploreFlags options) {
             "invariants; random walks are never exhaustive{}\n", counted(walks.walks, "random walk"), counted(walks.steps, "step"),
                    walks.seconds, options.explore.walks.seed, count_text(walks.decided), counted(walks.local_states, "state"), count_text(walks.judged), walks.stopped.empty() ? "" : "; " + walks.stopped);
     if (found.classified) say("{} with a blocked node\n", counted(found.blocked_states, "state"));
-    else say("blocking not analysed: {}\n", found.report.complete ? "too many states" : "the search is not complete");
+    else if (!options.explore.saga) say("blocking not analysed: {}\n", found.report.complete ? "too many states" : "the search is not complete");
     if (found.beyond_states > 0)
         say("{} more in which a decision needs a ballot above {}; these were not explored further\n", count_text(found.beyond_states), setup.max_ballot);
     for (const auto& one : found.blocking) say("  {} in {}; unblocked by: {}\n", one.who, counted(one.states, "state"), one.freed_by);
-    print(found.advisor);
+    if (!options.explore.saga) print(found.advisor);
     if (found.violations.empty()) say("no violations\n");
     for (const auto& one : found.violations) {
         say("\n{} is violated after {}:\n", one.invariant, counted(one.steps.size(), "step"));
@@ -198,12 +201,19 @@ void add_explore_command(CLI::App& app, Context& context) {
                                                                                  "--faults is above 0); 0 skips the check")->type_name("N")->capture_default_str();
     command->add_option("--max-memory-gib", options->memory_gib, "the memory limit, at which the search stops and is reported as "
                                                                  "incomplete")->type_name("G")->capture_default_str();
+    auto* saga = command->add_option("--saga", options->saga, "explore a saga instead of a protocol, with two crashes unless you give --crashes")
+                     ->type_name("VARIANT")
+                     ->check(CLI::IsMember(std::vector<std::string>(simulation::saga_variant_names.begin(), simulation::saga_variant_names.end())));
     command->footer("Exit code 1: a violation or unsound advice was found. The trace is printed, with a note on whether it is a shortest one.\n"
                     "Advice is unsound if it calls an unsafe action safe, and incomplete if it calls a determined outcome undetermined.\n"
                     "A broken variant sets the participants, faults, crashes and restarts that it needs to fail, unless you give them.");
     // A counter-example fails where it has room to: what nobody has chosen is chosen so.
-    command->callback([&context, options, command] {
+    command->callback([&context, options, command, saga] {
         auto& asked = options->explore.setup;
+        if (saga->count() > 0 && command->count("--crashes") == 0) asked.crashes = 2;
+        for (const CLI::Option* given : command->parse_order())
+            if (const std::string name = given->get_name(); saga->count() > 0 && given != saga && name != "--crashes" && name != "--output")
+                return context.fail(base::invalid_argument(name + " does not apply to --saga"));
         const auto protocol = commit::find_protocol(asked.protocol.name);
         if (const auto fails = protocol.ok() ? (*protocol)->refuted : commit::Refuted{}; fails.participants > 0) {
             if (command->count("--participants") == 0) asked.participants = fails.participants;

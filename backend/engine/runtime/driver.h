@@ -84,6 +84,8 @@ class Driver {
     std::vector<PendingTimer> armed_timers() const;
     // Hands the messages that a fault delays to the network, whatever the clock says.
     void send_delayed_now();
+    // Starts the stored payments that are due. fire_timers() does so too.
+    bool begin_due();
     // Cluster time of the next timer; none: no timer.
     std::optional<std::int64_t> next_timer_ns() const;
 
@@ -160,7 +162,6 @@ class Driver {
     void tell_of(const Suspension& suspension);
     void tell_of(const FaultNotice& fault);
     bool tell_day();
-    bool begin_due();
     bool answered(ports::AccountsAnswer&& answer);
 
     Ports m_ports;

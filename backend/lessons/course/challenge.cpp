@@ -25,6 +25,15 @@ bool is_always_allowed(const MoveRecord& record) {
     return move.kind == PlannedMove::Kind::drop && !std::ranges::find(record.nodes, move.node, &simulation::NodeSituation::node)->up;
 }
 
+// A client's crash, restart or duplicate needs the same allowance as that of a node.
+PlannedMove::Kind kind_to_allow(const PlannedMove& move) {
+    using simulation::ClientAction;
+    if (move.kind != PlannedMove::Kind::client) return move.kind;
+    if (move.action == ClientAction::crash) return PlannedMove::Kind::crash;
+    if (move.action == ClientAction::restart) return PlannedMove::Kind::restart;
+    return move.action == ClientAction::duplicate ? PlannedMove::Kind::duplicate : move.kind;
+}
+
 // Makes the player's moves again, and fails at the first one that the challenge does not allow. `last_failure` is set to the number of
 // moves up to the last one that has used an allowance.
 base::Result<Stepper> replayed_within_the_rules(const Player& player, std::size_t& last_failure) {
@@ -33,7 +42,7 @@ base::Result<Stepper> replayed_within_the_rules(const Player& player, std::size_
     auto left = player.lesson().challenge->allowed;
     for (const MoveRecord& record : player.stepper().history()) {
         const PlannedMove& move = record.offered.move;
-        const auto* restricted = std::ranges::find(restricted_moves, move.kind, &RestrictedMove::kind);
+        const auto* restricted = std::ranges::find(restricted_moves, kind_to_allow(move), &RestrictedMove::kind);
         if (restricted != restricted_moves.end() && run->history().size() >= player.fixed_moves() && !is_always_allowed(record) &&
             run->default_move() != move) {
             const auto allowance = left.find(restricted->name);
@@ -57,7 +66,7 @@ bool goal_holds_after(const Player& player, std::size_t count) {
 
 void repair_everything(Stepper& stepper) {
     for (const simulation::OfferedMove& offered : stepper.offered())
-        if (offered.move.kind == PlannedMove::Kind::restart || offered.move.kind == PlannedMove::Kind::heal)
+        if (kind_to_allow(offered.move) == PlannedMove::Kind::restart || offered.move.kind == PlannedMove::Kind::heal)
             (void)stepper.apply(offered.move);
     play_to_end(stepper, Steps::take);
 }

@@ -102,6 +102,7 @@ Text title_of(const commit::Protocol& protocol) {
 
 base::Result<Comparison> compare_with_protocol(const Player& player, const std::string& protocol) {
     const simulation::ScenarioPlan& plan = player.lesson().scenario;
+    if (plan.client) return base::failed_precondition(msg("a run with an auditor or a saga cannot be compared with another protocol"));
     const auto own = commit::find_protocol(plan.setup.protocol.name), other = commit::find_protocol(protocol);
     if (!own) return own.error();
     if (!other) return other.error();

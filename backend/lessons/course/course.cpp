@@ -140,6 +140,14 @@ base::Result<Lesson> blank_lesson(const events::ProtocolChoice& protocol, unsign
     return blank;
 }
 
+bool has_managers(const commit::Protocol& protocol) {
+    return protocol.declared.keepers == commit::Keepers::managers || protocol.refuted.faults > 0;
+}
+
+bool can_cooperate(const commit::Protocol& protocol) {
+    return !has_managers(protocol) && protocol.declared.termination == commit::Declared::none;
+}
+
 // CourseTest makes sure that every built-in file opens.
 std::vector<Lesson> course(const std::string& language) {
     std::vector<Lesson> lessons;

@@ -44,6 +44,12 @@ std::vector<InspectorLine> message_lines(const events::Event& send) {
 
 std::vector<InspectorLine> node_lines(const simulation::Stepper& stepper, const simulation::NodeSituation& node) {
     using enum InspectorLine::Kind;
+    if (node.role == simulation::NodeSituation::Role::client) {
+        std::vector<InspectorLine> lines;
+        for (const simulation::ClientLine& line : node.status) lines.push_back({lines.empty() ? heading : plain, line.text});
+        lines.push_back({muted, msg("The client is no node of the cluster. It only submits payments.")});
+        return lines;
+    }
     const simulation::NodeDetails details = stepper.inspect(node.node);
     std::vector<InspectorLine> lines{{heading, msg("Log of %1", node.node.name())}};
     if (details.commit_index) lines.push_back({plain, msg("%1: %2", msg("Commit index"), *details.commit_index)});

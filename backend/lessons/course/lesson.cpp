@@ -232,7 +232,7 @@ Text why_not_judged(const v1::Scenario::Expectation& given) {
         const char* name;
         bool present, allows_node;
     };
-    bool checks_something = has_amount || !given.violates().empty();
+    bool checks_something = has_amount || !given.violates().empty() || !given.client().empty();
     for (const PaymentField& field : {PaymentField{"outcome", !given.outcome().empty(), false},
                                       {"refusal", !given.refusal().empty(), false},
                                       {"cost", given.has_cost(), false},

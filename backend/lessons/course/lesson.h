@@ -70,6 +70,9 @@ base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::str
 base::Result<Lesson> open_solution(const std::string& path, const std::string& challenge, const std::string& language = "en");
 // A lesson without moves of its own, in which the first of `participants` banks pays the others.
 base::Result<Lesson> blank_lesson(const events::ProtocolChoice& protocol, unsigned participants, unsigned faults, const std::string& title);
+// Which of those settings apply to a protocol.
+bool has_managers(const commit::Protocol& protocol);
+bool can_cooperate(const commit::Protocol& protocol);
 // The built-in course, by number. topics.h has the suggested order.
 std::vector<Lesson> course(const std::string& language = "en");
 

@@ -47,7 +47,8 @@ bool needs_a_file(const Stepper& stepper, const PlannedMove& move) {
 
 bool is_quiet(const Stepper& stepper) {
     const auto next = stepper.default_move();
-    return !next || next->kind == PlannedMove::Kind::timer || next->kind == PlannedMove::Kind::step;
+    return !next || next->kind == PlannedMove::Kind::timer || next->kind == PlannedMove::Kind::step ||
+           next == simulation::client_move(simulation::ClientAction::timeout);
 }
 
 bool all_branches_finished(const simulation::Situation& situation) {

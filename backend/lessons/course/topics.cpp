@@ -20,8 +20,9 @@ std::vector<TopicPlan> topic_plans() {
             {msg("Three-phase commit"), {"3pc-survives", "3pc-splits", "quorum-3pc", "lose-money-in-3pc"}},
             {msg("Consensus: Paxos and Raft"), {"paxos-commit", "raft-failover", "majority-voting", "raft-minority", "raft-figure-8"}},
             {msg("Locks, leases and fencing"), {"deadlock", "fencing", "etcd-takeover"}},
+            {msg("Isolation"), {"fractured-read", "locking-read", "fool-the-auditor"}},
             {msg("Heuristic decisions"), {"heuristic-decision", "resolve-without-damage"}},
-            {msg("Sagas and separate transfers"), {"saga", "saga-retry", "principal-risk"}}};
+            {msg("Sagas and separate transfers"), {"saga", "saga-retry", "principal-risk", "break-the-saga"}}};
 }
 
 bool is_whole_course(const std::vector<const Lesson*>& lessons) {

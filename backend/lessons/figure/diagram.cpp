@@ -47,7 +47,7 @@ Ink message_ink(const events::Message& message) {
 }
 
 Text message_name(const events::Message& message) {
-    Text name = base::verbatim(events::word(message.kind));
+    Text name = simulation::message_word(message);
     if (is_etcd_rejection(message)) return msg("%1: %2", name, msg("rejected"));
     if (Text purpose = simulation::raft_purpose(message); !purpose.empty()) return purpose;
     if (message.kind == MessageKind::raft_append)
@@ -65,6 +65,7 @@ std::vector<NodeSituation> lanes_of(const simulation::Stepper& stepper, std::vec
     const bool first_inside = std::ranges::count(side, lanes.front().node) > 0;
     std::ranges::stable_partition(lanes,
                                   [&](const NodeSituation& lane) { return (std::ranges::count(side, lane.node) > 0) == first_inside; });
+    if (const auto& client = stepper.situation().client) lanes.insert(lanes.begin(), *client);
     return lanes;
 }
 
@@ -130,10 +131,17 @@ class DiagramBuilder {
         bool received = false, dropped = false;
         std::optional<Barrier> barrier = {};
     };
+    struct Queued {
+        simulation::ClientEvent send;
+        double at = 0;
+        Recency recency = Recency::earlier;
+        bool received = false;
+    };
 
     bool only_writes_lazily(const simulation::MoveRecord& record) const {
         const auto made = std::span(m_stepper.trace()).subspan(record.first_event, record.end_event - record.first_event);
-        return record.offered.move.kind == MoveKind::sync && std::ranges::count(made, EventKind::durable, &Event::kind) == 0;
+        return record.offered.move.kind == MoveKind::sync && std::ranges::count(made, EventKind::durable, &Event::kind) == 0 &&
+               record.client_effects.empty();
     }
 
     std::size_t lane_of(base::NodeId node) const {
@@ -141,9 +149,11 @@ class DiagramBuilder {
         return found == m_nodes.end() ? 0 : static_cast<std::size_t>(found - m_nodes.begin());
     }
 
+    bool names_payments() const { return m_references.size() > 1 || m_stepper.plan().client; }
+
     Text of_payment(const base::Xid& xid, const Text& text) const {
         const auto found = m_references.find(xid);
-        return m_references.size() < 2 || found == m_references.end() ? text : msg("%1 (%2)", text, found->second);
+        return !names_payments() || found == m_references.end() ? text : msg("%1 (%2)", text, found->second);
     }
 
     double move_to(std::size_t lane, double at) {
@@ -193,10 +203,68 @@ class DiagramBuilder {
             if (!m_diagram.first_failure) m_diagram.first_failure = at;
             for (std::size_t i = 0; i < m_lanes.size(); ++i) move_to(i, at);
         }
+        for (const simulation::ClientEvent& event : record.client_causes) read_client_event(event);
         read_events(record.first_event, record.end_event);
+        for (const simulation::ClientEvent& event : record.client_effects) read_client_event(event);
+        if (m_stepper.plan().client)
+            set_band(0, wait_track, record.money_in_transit.empty() ? std::nullopt : std::optional(BandStyle::transit),
+                     record.money_in_transit);
         if (m_recency == Recency::last_move) label_last_move(record.offered);
         read_states(record.nodes);
         follow_barriers(record.nodes);
+    }
+
+    void read_client_event(const simulation::ClientEvent& event) {
+        using Kind = simulation::ClientEvent::Kind;
+        const std::size_t lane = lane_of(event.node);
+        const Ink ink = m_hide && event.kind == Kind::note ? Ink::text : ink_of(event.line.tone);
+        switch (event.kind) {
+            case Kind::send:
+                m_queued[event.message] = {event, move_to(lane, in_order(m_lanes[lane].at)), m_recency};
+                if (m_recency == Recency::last_move && event.node == simulation::client_node) mark(lane, 0, Symbol::dot, ink, msg("sends"));
+                return;
+            case Kind::receive:
+            case Kind::receive_copy: {
+                Queued& queued = m_queued.at(event.message);
+                move_to(lane, add_queued_arrow(queued, std::exchange(queued.received, true) ? Fate::duplicate : Fate::delivered));
+                if (event.kind == Kind::receive) m_queued.erase(event.message);
+                return;
+            }
+            case Kind::note:
+                mark(lane, next_arrival, Symbol::decision, ink, event.line.text);
+                m_diagram.marks.back().recency = std::min(m_recency, Recency::current);  // An earlier read still explains the total.
+                return;
+            case Kind::write:
+                return mark(lane, next_arrival, Symbol::forced_write, ink, event.line.text);
+            case Kind::timeout:
+                return outside_mark(lane, Symbol::timeout, ink, event.line.text);
+            case Kind::crash:
+                outside_mark(lane, Symbol::crash, Ink::fault, event.line.text);
+                return set_band(lane, state_track, BandStyle::down, msg("down"));
+            case Kind::restart:
+                outside_mark(lane, Symbol::restart, ink, event.line.text);
+                return set_band(lane, state_track, {}, {});
+        }
+    }
+
+    // Returns where the arrow ends.
+    double add_queued_arrow(const Queued& queued, Fate fate) {
+        const std::size_t to = lane_of(queued.send.to);
+        double arrives = std::max(queued.at + flight, m_lanes[to].at + next_arrival);
+        if (fate != Fate::pending) arrives = in_order(arrives);
+        const Text& name = queued.send.line.text;
+        const bool repeats = fate == Fate::duplicate || (fate == Fate::pending && queued.received);
+        m_diagram.arrows.push_back({lane_of(queued.send.node),
+                                    to,
+                                    queued.at,
+                                    arrives,
+                                    fate,
+                                    ink_of(queued.send.line.tone),
+                                    repeats ? msg("%1 (duplicate)", name) : name,
+                                    fate == Fate::pending ? queued.recency : m_recency,
+                                    {},
+                                    m_moves});
+        return arrives;
     }
 
     // A disk stalls if a node times out before a forced write has finished.
@@ -328,6 +396,7 @@ class DiagramBuilder {
         // A message that a fault holds back is not in flight, but it may still arrive.
         for (const auto& [send, sent] : m_sent)
             if (pending.contains(sent.event) || (!sent.received && !sent.dropped)) add_arrow(sent, Fate::pending, sent.recency);
+        for (const auto& [number, queued] : m_queued) add_queued_arrow(queued, Fate::pending);
         for (const DiagramArrow& arrow : m_diagram.arrows) m_diagram.length = std::max(m_diagram.length, arrow.arrives);
     }
 
@@ -339,7 +408,7 @@ class DiagramBuilder {
         const std::size_t lane = lane_of(event.node);
         const bool decision = record.kind == RecordKind::decision;
         if (decision && hides_decisions_of(lane)) return;
-        const Text name = of_payment(event.xid, base::verbatim(events::word(record)));
+        const Text name = of_payment(event.xid, base::verbatim(simulation::record_word(record)));
         const Ink ink = decision ? outcome_ink(record.outcome) : Ink::text;
         if (event.kind == EventKind::durable) {
             mark(lane, std::exchange(m_synced, true) ? 0 : next_mark, Symbol::forced_write, ink, msg("logs %1", name));
@@ -351,7 +420,7 @@ class DiagramBuilder {
             m_lanes[lane].writing = {
                 lane, std::max(m_lanes[lane].at, m_earlier_moves_end), symbol, ink, msg("writing %1", name), m_recency, m_moves};
         } else if (event.kind == EventKind::append && !event.durable) {
-            m_lanes[lane].lazy_record = events::word(record);
+            m_lanes[lane].lazy_record = simulation::record_word(record);
             if (decision) mark(lane, next_arrival, Symbol::lazy_write, ink, msg("%1, not forced", name));
         }
     }
@@ -433,9 +502,9 @@ class DiagramBuilder {
     }
 
     void read_states(const std::vector<NodeSituation>& nodes) {
-        for (std::size_t lane = 0; lane < nodes.size(); ++lane) {
+        for (std::size_t lane = m_lanes.size() - nodes.size(); lane < m_lanes.size(); ++lane) {  // The client has the first lane.
             const NodeSituation& node = *std::ranges::find(nodes, m_nodes[lane].node, &NodeSituation::node);
-            const bool cut = lane + 1 < nodes.size() && std::ranges::count(node.unreachable, m_nodes[lane + 1].node) > 0;
+            const bool cut = lane + 1 < m_lanes.size() && std::ranges::count(node.unreachable, m_nodes[lane + 1].node) > 0;
             set_band(lane, partition_track, cut ? std::optional(BandStyle::partition) : std::nullopt, msg("partition"));
             if (node.up && node.role == NodeSituation::Role::participant) read_payments(lane, node);
         }
@@ -445,7 +514,7 @@ class DiagramBuilder {
         std::vector<Text> in_doubt, waiting;
         std::optional<BandStyle> style;
         for (const simulation::PaymentAtNode& payment : node.payments) {
-            const auto named = [&](const Text& text) { return m_references.size() < 2 ? text : msg("%1 (%2)", text, payment.reference); };
+            const auto named = [&](const Text& text) { return !names_payments() ? text : msg("%1 (%2)", text, payment.reference); };
             if (payment.progress == Progress::waiting_for_lock) waiting.push_back(named(simulation::progress_text(payment.progress)));
             if (!simulation::is_in_doubt(payment.progress) || payment.heuristic != events::Heuristic::none) continue;
             const bool blocked = payment.blocked && !m_hide;
@@ -453,7 +522,7 @@ class DiagramBuilder {
             if (style != BandStyle::blocked) style = blocked ? BandStyle::blocked : BandStyle::in_doubt;
         }
         Text label = base::join(in_doubt);
-        if (!m_hide && m_references.size() == 1 && !node.payments.empty() && node.payments.front().progress >= Progress::committed) {
+        if (!m_hide && !names_payments() && !node.payments.empty() && node.payments.front().progress >= Progress::committed) {
             style = node.payments.front().progress == Progress::committed ? BandStyle::committed : BandStyle::aborted;
             label = {};
         }
@@ -472,7 +541,8 @@ class DiagramBuilder {
     std::set<events::EventRef> m_on_disk;  // the appends that became durable
     std::map<base::Xid, std::string> m_references;
     std::vector<Sent*> m_in_transit;
-    double m_drawn_end = 0;  // the position of the latest mark, send or arrival
+    std::map<std::size_t, Queued> m_queued;  // the client's messages
+    double m_drawn_end = 0;                  // the position of the latest mark, send or arrival
     // Of the move that is being read:
     std::size_t m_moves = 0;
     bool m_folded = false;
@@ -483,6 +553,11 @@ class DiagramBuilder {
 };
 
 }  // namespace
+
+Ink ink_of(simulation::ClientTone tone) {
+    using enum simulation::ClientTone;
+    return tone == good ? Ink::commit : tone == bad ? Ink::blocked : tone == pending ? Ink::doubt : Ink::text;
+}
 
 std::string amount_text(const base::Amount& amount, const simulation::Situation& situation) {
     return situation.totals.size() > 1 ? base::text(amount, true) : base::decimal_text(amount.minor, amount.currency.minor_digits(), true);

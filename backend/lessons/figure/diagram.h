@@ -54,13 +54,13 @@ struct DiagramArrow {
     Ink ink = Ink::text;
     Text label;
     Recency recency = Recency::earlier;
-    std::size_t send = 0;   // An index into the trace.
-    std::size_t moves = 0;  // The number of moves up to the one that delivered or lost it.
+    std::optional<std::size_t> send;  // An index into the trace. A client's message has none.
+    std::size_t moves = 0;            // The number of moves up to the one that delivered or lost it.
     std::optional<Barrier> barrier = {};
 };
 
 // A `partition` lies between its lane and the next one.
-enum class BandStyle : std::uint8_t { down, in_doubt, blocked, committed, aborted, lock_wait, stalled, partition };
+enum class BandStyle : std::uint8_t { down, in_doubt, blocked, committed, aborted, lock_wait, stalled, transit, partition };
 
 struct DiagramBand {
     std::size_t lane = 0;
@@ -82,10 +82,13 @@ struct Diagram {
     bool main_events_only = false;  // A whole run with replicas or acceptors is too crowded otherwise.
 };
 
+Ink ink_of(simulation::ClientTone tone);
+
 // The currency is named only if the accounts have more than one.
 std::string amount_text(const base::Amount& amount, const simulation::Situation& situation);
 
-// The lanes are the nodes of the stepper's situation, with each side of a partition kept together, so that one line separates them.
+// The lanes are the client and the nodes of the stepper's situation, with each side of a partition kept together, so that one line
+// separates them.
 Diagram make_diagram(const simulation::Stepper& stepper, const FigureOptions& options);
 
 }  // namespace indoubt::lessons

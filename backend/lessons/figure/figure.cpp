@@ -118,7 +118,8 @@ class Plot {
 
     void draw_arrow(const DiagramArrow& arrow) {
         Point from{x(arrow.sent), y(arrow.from)}, to{x(arrow.arrives), y(arrow.to)};
-        const bool selected = m_options.selected_message == arrow.send, current = selected || arrow.recency != Recency::earlier;
+        const bool selected = arrow.send && m_options.selected_message == arrow.send,
+                   current = selected || arrow.recency != Recency::earlier;
         const Ink ink = arrow.ink != Ink::text ? arrow.ink : current ? Ink::current : Ink::muted;
         if (arrow.barrier) {
             const LaneBox& above = m_figure.lanes[arrow.barrier->lane];
@@ -147,7 +148,7 @@ class Plot {
             m_figure.shapes.push_back(line_shape(from, to, ink, weight, arrow.fate == Fate::pending));
         else
             add_arrow_shapes(m_figure.shapes, from, to, arrow.fate, ink, weight);
-        m_figure.messages.push_back({arrow.send, from, to});
+        if (arrow.send) m_figure.messages.push_back({*arrow.send, from, to});
         m_space.avoid_line(from, to, arrow.label.english());
         m_space.reserve({to.x - 5, to.y - 8, to.x + 3, to.y + 8});
         const auto centres = [=](double width) {

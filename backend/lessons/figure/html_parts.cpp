@@ -120,6 +120,7 @@ std::string HtmlParts::legend() const {
     band(BandStyle::committed, msg("The participant has committed"));
     band(BandStyle::aborted, msg("The participant has aborted"));
     band(BandStyle::lock_wait, msg("Waiting for a lock"));
+    band(BandStyle::transit, msg("A saga's money is in transit"));
     band(BandStyle::stalled, msg("The node or its disk has stalled"));
     sample.shapes.push_back(box_shape({8, 3, 48, 27}, Ink::commit, 0.16));
     sample.shapes.back().stroke = Ink::commit;

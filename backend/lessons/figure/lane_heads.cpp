@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 
 #include "engine/commit/machine.h"
 #include "lessons/figure/lettering.h"
@@ -27,6 +28,14 @@ Text manager_title(const simulation::ScenarioPlan& plan) {
     return protocol && (*protocol)->declared.acceptors ? msg("Acceptor") : msg("Backup coordinator");
 }
 
+Text raft_role_text(simulation::RaftRole role) {
+    using enum simulation::RaftRole;
+    return role == leader          ? msg("Leader")
+           : role == candidate     ? msg("Candidate")
+           : role == pre_candidate ? msg("Pre-candidate")
+                                   : msg("Follower");
+}
+
 class HeadWriter {
   public:
     HeadWriter(const simulation::Stepper& stepper, const FigureOptions& options)
@@ -47,13 +56,8 @@ class HeadWriter {
         const std::string name = node.node.name();
         const double indent = m_lettering.width(name, true) + 10 + phrase_gap;
         std::vector<Label> labels{{name, {head_margin + 5, baseline_px}, Ink::background, true}};
-        const bool manager = node.role == simulation::NodeSituation::Role::manager;
-        if (manager || !node.title.empty()) {
-            const std::string title = m_lettering.elided(
-                m_lettering.line(node.title.empty() || (node.term != 0 && node.role == simulation::NodeSituation::Role::coordinator)
-                                     ? m_manager_title
-                                     : events::stored_name(node.title)),
-                true, m_room - indent);
+        if (const Text words = title_of(node); !words.empty()) {
+            const std::string title = m_lettering.elided(m_lettering.line(words), true, m_room - indent);
             labels.push_back({title, {head_margin + indent, baseline_px}, node.up ? Ink::text : Ink::muted, true});
         }
         std::vector<Phrase> phrases = states(node);
@@ -70,6 +74,20 @@ class HeadWriter {
     }
 
   private:
+    // A replica on a node of its own has its role as its title.
+    bool has_role_as_title(const simulation::NodeSituation& node) const {
+        return node.raft_role != simulation::RaftRole::none && node.role != simulation::NodeSituation::Role::participant &&
+               !m_options.hide_answer;
+    }
+
+    Text title_of(const simulation::NodeSituation& node) const {
+        using Role = simulation::NodeSituation::Role;
+        if (node.role == Role::client) return node.status.front().text;
+        if (has_role_as_title(node)) return raft_role_text(node.raft_role);
+        if (node.title.empty()) return node.role == Role::manager ? m_manager_title : Text();
+        return node.term != 0 && node.role == Role::coordinator ? m_manager_title : events::stored_name(node.title);
+    }
+
     std::string amount(const base::Amount& money) const { return amount_text(money, m_situation); }
     std::string hold(const simulation::AccountSituation& account) const {
         return m_lettering.line(msg("%1 on hold", amount(account.on_hold)));
@@ -89,22 +107,31 @@ class HeadWriter {
         std::vector<Phrase> phrases;
         if (!node.up) phrases.push_back({m_lettering.line(msg("down")), Ink::fault, true});
         if (m_options.hide_answer) return phrases;
-        if (node.up && node.leader) phrases.push_back({m_lettering.line(msg("leader")), Ink::text, true});
+        for (const simulation::ClientLine& line : node.status | std::views::drop(1))
+            phrases.push_back({m_lettering.line(line.text), ink_of(line.tone), line.tone != simulation::ClientTone::plain});
+        if (node.raft_role == simulation::RaftRole::none) {
+            if (node.up && node.leader) phrases.push_back({m_lettering.line(msg("leader")), Ink::text, true});
+        } else if (!has_role_as_title(node)) {
+            phrases.push_back({m_lettering.line(raft_role_text(node.raft_role)), Ink::text, true});
+        }
         if (node.term != 0) phrases.push_back({m_lettering.line(msg("term %1", node.term))});
         if (node.ballot != 0) phrases.push_back({m_lettering.line(msg("ballot %1", node.ballot))});
-        const bool several = std::ranges::any_of(m_situation.nodes, [&](const auto& other) {
-            return std::ranges::any_of(other.payments, [&](const auto& payment) {
-                return !node.payments.empty() && payment.reference != node.payments.front().reference;
-            });
-        });
+        const bool several = m_situation.client || std::ranges::any_of(m_situation.nodes, [&](const auto& other) {
+                                 return std::ranges::any_of(other.payments, [&](const auto& payment) {
+                                     return !node.payments.empty() && payment.reference != node.payments.front().reference;
+                                 });
+                             });
         constexpr std::size_t payments_max = 4;
         std::size_t left =
             static_cast<std::size_t>(std::ranges::count_if(node.payments, [](const auto& one) { return one.progress != Progress::none; }));
-        if (left > payments_max) phrases.push_back({m_lettering.line(msg("%1 earlier payments", left - payments_max + 1))});
-        const std::size_t shown = left > payments_max ? payments_max - 1 : left;
+        // The lane of a client takes the room of the finished payments, except the latest.
+        const bool is_crowded = left > payments_max && !m_situation.client;
+        if (is_crowded) phrases.push_back({m_lettering.line(msg("%1 earlier payments", left - payments_max + 1))});
+        const std::size_t shown = is_crowded ? payments_max - 1 : left;
         for (const simulation::PaymentAtNode& payment : node.payments) {
             if (payment.progress == Progress::none || left-- > shown) continue;
             if (payment.progress == Progress::active && !node.up) continue;
+            if (m_situation.client && payment.progress >= Progress::committed && left > 0) continue;
             const Ink ink = payment.progress == Progress::committed ? Ink::commit
                             : payment.progress == Progress::aborted ? Ink::abort
                             : payment.progress == Progress::active  ? Ink::muted

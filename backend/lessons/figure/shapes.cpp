@@ -99,6 +99,7 @@ Ink band_ink(BandStyle style) {
             return Ink::muted;
         case BandStyle::in_doubt:
         case BandStyle::lock_wait:
+        case BandStyle::transit:
             return Ink::doubt;
         case BandStyle::blocked:
             return Ink::blocked;
@@ -115,7 +116,8 @@ Ink band_ink(BandStyle style) {
 
 void add_band_shapes(std::vector<Shape>& shapes, BandStyle style, double left, double right, double y) {
     const Ink ink = band_ink(style);
-    if (style == BandStyle::committed || style == BandStyle::aborted) return shapes.push_back(line_shape({left, y}, {right, y}, ink, 4));
+    if (style == BandStyle::committed || style == BandStyle::aborted || style == BandStyle::transit)
+        return shapes.push_back(line_shape({left, y}, {right, y}, ink, 4));
     if (style == BandStyle::lock_wait || style == BandStyle::stalled)
         return shapes.push_back(line_shape({left, y}, {right, y}, ink, 3, true));
     if (style == BandStyle::partition) {

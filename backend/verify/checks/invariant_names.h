@@ -35,6 +35,9 @@ inline Text invariant_title(std::string_view name) {
     if (name == "Windows") return msg("Settlement windows");
     if (name == "Money at the agent") return msg("Agent balances");
     if (name == "Follow-ups") return msg("Follow-ups");
+    if (name == "Audit total") return msg("Audit total");
+    if (name == "Saga result") return msg("Saga result");
+    if (name == "Saga end") return msg("Saga end");
     return base::verbatim(name);
 }
 

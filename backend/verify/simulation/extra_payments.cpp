@@ -9,6 +9,7 @@ namespace indoubt::simulation {
 std::vector<PlannedStep> extra_payments(const ScenarioPlan& plan) {
     constexpr std::size_t payments_max = 5;
     constexpr std::int64_t amount_minor = 100;
+    if (plan.client && !plan.client->saga) return {};  // A credit takes no lock, so such a payment would fool even a locking auditor.
     events::Payment extra;
     std::set<std::string> used;
     for (const PlannedStep& step : plan.steps) {

@@ -26,7 +26,7 @@ Text votes_text(const std::vector<events::InstanceVote>& votes) {
 }
 
 Text record_text(const events::Record& record) {
-    Text name = base::verbatim(events::word(record));
+    Text name = base::verbatim(record_word(record));
     if (!record.agreement) return name;
     const events::Agreement& body = *record.agreement;
     std::vector<Text> parts;
@@ -144,6 +144,16 @@ class NodeInspector {
 }  // namespace
 
 NodeDetails node_details(World& world, const NodeStates& states, NodeId node) { return NodeInspector(world, states, node).details(); }
+
+Text message_word(const events::Message& message) {
+    Text word = base::verbatim(events::word(message.kind));
+    const bool of_paxos = message.agreement && message.kind >= MessageKind::phase_1a && message.kind <= MessageKind::phase_2b;
+    return of_paxos ? msg("%1, %2", word, msg("ballot %1", message.agreement->ballot)) : word;
+}
+
+std::string record_word(const events::Record& record) {
+    return record.kind == RecordKind::scheduled ? "REQUEST" : record.kind == RecordKind::scheduled_over ? "RESULT" : events::word(record);
+}
 
 Text raft_purpose(const events::Message& message) {
     if (!message.agreement) return {};

@@ -47,6 +47,11 @@ NodeDetails node_details(World& world, const NodeStates& states, base::NodeId no
 // What a Raft message is for, where its kind does not say so: "pre-vote denied". Otherwise it is empty.
 Text raft_purpose(const events::Message& message);
 
+// The kind of a message, with its ballot if it belongs to Paxos: "2A, ballot 1".
+Text message_word(const events::Message& message);
+// The kind of a record. A queued request is stored as REQUEST, and ends with RESULT.
+std::string record_word(const events::Record& record);
+
 // The lines that describe the message of a send event: its term or ballot, its votes or entries, and its reason.
 std::vector<Text> message_details(const events::Event& send);
 

@@ -51,7 +51,12 @@ base::Result<> ManualRun::start() {
     m_begin_ns = m_world.now_ns();
     if (m_plan.stepwise) m_extra_payments = extra_payments(m_plan);
     const auto pays = [](const PlannedStep& step) { return std::holds_alternative<events::PaymentPtr>(step.act); };
-    m_several_payments = std::ranges::count_if(m_plan.steps, pays) > 1;
+    m_several_payments = std::ranges::count_if(m_plan.steps, pays) > 1 || m_plan.client;
+    if (m_plan.client) {
+        m_client = m_plan.client->saga ? make_saga_client(m_plan, m_world) : make_auditor(m_plan, m_world);
+        m_scenario.client_state = [this] { return m_client->state(); };
+        m_scenario.client_invariants = [this] { return m_client->invariants(is_healthy() && !default_move(true)); };
+    }
     while (m_next_step < m_plan.steps.size() && (!m_plan.stepwise || m_plan.steps[m_next_step].at_ns == 0)) {
         m_scenario.take(m_plan.steps[m_next_step++]);
         m_states->update();
@@ -160,7 +165,7 @@ std::vector<std::pair<NodeId, runtime::PendingTimer>> ManualRun::timers() const 
     std::vector<std::pair<NodeId, runtime::PendingTimer>> all;
     for (const NodeId node : m_world.nodes())
         for (const runtime::PendingTimer& timer : m_world.armed_timers(node))
-            if (timer.kind != commit::TimerKind::scheduled) all.emplace_back(node, timer);
+            if (timer.kind != commit::TimerKind::scheduled || (m_client && timer.coordinator)) all.emplace_back(node, timer);
     std::ranges::stable_sort(all, {}, [](const auto& entry) { return entry.second.due_ns; });
     return all;
 }
@@ -183,10 +188,12 @@ std::vector<PlannedMove> ManualRun::mistaken_reports() const {
 std::vector<PlannedMove> ManualRun::missed_heartbeats() const {
     std::vector<PlannedMove> reports;
     if (!commit::declared_of(m_world.protocol().name).replicates) return reports;
+    const Reach reach(m_world);
     for (const NodeId node : m_world.managers()) {
         const NodeId leader = m_world.running(node) ? m_world.core(node)->leadership().leader : NodeId{};
-        if (!leader.empty() && !m_world.up(leader) && !m_suspicions.contains({node, leader}) &&
-            std::ranges::count(m_world.armed_timers(node), commit::TimerKind::election, &runtime::PendingTimer::kind) == 0)
+        if (leader.empty() || std::ranges::contains(m_world.armed_timers(node), commit::TimerKind::election, &runtime::PendingTimer::kind))
+            continue;
+        if (!reach.carries(leader, node, events::MessageKind::raft_append, {}) || m_world.core(leader)->leadership().leader != leader)
             reports.push_back(move_at(Kind::report, node, leader));
     }
     return reports;
@@ -215,7 +222,18 @@ bool ManualRun::may_heal() const {
     return partitioned() || std::ranges::any_of(m_world.faults().list(), in_force);
 }
 
+bool ManualRun::is_healthy() const {
+    return !may_heal() && std::ranges::all_of(m_world.nodes(), [&](NodeId node) { return m_world.running(node); });
+}
+
 // ---- which moves are possible ----
+
+std::optional<OfferedMove> ManualRun::client_offer(const std::function<bool(const PlannedMove&)>& fits) const {
+    if (!m_client) return {};
+    for (OfferedMove& offered : m_client->offered())
+        if (fits(offered.move)) return std::move(offered);
+    return {};
+}
 
 std::vector<OfferedMove> ManualRun::offered() const {
     std::vector<OfferedMove> offers;
@@ -240,6 +258,7 @@ std::vector<OfferedMove> ManualRun::offered() const {
     for (const NodeId node : m_world.nodes())
         if (m_world.disk(node).unsynced() > 0) add(move_at(Kind::sync, node));
     for (const PlannedMove& move : missed_heartbeats()) add(move);
+    if (m_client) offers.append_range(m_client->offered());
     add(move_at(Kind::step));
     for (const auto& [node, timer] : timers()) add(move_for(node, timer));
     for (const PlannedMove& move : alternatives) add(move);
@@ -266,8 +285,17 @@ std::optional<PlannedMove> ManualRun::default_move(bool suspicion) const {
     if (suspicion && !m_timed_out.empty() && (*commit::find_protocol(m_world.protocol().name))->hears_failures)
         for (const PlannedMove& report : mistaken_reports())
             if (m_timed_out.contains(report.node)) return report;
-    if (const auto missed = missed_heartbeats(); suspicion && !missed.empty()) return missed.front();
-    return timed_move();
+    const auto missed = suspicion ? missed_heartbeats() : std::vector<PlannedMove>();
+    for (const PlannedMove& report : missed)
+        if (!m_world.up(report.other)) return report;
+    // Only the student starts an audit.
+    if (const auto work =
+            client_offer([&](const PlannedMove& move) { return m_plan.client->saga && move.action <= ClientAction::deliver; }))
+        return work->move;
+    if (auto timed = timed_move()) return timed;
+    if (!missed.empty()) return missed.front();  // The leader is cut off, or leads no longer.
+    const auto timeout = client_offer([](const PlannedMove& move) { return move.action == ClientAction::timeout; });
+    return timeout && is_healthy() && m_idle_client_timeouts < 2 ? std::optional(timeout->move) : std::nullopt;
 }
 
 std::optional<PlannedMove> ManualRun::timed_move() const {
@@ -290,6 +318,9 @@ std::optional<PlannedMove> ManualRun::timed_move() const {
         return found == m_idle_firings.end() ? 0 : found->second;
     };
     auto armed = timers();
+    // Each attempt of a queued request counts as progress, so they would go on for as long as a failure lasts.
+    if (m_client && !is_healthy())
+        std::erase_if(armed, [](const auto& entry) { return entry.second.kind == commit::TimerKind::scheduled; });
     const auto promising = [&](const auto& entry) { return firings(entry) < patience_with(entry.second.kind); };
     if (m_idle_total >= idle_firings_max || std::ranges::none_of(armed, promising)) return next;
     if (!m_plan.stepwise) std::ranges::stable_sort(armed, {}, firings);  // the clock does not jump there, so the timers take turns
@@ -299,6 +330,10 @@ std::optional<PlannedMove> ManualRun::timed_move() const {
 
 base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) const {
     using base::failed_precondition;
+    if (move.kind == Kind::client) {
+        if (client_offer([&](const PlannedMove& offered) { return offered == move; })) return Target{};
+        return failed_precondition(msg("the client cannot make this move now"));
+    }
     const bool global = move.kind == Kind::partition || move.kind == Kind::heal || move.kind == Kind::step || move.kind == Kind::pay;
     std::vector<NodeId> named = move.side;
     if (!global) named.push_back(move.node);
@@ -354,6 +389,7 @@ base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) co
                 return failed_precondition(msg("no coordinator can accept a payment now"));
             break;
         case Kind::crash:
+        case Kind::client:
             break;
     }
     return Target{};
@@ -408,7 +444,10 @@ MoveFacts ManualRun::facts_of(const PlannedMove& move, const Target& target) con
     facts.partitioned = partitioned();
     if (move.kind == Kind::step) facts.step = &m_plan.steps[m_next_step];
     if (move.kind == Kind::pay) facts.step = &m_extra_payments[m_next_extra];
-    if (moves_message(move.kind)) facts.purpose = raft_purpose(*envelope(target.message).message);
+    if (moves_message(move.kind)) {
+        facts.message = message_word(*envelope(target.message).message);
+        facts.purpose = raft_purpose(*envelope(target.message).message);
+    }
     if (move.kind != Kind::sync) return facts;
     const bool forced = forces(move.node);
     std::vector<Text> records;
@@ -421,10 +460,11 @@ MoveFacts ManualRun::facts_of(const PlannedMove& move, const Target& target) con
 }
 
 OfferedMove ManualRun::offer(const PlannedMove& move, const Target& target, const MoveFacts& facts) const {
+    if (auto of_client = client_offer([&](const PlannedMove& other) { return other == move; })) return std::move(*of_client);
     OfferedMove offered;
     offered.move = move;
     if (moves_message(move.kind)) offered.sent = m_messages[target.message].event;
-    offered.mistaken = move.kind == Kind::report && m_world.up(move.other);
+    offered.mistaken = move.kind == Kind::report && m_world.up(move.other) && !std::ranges::contains(missed_heartbeats(), move);
     name_move(offered, facts, m_world);
     return offered;
 }
@@ -439,16 +479,22 @@ base::Result<MoveRecord> ManualRun::apply(const PlannedMove& move) {
     record.offered = offer(move, *target, facts);
     record.first_event = m_world.trace().size();
     const bool routine = move.kind == Kind::deliver || move.kind == Kind::timer || move.kind == Kind::sync ||
-                         (move.kind == Kind::drop && !m_world.up(move.node));
+                         (move.kind == Kind::drop && !m_world.up(move.node)) ||
+                         (move.kind == Kind::client && move.action < ClientAction::crash);
     // The clock jumps to what is due, so that the timers which the move arms come after those that are due earlier.
     if (m_plan.stepwise && target->due_ns > m_world.now_ns())
         if (auto waited = m_scenario.run_until(target->due_ns); !waited) return waited.error();
     perform(move, *target);
+    if (m_client) record.client_causes = m_client->take_events();
     m_states->update();
     welcome_restarted();
     if (auto settled = settle(); !settled) return settled.error();
     record.end_event = m_world.trace().size();
     record.nodes = nodes();
+    if (m_client) {
+        record.client_effects = m_client->take_events();
+        record.money_in_transit = m_client->money_in_transit();
+    }
     record.at_ns = m_world.now_ns();
     tell_outcome(record.offered, facts, std::span(m_world.trace()).subspan(record.first_event), m_world);
     note_progress(record.nodes, !routine);
@@ -512,6 +558,10 @@ void ManualRun::perform(const PlannedMove& move, const Target& target) {
             m_several_payments = true;
             m_scenario.take(m_extra_payments[m_next_extra++]);
             break;
+        case Kind::client:
+            if (move.action == ClientAction::timeout) ++m_idle_client_timeouts;
+            m_client->perform(move);
+            break;
         case Kind::order: {
             PlannedOrder order{m_states->payment(target.xid)->refs.reference, move.node, move.order, {}};
             order.note.actor = "operator";
@@ -564,9 +614,11 @@ void ManualRun::welcome_restarted() {
 // Every move takes a millisecond, so that the trace shows their order. Only answers to clients and the index of a disk are left to the
 // scheduler.
 base::Result<> ManualRun::settle() {
+    if (m_client) m_client->observe();  // It must have seen the last read of an audit before the answer.
     if (m_plan.stepwise) m_world.run_until_quiet(m_world.now_ns() + 1000 * ms);
     if (auto passed = m_scenario.run_until(m_world.now_ns() + ms); !passed) return passed;
     m_states->update();
+    if (m_client) m_client->observe();
     collect_messages();
     collect_work();
     return base::Ok{};
@@ -615,7 +667,7 @@ void ManualRun::note_progress(const std::vector<NodeSituation>& nodes, bool dist
     // A new leader is worth asking again. It does not count as progress, because elections could go on for ever.
     const NodeId leader = m_world.leader();
     if (std::exchange(m_leader, leader) != leader || progress) m_idle_firings.clear();
-    if (progress) m_idle_total = 0;
+    if (progress) m_idle_total = m_idle_client_timeouts = 0;
 }
 
 }  // namespace indoubt::simulation

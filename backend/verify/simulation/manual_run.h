@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "verify/simulation/client.h"
 #include "verify/simulation/move_words.h"
 #include "verify/simulation/node_states.h"
 #include "verify/simulation/scenario_run.h"
@@ -27,6 +28,7 @@ class ManualRun {
     base::Result<MoveRecord> apply(const PlannedMove& move);
 
     ScenarioRun& scenario() { return m_scenario; }
+    const Client* client() const { return m_client.get(); }
     const NodeStates& states() const { return *m_states; }
     std::vector<NodeSituation> nodes() const;  // without their accounts
     std::vector<int> in_flight() const;
@@ -71,7 +73,9 @@ class ManualRun {
     std::vector<PlannedMove> operator_actions() const;
     bool partitioned() const;
     bool may_heal() const;
+    bool is_healthy() const;
     std::optional<PlannedMove> timed_move() const;
+    std::optional<OfferedMove> client_offer(const std::function<bool(const PlannedMove&)>& fits) const;
 
     base::Result<Target> target_of(const PlannedMove& move) const;
     base::Result<Target> message_target(const PlannedMove& move) const;
@@ -93,6 +97,7 @@ class ManualRun {
     ScenarioRun m_scenario;
     World& m_world;
     std::optional<NodeStates> m_states;
+    std::unique_ptr<Client> m_client;
     bool m_several_payments = false;
     std::int64_t m_begin_ns = 0;
     std::vector<PlannedStep> m_extra_payments;
@@ -108,7 +113,7 @@ class ManualRun {
     // There is always another timer, so the default moves end when the timers have fired a few times without any progress.
     std::set<std::tuple<NodeId, std::size_t, Progress>> m_reached;
     std::map<std::tuple<NodeId, std::string, bool, commit::TimerKind>, int> m_idle_firings;
-    int m_idle_total = 0;
+    int m_idle_total = 0, m_idle_client_timeouts = 0;
     std::uint64_t m_limited_hits = 0;  // of the fault rules that trigger only a number of times
     NodeId m_leader;
 };

@@ -50,8 +50,9 @@ MoveWords timer_words(const PlannedMove& move, const Text& who, const World& wor
         case TimerKind::collect:
             if (move.group) return {msg("Clean up in etcd"), msg("%1 removes its finished payments from etcd.", who)};
             return {msg("Time out: accept the votes so far"), msg("%1 times out and accepts the votes that it has received.", who)};
-        case TimerKind::election:
         case TimerKind::scheduled:
+            return {msg("Time out: retry the stored requests"), msg("%1 tries its stored requests again.", who)};
+        case TimerKind::election:
             break;
     }
     if (!move.group) return {msg("Time out: take over"), msg("%1 times out and tries to finish the payment itself.", who)};
@@ -122,7 +123,7 @@ MoveWords step_words(const MoveFacts& facts, const World& world) {
 }
 
 MoveWords message_words(const PlannedMove& move, const MoveFacts& facts, const World& world) {
-    const Text word = base::verbatim(events::word(move.message));
+    const Text& word = facts.message;
     const Text name = facts.purpose.empty() ? word : facts.purpose,
                kind = facts.purpose.empty() ? word : msg("%1 (%2)", word, facts.purpose);
     const std::string sender = move.other.name();
@@ -187,6 +188,7 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
             return order_words({facts.ordered_payment, move.node, move.order, {}}, world);
         case Kind::step:
         case Kind::pay:
+        case Kind::client:  // The client names its own moves.
             break;
     }
     return step_words(facts, world);

@@ -14,6 +14,7 @@ struct MoveFacts {
     std::string ordered_payment;        // the reference of the payment that an operator acts on
     bool again = false;                 // the message was delivered before
     bool partitioned = false;           // before the move
+    Text message;                       // its kind, with the ballot of Paxos
     Text purpose;                       // of a Raft message
     Text records;                       // that a sync writes to disk
     const PlannedStep* step = nullptr;  // that a `step` or `pay` move takes

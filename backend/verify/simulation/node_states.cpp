@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "engine/commit/etcd/store.h"
+#include "engine/commit/raft/group.h"
 #include "verify/simulation/labels.h"
 
 namespace indoubt::simulation {
@@ -34,6 +35,15 @@ Progress progress_after(const events::Record& record) {
         default:
             return Progress::none;
     }
+}
+
+RaftRole raft_role_of(const runtime::Core* core) {
+    using Role = commit::raft::Group::Role;
+    const auto* group = core ? dynamic_cast<const commit::raft::Group*>(core->instance({}, true)) : nullptr;
+    if (!group) return RaftRole::none;
+    if (group->role() == Role::follower) return RaftRole::follower;
+    if (group->role() == Role::hopeful) return RaftRole::pre_candidate;
+    return group->role() == Role::candidate ? RaftRole::candidate : RaftRole::leader;
 }
 
 }  // namespace
@@ -148,6 +158,7 @@ std::vector<NodeSituation> NodeStates::nodes() const {
     for (NodeSituation& node : nodes) {
         const runtime::Core* core = m_world.core(node.node);
         node.up = core != nullptr;
+        node.raft_role = raft_role_of(core);
         node.leader = core && core->leadership().term != 0 &&
                       (protocol.replicates ? core->leadership().leader == node.node : core->leadership().established);
         if (const auto logged = m_ballots.find(node.node); logged != m_ballots.end() && !logged->second.empty())

@@ -42,7 +42,8 @@ v1::Scenario::Move message_of(const PlannedMove& move) {
             break;
         case Kind::timer:
             message.mutable_timer()->set_node(move.node.name());
-            message.mutable_timer()->set_kind(std::string(commit::word(move.timer)));
+            message.mutable_timer()->set_kind(move.timer == commit::TimerKind::scheduled ? "queued"
+                                                                                         : std::string(commit::word(move.timer)));
             message.mutable_timer()->set_coordinator(move.coordinator);
             message.mutable_timer()->set_group(move.group);
             break;
@@ -76,6 +77,11 @@ v1::Scenario::Move message_of(const PlannedMove& move) {
             break;
         case Kind::pay:
             message.set_pay(true);
+            break;
+        case Kind::client:
+            message.mutable_client()->set_action(std::string(client_action_names.at(static_cast<std::size_t>(move.action))));
+            if (move.action == ClientAction::deliver || move.action == ClientAction::duplicate)
+                message.mutable_client()->set_message(move.queued.name());
             break;
         case Kind::order:
             message.mutable_order()->set_node(move.node.name());

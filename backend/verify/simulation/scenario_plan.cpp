@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "engine/commit/etcd/store.h"
 #include "indoubt/v1/scenario.pb.h"
+#include "verify/simulation/client_plan.h"
 #include "verify/simulation/scenario_messages.h"
 #include "verify/simulation/scheduler.h"
 #include "verify/simulation/shape.h"
@@ -57,6 +58,7 @@ Result<> check_reference(const ScenarioPlan& plan, const std::string& reference)
         return payment && (*payment)->refs.reference == reference;
     };
     if (reference.empty() || std::ranges::any_of(plan.steps, pays) || std::ranges::any_of(extra_payments(plan), pays)) return base::Ok{};
+    if (plan.client && std::ranges::any_of(plan.client->payments, [&](const auto& payment) { return payment->refs.reference == reference; })) return base::Ok{};
     return invalid_argument("no payment has the reference \"" + reference + "\"");
 }
 
@@ -86,7 +88,7 @@ class Planner {
         m_plan.play_on = m_file.play_on();
         m_plan.name = m_file.name().empty() ? name : m_file.name();
         m_plan.story = m_file.story();
-        for (auto step : {&Planner::cluster, &Planner::steps, &Planner::moves, &Planner::expectations})
+        for (auto step : {&Planner::cluster, &Planner::steps, &Planner::client, &Planner::moves, &Planner::expectations})
             if (auto done = (this->*step)(); !done) return done.error();
         return std::move(m_plan);
     }
@@ -193,9 +195,19 @@ class Planner {
         return base::Ok{};
     }
 
+    Result<> client() {
+        if (!m_file.has_audit() && !m_file.has_saga()) return base::Ok{};
+        const char* field = m_file.has_saga() ? "saga" : "audit";
+        reading(field);
+        m_plan.play_on = m_plan.play_on || (m_file.moves().empty() && !m_plan.stepwise);
+        m_plan.stepwise = true;
+        if (auto planned = plan_client(m_file, m_plan); !planned) return in(field, planned.error());
+        return base::Ok{};
+    }
+
     Result<> moves() {
         reading("colocated");
-        if (m_file.moves().empty() && !m_file.stepwise()) {
+        if (m_file.moves().empty() && !m_plan.stepwise) {
             if (m_file.colocated()) return invalid_argument("colocated: only valid in a scenario that consists of moves");
             return base::Ok{};
         }
@@ -204,7 +216,7 @@ class Planner {
         const auto count = static_cast<std::uint32_t>(m_file.participants_size());
         if (m_file.colocated() && count < setup.faults + 1) return invalid_argument("colocated: each of the F+1 active acceptors or "
                                                                                     "replicas needs a participant's node");
-        if (m_file.colocated() || !m_file.stepwise()) {  // the cluster that the explorer has searched
+        if (m_file.colocated() || !m_plan.stepwise) {  // the cluster that the explorer has searched
             reading("participants", 0);
             setup.shape = std::make_shared<const events::ClusterShape>(make_shape({setup.protocol, count, setup.faults, m_file.colocated()}));
             for (const NodeId node : setup.participants)
@@ -359,7 +371,8 @@ Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& 
             nodes = {{given.timer().node(), &move.node}};
             move.coordinator = given.timer().coordinator();
             move.group = given.timer().group();
-            if (!named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer)) return invalid_argument("unknown timer \"" + given.timer().kind() + "\"");
+            if (given.timer().kind() == "queued") move.timer = commit::TimerKind::scheduled;
+            else if (!named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer)) return invalid_argument("unknown timer \"" + given.timer().kind() + "\"");
             break;
         case Given::kVote:
             move.kind = Kind::vote;
@@ -389,6 +402,7 @@ Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& 
             for (const std::string& name : given.partition().side()) nodes.emplace_back(name, &move.side[nodes.size()]);
             break;
         case Given::kHeal: move.kind = Kind::heal; break;
+        case Given::kClient: return client_move_of(plan, given.client());
         case Given::kPay: move.kind = Kind::pay; break;
         case Given::kStep: move.kind = Kind::step; break;
         case Given::kOrder: {
@@ -401,7 +415,7 @@ Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& 
             break;
         }
         case Given::WHAT_NOT_SET:
-            return invalid_argument("is empty; specify deliver, drop, duplicate, timer, vote, sync, crash, restart, report, partition, heal, step, order or pay");
+            return invalid_argument("is empty; specify deliver, drop, duplicate, timer, vote, sync, crash, restart, report, partition, heal, step, order, pay or client");
     }
     for (const auto& [name, into] : nodes) {
         const auto found = member_of(plan, name);
@@ -414,7 +428,8 @@ Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& 
 }
 
 Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Scenario::Expectation& given) {
-    PlannedExpectation expectation{given.reference(), given.outcome(), given.state(), given.blocked(), given.heuristic(), given.refusal(), given.account(), given.order_refused(), {}, {}, {}, {}, given.violates()};
+    PlannedExpectation expectation{given.reference(), given.outcome(), given.state(), given.blocked(), given.heuristic(), given.refusal(), given.account(), given.order_refused(), {}, {}, {}, {}, given.violates(), given.client()};
+    if (!given.client().empty() && !plan.client) return invalid_argument("client: this scenario has no `audit` or `saga`");
     if (auto known = check_reference(plan, given.reference()); !known) return known.error();
     for (const auto& [field, word, words] : {std::tuple{"outcome", &given.outcome(), "committed aborted in-doubt mixed"},
                                              {"state", &given.state(), "none active prepared pre-committed pre-aborted committed aborted forgotten"},
@@ -423,9 +438,11 @@ Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Sc
         if (!word->empty() && (" " + std::string(words) + " ").find(" " + *word + " ") == std::string::npos)
             return invalid_argument(std::string(field) + " must be one of: " + words + "; not \"" + *word + "\"");
     }
-    if (!given.violates().empty() && checks::check_number(given.violates()) == 0) {
+    std::vector<std::string_view> invariants = checks::check_names();
+    if (plan.client) invariants.append_range(plan.client->saga ? std::vector{saga_result_invariant, saga_end_invariant} : std::vector{audit_total_invariant});
+    if (!given.violates().empty() && !std::ranges::contains(invariants, given.violates())) {
         std::string names;
-        for (const std::string_view name : checks::check_names()) names += (names.empty() ? "" : ", ") + std::string(name);
+        for (const std::string_view name : invariants) names += (names.empty() ? "" : ", ") + std::string(name);
         return invalid_argument("violates must be one of: " + names + "; not \"" + given.violates() + "\"");
     }
     if (!given.node().empty()) {
@@ -435,7 +452,7 @@ Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Sc
     }
     if (given.has_cost()) expectation.cost = checks::Cost{given.cost().messages(), given.cost().delays(), given.cost().forced_writes()};
     if (given.account().empty()) {
-        if (given.reference().empty() && given.violates().empty()) return invalid_argument("a payment or an account is required, or an invariant in `violates`");
+        if (given.reference().empty() && given.violates().empty() && given.client().empty()) return invalid_argument("a payment or an account is required, or an invariant in `violates`");
         return expectation;
     }
     const auto currency = currency_of_account(plan, expectation.node, given.account());

@@ -8,6 +8,7 @@
 
 #include "base/result.h"
 #include "engine/runtime/faults.h"
+#include "verify/simulation/saga.h"
 #include "verify/simulation/scenario.h"
 #include "verify/simulation/world.h"
 
@@ -35,7 +36,7 @@ struct NodeAct {
 // One thing that happens where nothing happens by itself (Scenario.Move).
 struct PlannedMove {
     // `step` takes the scenario's next step, and `pay` submits the next of extra_payments().
-    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step, order, pay } kind = Kind::sync;
+    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step, order, pay, client } kind = Kind::sync;
     NodeId node, other;            // deliver: to, from; report: who hears it, of whom
     events::MessageKind message = events::MessageKind::inquiry;
     std::uint32_t which = 1;       // deliver, drop, duplicate
@@ -46,8 +47,27 @@ struct PlannedMove {
     std::uint32_t kept = 0, lost = 0;
     std::vector<NodeId> side;      // partition: these nodes are cut off from all others
     std::string reference;         // of the payment meant; empty: the first
+    ClientAction action = ClientAction::start;
+    SagaMessage queued = {};       // that a client's move delivers or duplicates
     friend bool operator==(const PlannedMove&, const PlannedMove&) = default;
 };
+
+// The client is no node of the cluster, but it has a lane with this name.
+inline constexpr NodeId client_node = NodeId::of("Client");
+inline PlannedMove client_move(ClientAction action, SagaMessage queued = {}) {
+    PlannedMove move;
+    move.kind = PlannedMove::Kind::client;
+    move.node = client_node;
+    move.action = action;
+    move.queued = queued;
+    return move;
+}
+inline constexpr std::string_view audit_total_invariant = "Audit total";
+struct PlannedClient {
+    std::optional<SagaVariant> saga;           // none: it is an auditor
+    std::vector<events::PaymentPtr> payments;  // the steps of a saga, or the audits
+};
+
 // The operator actions that are moves, by their names in files.
 inline constexpr std::pair<std::string_view, commit::OrderKind> order_moves[] = {
     {"commit", commit::OrderKind::force_commit}, {"rollback", commit::OrderKind::force_rollback}, {"compensate", commit::OrderKind::compensate}};
@@ -62,6 +82,7 @@ struct PlannedExpectation {
     std::optional<checks::Cost> cost;
     std::optional<base::Amount> balance, on_hold;
     std::string violates;  // the name of an invariant
+    std::string client = {};
 };
 
 struct ScenarioPlan {
@@ -72,6 +93,7 @@ struct ScenarioPlan {
     std::vector<PlannedAccounts> accounts;
     std::vector<PlannedStep> steps;
     std::vector<PlannedMove> moves;
+    std::optional<PlannedClient> client;
     std::int64_t stop_at_ns = 0;  // 0: when quiet
     std::vector<PlannedExpectation> expectations;
     bool stepwise = false;                       // see Scenario.stepwise; the Stepper sets it for a plan without moves

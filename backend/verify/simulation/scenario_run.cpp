@@ -75,7 +75,9 @@ std::vector<checks::CheckResult> ScenarioRun::invariants(std::optional<std::uint
     // A manual run may stop at any point, so liveness is not checked.
     if (!m_plan.setup.by_hand && all_up && healed && m_world.scheduler().idle()) context.healed_hlc = epoch_ns + m_last_step_ns;
     if (repeated_hash) context.trace_hashes = {trace_hash(m_world.trace()), *repeated_hash};
-    return checks::check_all(m_world.trace(), context);
+    std::vector<checks::CheckResult> results = checks::check_all(m_world.trace(), context);
+    if (client_invariants) results.append_range(client_invariants());
+    return results;
 }
 
 ScenarioResult ScenarioRun::result(const std::vector<PlannedExpectation>& expectations, std::optional<std::uint64_t> repeated_hash) {
@@ -90,8 +92,21 @@ ScenarioResult ScenarioRun::result(const std::vector<PlannedExpectation>& expect
     result.trace = m_world.trace();
     std::stable_sort(result.trace.begin(), result.trace.end(),
                      [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+    note_client_payments();
     judge(expectations, m_world, m_payments, m_orders_refused, result);
+    for (const PlannedExpectation& expected : expectations) {
+        if (expected.client.empty()) continue;
+        const bool holds = expected.client == client_state();
+        result.expectations.push_back({"the client reports: " + expected.client, holds, holds ? "" : client_state()});
+    }
     return result;
+}
+
+// The coordinator starts the attempts of a queued request by itself.
+void ScenarioRun::note_client_payments() {
+    if (!m_plan.client) return;
+    for (const Event& event : m_world.trace())
+        if (event.kind == events::EventKind::submit && event.note()->payment) m_payments[event.note()->payment->refs.reference] = event.xid;
 }
 
 base::Error ScenarioRun::problem() const { return base::data_loss(base::verbatim(m_world.problem())); }
@@ -152,6 +167,7 @@ void ScenarioRun::take(const PlannedAccounts& opened) {
 }
 
 void ScenarioRun::take(const PlannedOrder& planned) {
+    note_client_payments();
     const auto payment = m_payments.find(planned.reference);
     if (payment == m_payments.end()) return remark("an operator action refers to " + planned.reference + ", which was never submitted");
     runtime::OperatorOrder order;

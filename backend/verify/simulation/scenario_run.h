@@ -2,6 +2,7 @@
 // The cluster of one scenario. It runs the scenario's steps and is checked, either in virtual time or driven by the stepper. Internal to
 // simulation.
 #pragma once
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -25,6 +26,10 @@ class ScenarioRun {
     void heal() { take(Heal{}); }
     base::Result<> run_until(std::int64_t time_ns);
 
+    // The stepper sets these if the scenario has a client.
+    std::function<std::vector<checks::CheckResult>()> client_invariants;
+    std::function<std::string()> client_state;
+
     World& world() { return m_world; }
     std::vector<std::string> unfired_faults();
     // `repeated_hash` is the trace hash of a second run, for the determinism check.
@@ -33,6 +38,7 @@ class ScenarioRun {
 
   private:
     base::Error problem() const;
+    void note_client_payments();
     void remark(const std::string& text);
     void take(const events::PaymentPtr& payment);
     void take(const runtime::FaultRule& rule);

@@ -2,6 +2,7 @@
 // The state of a simulated cluster between two moves of the stepper. Every node is described by what it knows itself.
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,17 +29,38 @@ struct AccountSituation {
     base::Amount balance, on_hold;
 };
 
+enum class ClientTone : std::uint8_t { plain, pending, good, bad };
+struct ClientLine {
+    Text text;
+    ClientTone tone = ClientTone::plain;
+};
+
+// What a client does or learns. It is not in the trace, which holds only the events of the cluster.
+struct ClientEvent {
+    // After `receive_copy`, the message is still in the queue.
+    enum class Kind : std::uint8_t { send, receive, receive_copy, note, write, timeout, crash, restart };
+    Kind kind = Kind::note;
+    base::NodeId node;
+    ClientLine line;
+    std::size_t message = 0;  // It is the same for a send and its receipts.
+    base::NodeId to = {};
+};
+
+enum class RaftRole : std::uint8_t { none, follower, pre_candidate, candidate, leader };
+
 struct NodeSituation {
-    enum class Role : std::uint8_t { coordinator, manager, participant };
+    enum class Role : std::uint8_t { coordinator, manager, participant, client };
     base::NodeId node;
     std::string title;
     Role role = Role::participant;
     bool up = true;
     bool leader = false;                     // of a replicated coordinator, in its own opinion
+    RaftRole raft_role = RaftRole::none;     // of a replica that is up
     std::uint64_t term = 0, ballot = 0;      // the latest in its log: a term in Raft, a ballot in Paxos and E3PC; 0: none
     std::vector<base::NodeId> unreachable;   // on the other side of a partition
     std::vector<PaymentAtNode> payments;     // in the order of submission
     std::vector<AccountSituation> accounts;  // of a node that is down: as its disk holds them
+    std::vector<ClientLine> status;          // of a client; the first line is its title
 };
 
 struct CurrencyTotal {
@@ -48,9 +70,17 @@ struct CurrencyTotal {
 struct Situation {
     std::vector<NodeSituation> nodes;  // in a fixed order: the coordinator, further managers, the participants
     std::vector<int> in_flight;        // the send events in the trace of messages that are neither delivered nor dropped, oldest first
+    std::optional<NodeSituation> client;
     std::vector<CurrencyTotal> totals;
     checks::Cost cost;                  // of all payments so far
     std::int64_t longest_doubt_ns = 0;  // The longest simulated time that a participant has been in doubt about one payment.
+
+    // Everything that has a lane and moves of its own: the client, if there is one, and the nodes.
+    std::vector<NodeSituation> lanes() const {
+        std::vector<NodeSituation> all = nodes;
+        if (client) all.insert(all.begin(), *client);
+        return all;
+    }
 };
 
 }  // namespace indoubt::simulation

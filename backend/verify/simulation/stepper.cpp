@@ -17,7 +17,11 @@ namespace {
 
 // Non-triviality applies to runs without a fault. A false failure report is a fault, but it leaves no event for the checker to see.
 std::vector<checks::CheckResult> given_reports(std::vector<checks::CheckResult> results, const std::vector<MoveRecord>& history) {
-    if (std::ranges::none_of(history, [](const MoveRecord& record) { return record.offered.mistaken; })) return results;
+    const auto is_false_report = [](const MoveRecord& record) {
+        const PlannedMove& move = record.offered.move;
+        return move.kind == PlannedMove::Kind::report && std::ranges::find(record.nodes, move.other, &NodeSituation::node)->up;
+    };
+    if (std::ranges::none_of(history, is_false_report)) return results;
     for (checks::CheckResult& result : results) {
         if (result.name != "Non-triviality") continue;
         checks::CheckResult unexercised;
@@ -151,6 +155,7 @@ const Situation& Stepper::situation() const {
     Situation& situation = m_run->situation.emplace();
     situation.nodes = m_run->pass->nodes();
     for (NodeSituation& node : situation.nodes) node.accounts = m_run->pass->states().accounts(node.node);
+    if (const Client* client = m_run->pass->client()) situation.client = client->lane();
     situation.in_flight = m_run->pass->in_flight();
     situation.totals = totals_of(situation.nodes, trace());
     situation.cost = cost_of_run(trace());

@@ -19,7 +19,7 @@ struct OfferedMove {
     Text label;             // for a button in that lane: "PREPARE from T", "Time out: ask for the outcome", "Crash"
     Text description;       // a whole sentence: "A receives PREPARE from T."
     int sent = -1;          // a move that delivers, drops or duplicates a message: its send event in trace()
-    bool mistaken = false;  // a failure report about a node that is up
+    bool mistaken = false;  // a failure report about a node that is up, unless a Raft follower really misses its heartbeats
 };
 
 struct MoveRecord {
@@ -27,6 +27,8 @@ struct MoveRecord {
     std::size_t first_event = 0, end_event = 0;  // its range in trace(); it is empty if no node noticed the move, as with a partition
     std::int64_t at_ns = 0;                      // the simulated time after the move
     std::vector<NodeSituation> nodes;            // after the move, without their accounts
+    std::vector<ClientEvent> client_causes, client_effects;  // before and after the events in the trace
+    Text money_in_transit;                                   // of a saga, after the move; empty: none
 };
 
 class Stepper {
@@ -45,7 +47,7 @@ class Stepper {
     // first of the scenario's next step, a delayed message and a timer. None: the run is over, or timers no longer change anything.
     std::optional<PlannedMove> default_move() const;
     // With suspicion, a node of classic 3PC that has timed out suspects every node that it cannot reach, by default moves, and the
-    // followers of an idle Raft leader notice its crash.
+    // followers of an idle Raft leader notice that its heartbeats would not arrive.
     void set_suspicion(bool suspicion);
     // FAILED_PRECONDITION says why the move is not possible. Then nothing has changed.
     base::Result<> apply(const PlannedMove& move);

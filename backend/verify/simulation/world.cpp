@@ -218,7 +218,7 @@ void World::after_step(Node& node, bool lives) {
 }
 
 void World::wake_when_due(Node& node) {
-    if (m_by_hand) return node.driver->send_delayed_now();
+    if (m_by_hand) return node.driver->begin_due() ? node.driver->send_delayed_now() : buried(node, true);
     const auto next = node.driver->next_timer_ns();
     if (!next || (node.wake_ns >= 0 && node.wake_ns <= *next)) return;
     node.wake_ns = *next;

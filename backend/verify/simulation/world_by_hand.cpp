@@ -44,7 +44,8 @@ std::vector<runtime::PendingTimer> World::armed_timers(NodeId id) const {
 
 bool World::vote(NodeId id, const Xid& xid, const events::Payment& payment, events::Vote vote) {
     commit::LocalVote local{vote};
-    if (vote == events::Vote::no) local.refusal = events::Refusal::injected;
+    if (vote == events::Vote::no)  // A queued request would be retried after an injected fault.
+        local.refusal = payment.queued ? events::Refusal::declined : events::Refusal::injected;
     return deliver(at(id), runtime::ExternalVote{xid, local, std::make_shared<const events::Payment>(events::branch_of(payment, id))});
 }
 

@@ -128,11 +128,13 @@ class CourseTest : public QObject {
         }
     }
 
-    // These files of 8fe5d3c8 have since been changed. The other lessons of that release have only gained a citation.
+    // These files of 8fe5d3c8 and 4ecc7951b have since been changed. The other released lessons have only gained a citation.
     void released_lessons_keep_their_outcomes() {
         for (const auto& [name, violated] : {std::pair{"3pc-splits", "TCConsistent, Conservation"},
                                              {"raft-failover", ""},
-                                             {"fencing", "TCConsistent, Abort validity, Conservation"}}) {
+                                             {"fencing", "TCConsistent, Abort validity, Conservation"},
+                                             {"saga", ""},
+                                             {"saga-retry", ""}}) {
             const QString path = in_source(QString("tests/lessons/course/released/%1.lesson.textproto").arg(name));
             const auto check = required(lessons::check_lesson(required(lessons::open_lesson(path.toStdString()))));
             QCOMPARE(base::join(check.failures).english(), "");

@@ -91,7 +91,7 @@ std::string order_defect(const Stepper& stepper, const Diagram& diagram) {
     for (const DiagramMark& mark : diagram.marks) drawn.emplace_back(mark.moves, mark.at, mark.label.english());
     for (const DiagramArrow& arrow : diagram.arrows) {
         const auto sending = std::ranges::count_if(stepper.history(), [&](const auto& record) { return record.first_event <= arrow.send; });
-        drawn.emplace_back(sending, arrow.sent, "sending " + arrow.label.english());
+        if (arrow.send) drawn.emplace_back(sending, arrow.sent, "sending " + arrow.label.english());
         if (arrow.fate == Fate::delivered || arrow.fate == Fate::duplicate)
             drawn.emplace_back(arrow.moves, arrow.arrives, arrow.label.english());
     }
@@ -331,8 +331,10 @@ class FigureTest : public QObject {
                                                                       {"coordinator-crash", "blocked"},
                                                                       {"3pc-splits", "wrongly suspects"},
                                                                       {"3pc-splits", "partition"},
-                                                                      {"raft-failover", "leader"},
-                                                                      {"raft-failover", "Replica"},
+                                                                      {"raft-failover", "Leader"},
+                                                                      {"raft-failover", "Follower"},
+                                                                      {"fractured-read", "audit reads 130.00"},
+                                                                      {"saga-retry", "120.00 in transit"},
                                                                       {"paxos-commit", "Acceptor"},
                                                                       {"fencing", "Backup"},
                                                                       {"deadlock", "waiting for a lock"},

@@ -6,6 +6,7 @@
 #include "lessons/course/sample_lessons.h"
 #include "lessons/figure/diagram.h"
 #include "lessons/figure/html_export.h"
+#include "support/rotation.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -52,6 +53,51 @@ class RaftTeachingTest : public QObject {
         return text.trimmed();
     }
 
+    static void make_random_move(simulation::Stepper& stepper, base::Prng& random) {
+        auto offers = stepper.offered();
+        std::erase_if(offers, [](const auto& one) { return one.move.kind == Kind::order; });
+        auto move = random.chance(850) ? stepper.default_move() : std::nullopt;
+        if (!move) move = offers[random.below(offers.size())].move;
+        if (random.chance(40)) {
+            move = move_at(Kind::partition, "");
+            for (const auto& node : stepper.situation().nodes)
+                if (random.chance(400)) move->side.push_back(node.node);
+        }
+        (void)stepper.apply(*move);  // A side may be empty.
+    }
+    static std::vector<base::NodeId> connected_majority(const simulation::Stepper& stepper) {
+        auto replicas = stepper.situation().nodes;
+        std::erase_if(replicas, [](const auto& node) { return node.role == simulation::NodeSituation::Role::participant; });
+        for (const auto& one : replicas) {
+            std::vector<base::NodeId> side;
+            for (const auto& other : replicas)
+                if (other.up && !std::ranges::contains(one.unreachable, other.node)) side.push_back(other.node);
+            if (2 * side.size() > replicas.size()) return side;
+        }
+        return {};
+    }
+    // One of them leads, and all of them are in its term.
+    static bool is_led(const simulation::Stepper& stepper, const std::vector<base::NodeId>& majority) {
+        std::set<std::uint64_t> terms;
+        bool has_leader = false;
+        for (const auto& node : stepper.situation().nodes) {
+            if (!std::ranges::contains(majority, node.node)) continue;
+            terms.insert(node.term);
+            has_leader = has_leader || node.raft_role == simulation::RaftRole::leader;
+        }
+        return has_leader && terms.size() == 1;
+    }
+    // It makes no failure and no wrong suspicion: pending work first, and otherwise any timeout of a replica.
+    static bool advance_election(simulation::Stepper& stepper, const std::vector<base::NodeId>& majority, base::Prng& random) {
+        std::vector<simulation::PlannedMove> timeouts;
+        for (const auto& [move, label, description, sent, mistaken] : stepper.offered()) {
+            if (!std::ranges::contains(majority, move.node) || mistaken) continue;
+            if (move.kind == Kind::deliver || move.kind == Kind::sync) return stepper.apply(move).ok();
+            if (move.kind == Kind::report || (move.kind == Kind::timer && move.group)) timeouts.push_back(move);
+        }
+        return !timeouts.empty() && stepper.apply(timeouts[random.below(timeouts.size())]).ok();
+    }
+
   private slots:
     void the_leader_of_an_idle_group_is_replaced_and_takes_a_second_payment() {
         for (const unsigned faults : {1U, 2U}) {
@@ -67,6 +113,38 @@ class RaftTeachingTest : public QObject {
             QVERIFY(lessons::violations_to_show(player.stepper()).empty());
             QCOMPARE(required(lessons::check_lesson(lesson_of(player.lesson_text()))).trace_hash, player.stepper().result().trace_hash);
         }
+    }
+
+    void an_idle_leader_that_is_cut_off_with_one_follower_is_replaced() {
+        auto player = idle_group(2);
+        auto cut = move_at(Kind::partition, "");
+        cut.side = {base::NodeId::of("T"), base::NodeId::of("T2")};
+        QVERIFY(player.apply(cut).ok());
+        QVERIFY(choose(player, "Time out: no heartbeat from T") && player.undo());
+        QStringList titles;
+        while (player.step())
+            for (const lessons::Label& label : lessons::draw_figure(player.stepper(), {}).labels) titles << label.text.c_str();
+        for (const char* role : {"Follower", "Pre-candidate", "Candidate", "Leader"}) QVERIFY2(titles.contains(role), role);
+        QVERIFY(choose(player, "Submit payment X1"));
+        finish(player);
+        QCOMPARE(player.stepper().situation().nodes.back().accounts.at(0).balance.minor, 10100);
+    }
+
+    void a_connected_majority_can_always_elect_a_leader() {
+        int majorities = 0;
+        for (std::uint64_t run = 0; run < 60; ++run) {
+            const std::uint64_t seed = run < 30 ? run : rotation() * 100 + run;
+            base::Prng random(seed);
+            auto stepper = required(lessons::replayed(idle_group(1 + seed % 2).lesson().scenario, {}));
+            for (auto left = random.below(150); left > 0; --left) make_random_move(stepper, random);
+            const std::vector<base::NodeId> majority = connected_majority(stepper);
+            if (majority.empty()) continue;
+            ++majorities;
+            for (int made = 0; made < 600 && !is_led(stepper, majority); ++made)
+                QVERIFY2(advance_election(stepper, majority, random), qPrintable(QString("no move with seed %1").arg(seed)));
+            QVERIFY2(is_led(stepper, majority), qPrintable(QString("no leader with seed %1").arg(seed)));
+        }
+        QVERIFY(majorities > 20);
     }
 
     void a_restarted_follower_sends_no_heartbeats() {
@@ -101,7 +179,7 @@ class RaftTeachingTest : public QObject {
         options.height = 270;
         options.overview = true;
         options.current_from = lessons::lesson_moves_max;
-        for (const auto& [run, own] : {std::pair{&runs.first, "vote granted"}, {&runs.second, "1B"}}) {
+        for (const auto& [run, own] : {std::pair{&runs.first, "vote granted"}, {&runs.second, "1B, ballot 1"}}) {
             const lessons::Figure figure = lessons::draw_figure(*run, options);
             QVERIFY(figure.height == options.height && figure.scroll_max == 0 && figure.messages.size() <= 20);
             for (const char* label : {"PREPARE", "crashes", "takes the lead", "COMMIT", own})

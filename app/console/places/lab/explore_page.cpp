@@ -214,6 +214,7 @@ ExploreOptions ExplorePage::options() const {
     setup.max_ballot = value(m_ballots);
     setup.read_only_votes = m_readOnly->isChecked();
     setup.accurate_detector = m_detector->currentIndex() == 1;
+    if (m_presets->checkedId() >= 0) asked.saga = explorePresets().at(m_presets->checkedId()).saga;
     asked.shortest = m_shortest->isChecked();
     asked.classify = asked.ways = m_classify->isChecked();
     // What comes before a reduced search is deaf to Cancel: it is kept short, and left out where a way to a failure is wanted anyway.
@@ -252,7 +253,7 @@ void ExplorePage::applyPreset(int index) {
     m_detector->setCurrentIndex(preset.perfectDetector ? 1 : 0);
     m_states->setValue(default_states);
     for (auto* box : {m_cooperative, m_readOnly, m_shortest}) box->setChecked(false);
-    m_classify->setChecked(true);
+    m_classify->setChecked(!preset.saga);
     m_description->setText(preset.description);
     clearResults();
 }
@@ -292,7 +293,7 @@ void ExplorePage::start() {
     m_run = std::make_shared<Run>();
     m_clock.start();
     m_tick.start();
-    m_explored = m_choice->currentData().toString();
+    m_explored = options().saga ? tr("The saga") : m_choice->currentData().toString();
     m_found = {};
     m_findings->setRows({});
     showSteps();

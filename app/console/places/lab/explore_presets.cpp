@@ -6,6 +6,11 @@
 namespace indoubt::console::lab {
 
 QList<ExplorePreset> explorePresets() {
+    using simulation::SagaVariant;
+    const auto sagaPreset = [](const char* id, SagaVariant variant, const QString& title, const QString& description) {
+        return ExplorePreset{
+            .id = id, .title = title, .description = description, .protocol = "2pc-pa", .crashes = 2, .restarts = 2, .saga = variant};
+    };
     return {
         {.id = "2pc-blocks",
          .title = ExplorePage::tr("2PC blocks after a coordinator crash"),
@@ -51,6 +56,15 @@ QList<ExplorePreset> explorePresets() {
                                         "the two decide differently."),
          .protocol = "x-unfenced-backup",
          .faults = 1},
+        sagaPreset("saga", SagaVariant::correct, ExplorePage::tr("A correct saga pays or refunds"),
+                   ExplorePage::tr("Requests and answers are delayed and duplicated, and the saga times out and crashes twice. Its final "
+                                   "state always agrees with the bookings.")),
+        sagaPreset("saga-timeout", SagaVariant::refund_after_timeout, ExplorePage::tr("A saga refunds after a timeout"),
+                   ExplorePage::tr("The saga takes a timeout for a rejection, and refunds the payer. The late credit is paid too.")),
+        sagaPreset("saga-refusals", SagaVariant::refusals_not_final, ExplorePage::tr("A saga's rejections are not final"),
+                   ExplorePage::tr("The saga calls Submit, so a rejection frees the key. A repeated step is then booked after the end.")),
+        sagaPreset("saga-outbox", SagaVariant::no_outbox, ExplorePage::tr("A saga has no outbox"),
+                   ExplorePage::tr("The saga does not send its stored step again after a restart. A crash before sending leaves it open.")),
     };
 }
 

@@ -4,6 +4,8 @@
 #include <QList>
 #include <QString>
 
+#include "verify/simulation/saga.h"
+
 namespace indoubt::console::lab {
 
 struct ExplorePreset {
@@ -12,6 +14,7 @@ struct ExplorePreset {
     const char* protocol;
     int participants = 2, faults = 0, crashes = 0, restarts = 0, ballots = 3;
     bool perfectDetector = false;
+    std::optional<simulation::SagaVariant> saga = {};
 };
 
 QList<ExplorePreset> explorePresets();

@@ -60,7 +60,7 @@ void ComparisonView::drawFigures() {
         view->draw(run, options);
         return view->height();
     };
-    const auto lanes = [](const simulation::Stepper& run) { return static_cast<int>(run.situation().nodes.size()); };
+    const auto lanes = [](const simulation::Stepper& run) { return static_cast<int>(run.situation().lanes().size()); };
     const int room = m_runs->maximumViewportSize().height() - 4 * runLineHeight;
     const int share = room * lanes(m_comparison.first) / (lanes(m_comparison.first) + lanes(m_comparison.second));
     const int first = draw(m_figures[0], m_comparison.first, share);

@@ -59,7 +59,8 @@ Inspector::Inspector(QWidget* parent) : QScrollArea(parent) {
 void Inspector::inspect(const simulation::Stepper& stepper, base::NodeId node, std::optional<std::size_t> send) {
     auto* contents = new QWidget;
     m_lines = theme::padded<QVBoxLayout>(contents, {8, 0, 8, 8}, 2);
-    const auto& situation = *std::ranges::find(stepper.situation().nodes, node, &simulation::NodeSituation::node);
+    const auto lanes = stepper.situation().lanes();
+    const auto& situation = *std::ranges::find(lanes, node, &simulation::NodeSituation::node);
     if (send) addLines(lessons::message_lines(stepper.trace()[*send]));
     if (situation.role != simulation::NodeSituation::Role::participant) addReplicas(lessons::replica_table(stepper));
     addLines(lessons::node_lines(stepper, situation));

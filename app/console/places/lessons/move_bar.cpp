@@ -45,7 +45,7 @@ void MoveBar::resizeEvent(QResizeEvent*) { arrange(); }
 
 void MoveBar::fillNodeMenu() {
     m_selector->menu()->clear();
-    for (const simulation::NodeSituation& node : m_player.stepper().situation().nodes) {
+    for (const simulation::NodeSituation& node : m_player.stepper().situation().lanes()) {
         const QString name = feed::qs(node.node.name()) + QStringLiteral("  ") + feed::localized(events::stored_name(node.title));
         m_selector->menu()->addAction(widgets::buttonText(name), this, [this, id = node.node] { emit nodeSelected(id); });
     }

@@ -52,7 +52,7 @@ void Stage::refresh(bool followRun) {
     const std::size_t made = stepper.history().size();
     const auto next = m_player.upcoming_move();
     if (followRun && !m_inspecting && next && !next->node.empty()) m_node = next->node;
-    const auto& nodes = stepper.situation().nodes;
+    const auto nodes = stepper.situation().lanes();
     if (std::ranges::count(nodes, m_node, &simulation::NodeSituation::node) == 0) m_node = nodes.front().node;
     m_message.reset();
     if (made > 0 && stepper.history().back().offered.sent >= 0) m_message = stepper.history().back().offered.sent;

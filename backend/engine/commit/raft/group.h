@@ -30,6 +30,8 @@ namespace indoubt::commit::raft {
 
 class Group final : public Machine {
   public:
+    enum class Role : std::uint8_t { follower, hopeful, candidate, leader };  // hopeful: asks whether it would be elected
+
     Group(Context context, ProtocolChoice protocol);
 
     void step(const Input& input, Effects& effects) override;
@@ -41,6 +43,7 @@ class Group final : public Machine {
     std::string describe() const override;
 
     Leadership leadership() const { return {m_role == Role::leader && m_established, m_term, m_leader}; }
+    Role role() const { return m_role; }
     std::uint64_t term() const { return m_term; }
     std::uint64_t committed() const { return m_committed; }
     const Log& log() const { return m_log; }
@@ -51,7 +54,6 @@ class Group final : public Machine {
     void set_eligible(bool eligible, const Text& why_not, Effects& effects);
 
   private:
-    enum class Role : std::uint8_t { follower, hopeful, candidate, leader };  // hopeful: asks whether it would be elected
     struct Peer {
         NodeId node;
         bool granted = false;       // its vote for this candidate; it would vote for this hopeful

@@ -8,6 +8,7 @@
 #include "verify/simulation/explore/blocked_way.h"
 #include "verify/simulation/explore/heard_model.h"
 #include "verify/simulation/explore/judged.h"
+#include "verify/simulation/explore/saga_search.h"
 #include "verify/simulation/explore/scout.h"
 #include "verify/simulation/explore/wrong_balance.h"
 
@@ -207,6 +208,7 @@ Violation violation_of(ClusterModel& model, const Text& invariant, const std::ve
 
 base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& progress) {
     if (auto fit = fits(asked); !fit) return fit.error();
+    if (asked.saga) return explore_saga(*asked.saga, asked.setup.crashes, asked.bounds);
     ExploreOptions options = asked;
     // Such a detector knows how long a message may take, and so do the timers.
     options.setup.slow_timers = options.setup.accurate_detector;

@@ -6,6 +6,7 @@
 #include "verify/simulation/explore/blocking.h"
 #include "verify/simulation/explore/reduced_model.h"
 #include "verify/simulation/explore/walk.h"
+#include "verify/simulation/saga.h"
 
 namespace indoubt::simulation::explore {
 
@@ -25,6 +26,7 @@ struct ExploreOptions {
     bool classify = true;      // also say who is blocked: takes several times as long as the search
     bool ways = false;         // also a shortest way to each kind of blocking: often takes longer than the search
     std::uint64_t advisor_states_max = 0;  // also prove the advisor, in a search of its own of at most so many states; 0: do not
+    std::optional<SagaVariant> saga = {};  // Search this saga instead of a protocol. Only `setup.crashes` and `bounds` apply to it.
 };
 
 struct Violation {

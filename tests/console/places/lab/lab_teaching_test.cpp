@@ -212,6 +212,30 @@ steps { pay { reference: "P1" currency: "EUR"
         QVERIFY2(!preset->isChecked(), "the settings are no longer those of the preset");
     }
 
+    void a_saga_preset_opens_its_counterexample_data() {
+        QTest::addColumn<QString>("invariant");
+        QTest::newRow("saga") << "";
+        QTest::newRow("saga-timeout") << "Saga result";
+        QTest::newRow("saga-refusals") << "Saga result";
+        QTest::newRow("saga-outbox") << "Saga end";
+    }
+    void a_saga_preset_opens_its_counterexample() {
+        QFETCH(QString, invariant);
+        Console ui(false);
+        QVERIFY(ui.untilLive());
+        ui.context().navigator->open(QStringLiteral("lab"));
+        ui.window().findChild<console::lab::LabPlace*>()->openPage(console::lab::LabPlace::Explore);
+        ui.find<QAbstractButton>(QStringLiteral("explore.preset.") + QTest::currentDataTag())->click();
+        QVERIFY(ui.press(QStringLiteral("explore.start")));
+        QTRY_VERIFY(
+            ui.text(QStringLiteral("explore.verdict")).startsWith(invariant.isEmpty() ? "No violations. The" : "Violated: " + invariant));
+        if (invariant.isEmpty()) return;
+        QVERIFY(ui.press(QStringLiteral("explore.replay")));
+        QTRY_VERIFY(lessonWindow());
+        for (int page = 0; page < 80; ++page) QTest::keyClick(lessonWindow(), Qt::Key_PageDown);
+        QVERIFY(lessonWindow()->findChild<QLabel*>("lesson.warning")->text().contains(invariant));
+    }
+
     void the_sandbox_restarts_with_another_protocol_and_keeps_the_data_of_each() {
         Console ui(false);
         QVERIFY(ui.untilLive());
