@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The server draws every page. This script sends it what the student does, and keeps the run in the address and in the browser's storage.
+// The server draws every page. This script sends it what the student does, and keeps their own runs in the browser's storage.
+// Only a run from a shared link stands in the address, because an old address would bring back an old run.
 'use strict';
 
 const page = /** @type {HTMLElement} */ (document.getElementById('page'));
@@ -24,6 +25,9 @@ const state = {lesson: '', run: '', node: '', inspecting: false, language: kept.
 let code = '', shownHtml = '', waits = false, offline = false, pointerDown = false, pending = 0, queue = Promise.resolve(), width = innerWidth;
 /** The run came from a link, so it must not replace the one that this browser keeps. */
 let borrowed = false;
+/** A trainer's runs end with the tab, so that the next class starts afresh. @returns {Record<string, string>} */
+const runs = () => tab.trainer ? tab : kept;
+const runKey = () => 'run ' + state.lesson;
 /** The request that draws the current page again. */
 let redraw = ['show', ''];
 
@@ -46,7 +50,8 @@ function announce(text, succeeded = false) {
 async function send(action, value, options = {}) {
   const address = location.hash, timeout = new AbortController();
   setTimeout(() => timeout.abort(), TIMEOUT_MS);
-  const body = JSON.stringify({...state, action, value, name: options.name, token: tab.trainer || kept.token, width: innerWidth, height: innerHeight});
+  if (!borrowed) state.run = runs()[runKey()] ?? '';  // Another tab may have continued it.
+  const body = JSON.stringify({...state, borrowed, action, value, name: options.name, token: tab.trainer || kept.token, width: innerWidth, height: innerHeight});
   const response = await fetch('play', {method: 'POST', headers: {'Content-Type': 'application/json'}, body, signal: timeout.signal});
   if (response.status === 429) {
     await new Promise(resolve => setTimeout(resolve, 300));
@@ -54,7 +59,7 @@ async function send(action, value, options = {}) {
   }
   if (!response.ok) return announce(await response.text());
   const reply = await response.json();
-  if (address !== location.hash || (options.quiet && pointerDown)) return;
+  if (address !== location.hash || (options.quiet && (pointerDown || page.querySelector('#blank[open]')))) return;
   if (!options.quiet || offline || waits !== reply.waits) announce(reply.notice, reply.succeeded);
   offline = false;
   if (reply.token) {
@@ -64,9 +69,9 @@ async function send(action, value, options = {}) {
   }
   if (reply.file_name) Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([reply.file])), download: reply.file_name}).click();
   if (reply.run) {
-    if (!borrowed) kept['run ' + state.lesson] = reply.run;
+    if (!borrowed && (runs()[runKey()] ?? '') === state.run) runs()[runKey()] = reply.run;
     Object.assign(state, {run: reply.run, node: reply.node});
-    replaceAddress(runAddress());
+    if (borrowed) replaceAddress(runAddress());
   }
   waits = reply.waits;
   redraw = ['compare', 'scroll', 'message'].includes(action) ? [action, value] : ['show', ''];
@@ -84,7 +89,7 @@ function replaceAddress(hash) {
   try {
     if (hash !== location.hash) history.replaceState(null, '', hash);
   } catch {
-    setTimeout(() => state.run && replaceAddress(runAddress()), POLL_MS);
+    setTimeout(() => borrowed && replaceAddress(runAddress()), POLL_MS);
   }
 }
 
@@ -113,12 +118,13 @@ async function followAddress() {
   const given = new URLSearchParams(location.hash.slice(1));
   code = given.get('code') ?? code;
   if (given.has('trainer')) {
+    if (tab.trainer !== given.get('trainer')) for (const key of Object.keys(tab)) delete tab[key];
     tab.trainer = given.get('trainer');
     replaceAddress('#');  // The address bar may be on the projector.
   }
-  const lesson = given.get('lesson') ?? '';
-  Object.assign(state, {lesson, run: given.get('run') ?? kept['run ' + lesson] ?? '', node: '', inspecting: false});
-  borrowed = state.run !== (kept['run ' + lesson] ?? state.run);
+  Object.assign(state, {lesson: given.get('lesson') ?? '', run: given.get('run') ?? '', node: '', inspecting: false});
+  borrowed = given.has('run') && state.run !== runs()[runKey()];
+  if (given.has('run') && !borrowed) replaceAddress('#' + new URLSearchParams({lesson: state.lesson}));
   redraw = ['show', ''];
   await send('show', '');
   scrollTo(0, 0);
@@ -128,7 +134,8 @@ async function followAddress() {
 async function operate(control) {
   let {do: action, value} = control.dataset;
   if (control.dataset.confirm && !confirm(control.dataset.confirm)) return;
-  if (action === 'open') {
+  if (action === 'blank') value = ['blank', ...[...control.parentElement.querySelectorAll('select')].map(field => field.value)].join('/');
+  if (action === 'open' || action === 'blank') {
     history.pushState(null, '', '#' + new URLSearchParams({lesson: value}));
     return followAddress();
   }
@@ -164,7 +171,7 @@ addEventListener('submit', event => {
 });
 addEventListener('keydown', event => {
   if (event.key === 'Escape') closeMenus(null);
-  const typing = event.target.matches('input:not([type])') || (event.target.matches('input') && event.key.startsWith('Arrow'));
+  const typing = event.target.matches('input:not([type]), select') || (event.target.matches('input') && event.key.startsWith('Arrow'));
   if (event.altKey || event.ctrlKey || event.metaKey || typing) return;
   const selector = `[aria-keyshortcuts~="${CSS.escape(event.key)}" i]`;
   if (!page.querySelector(selector)) return event.key === 'c' && page.querySelector('#compare summary')?.focus();
@@ -177,6 +184,9 @@ addEventListener('keydown', event => {
 });
 for (const name of ['pointerdown', 'pointerup', 'pointercancel', 'contextmenu']) addEventListener(name, () => { pointerDown = name === 'pointerdown'; });
 addEventListener('hashchange', () => enqueue(followAddress));
+addEventListener('storage', event => {
+  if (event.key === runKey() && !borrowed) enqueue(() => send('show', '', {quiet: true}));
+});
 setInterval(() => {
   if (pending > 0 || document.hidden || !(waits || offline || width !== innerWidth)) return;
   width = innerWidth;

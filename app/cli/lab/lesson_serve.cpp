@@ -1,14 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // lesson serve: connects a classroom to the HTTP server. Its JSON is private to resources/classroom/classroom.js.
-#include <csignal>
+#include <fmt/chrono.h>
+#include <poll.h>
+#include <unistd.h>
 
+#include <csignal>
+#include <sstream>
+
+#include "base/output_file.h"
 #include "cli/lab/lesson_class.h"
 #include "lessons/classroom/assets.h"
 #include "lessons/classroom/classroom.h"
 #include "lessons/figure/built_in_catalog.h"
 #include "lessons/figure/html_assets.h"
 #include "net/http/server.h"
+#include "net/security/files.h"
 #include "net/security/host_port.h"
+#include "net/security/registry.h"
 
 namespace indoubt::cli {
 
@@ -18,8 +26,8 @@ constexpr int classroom_port = 7480;
 
 struct ClassroomOptions {
     std::vector<std::string> lessons;
-    std::string listen = "127.0.0.1";
-    bool self_paced = false;
+    std::string listen = "127.0.0.1", results;
+    bool self_paced = false, from_console = false;
 };
 
 std::string classroom_document() {
@@ -57,6 +65,7 @@ std::optional<lessons::ClassRequest> class_request(const http::Request& request)
                                      .address = request.peer,
                                      .inspecting = json.value("inspecting", false),
                                      .from_this_computer = is_this_computer(request.peer),
+                                     .from_link = json.value("borrowed", false),
                                      .width = json.value("width", 1366.0),
                                      .height = json.value("height", 660.0)};
     } catch (const Json::exception&) {
@@ -115,14 +124,71 @@ void print_qr_code(const std::vector<std::string>& rows) {
     }
 }
 
+// Keeps the results in a file, so that they outlast the terminal and the process.
+class ResultsFile {
+  public:
+    static base::Result<ResultsFile> open(std::string path, const std::string& code) {
+        if (path.empty()) {
+            const auto folder = security::home_directory() / "classes";
+            if (auto made = security::make_private_directory(folder); !made) return made.error();
+            path = folder / fmt::format("results-{:%F}-{}.csv", fmt::localtime(std::time(nullptr)), code);
+        }
+        if (std::error_code ignored; std::filesystem::is_regular_file(path, ignored) && !std::filesystem::is_empty(path, ignored))
+            return base::invalid_argument(msg("%1 already exists; choose a new file, so that no results are lost", path));
+        const auto writable = base::OutputFile::open(path, {.interactive = true});
+        if (!writable) return base::invalid_argument(msg("cannot write %1: %2", path, writable.error().message));
+        return ResultsFile(std::move(path));
+    }
+    const std::string& path() const { return m_path; }
+
+    // A failure is reported once, and the next call tries again.
+    void update(const std::string& results) {
+        if (results == m_written) return;
+        const auto written =
+            base::write_output(m_path, "\xEF\xBB\xBF" + results, {.interactive = true});  // Excel needs the byte order mark.
+        if (written) m_written = results;
+        if (!std::exchange(m_failing, !written) && !written) tell("cannot write {}: {}\n", m_path, written.error().message);
+    }
+
+  private:
+    explicit ResultsFile(std::string path) : m_path(std::move(path)) {}
+    std::string m_path, m_written;
+    bool m_failing = false;
+};
+
+// The console writes "PAGE LESSON" on a line when the trainer reveals an answer in its window.
+void read_reveals(lessons::Classroom& room, std::string& unread) {
+    std::array<char, 4096> bytes{};
+    pollfd input{STDIN_FILENO, POLLIN, 0};
+    const ssize_t count = ::poll(&input, 1, 0) > 0 ? ::read(STDIN_FILENO, bytes.data(), bytes.size()) : 0;
+    unread.append(bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
+    for (std::size_t end = unread.find('\n'); end != std::string::npos; end = unread.find('\n')) {
+        std::istringstream line(unread.substr(0, end));
+        unread.erase(0, end + 1);
+        lessons::QuestionId question;
+        if (line >> question.second && std::getline(line.ignore(), question.first)) room.reveal(question);
+    }
+}
+
+// A hangup also ends the class in order, unless nohup has asked to ignore it.
+sigset_t signals_that_end_a_class() {
+    sigset_t ends;
+    sigemptyset(&ends);
+    for (const int signal : {SIGINT, SIGTERM}) sigaddset(&ends, signal);
+    struct sigaction hangup {};
+    if (::sigaction(SIGHUP, nullptr, &hangup) == 0 && hangup.sa_handler != SIG_IGN) sigaddset(&ends, SIGHUP);
+    return ends;
+}
+
 void serve_class(Context& context, const ClassroomOptions& options) {
     const auto opened = lessons::Classroom::open(options.lessons, base::real_clock());
     if (!context.take(opened)) return;
     lessons::Classroom& room = **opened;
     room.set_self_paced(options.self_paced);
-    sigset_t ends;
-    sigemptyset(&ends);
-    for (const int signal : {SIGINT, SIGTERM}) sigaddset(&ends, signal);
+    auto results = ResultsFile::open(options.results, room.code());
+    if (!options.results.empty() && !context.take(results)) return;
+    if (!results) tell("The results will not be saved, so export them from the class page: {}\n", results.error().message);
+    const sigset_t ends = signals_that_end_a_class();
     ::pthread_sigmask(SIG_BLOCK, &ends, nullptr);  // The server's threads inherit the mask.
     auto server = listen_for_class(room, options.listen);
     if (!context.take(server)) return;
@@ -138,20 +204,29 @@ void serve_class(Context& context, const ClassroomOptions& options) {
                        {"code", room.code()},
                        {"trainer_url", trainer},
                        {"local_only", address.local_only},
+                       {"lessons", room.lesson_names()},
+                       {"results_file", results ? Json(results->path()) : Json()},
                        {"qr", address.qr}});
     } else {
         if (is_terminal(stdout)) print_qr_code(address.qr);
         for (const std::string& url : address.urls) say("Address:    {}\n", url);
         say("Join code:  {}\nClass page: {}\n", room.code(), trainer);
+        if (results) say("Results:    {}\n", results->path());
         if (address.local_only)
             say("Only browsers on this computer can join. For a class, connect to its network and use --listen 0.0.0.0.\n");
         say("Ctrl+C stops the class and prints its results.\n");
     }
     std::fflush(stdout);
+    constexpr timespec interval{0, 200'000'000};
+    std::string unread;
     int signal = 0;
-    ::sigwait(&ends, &signal);
-    server->reset();
-    if (!context.json) say("\n{}", Lines{room.results()});
+    while (signal <= 0) {
+        signal = ::sigtimedwait(&ends, nullptr, &interval);
+        if (signal > 0) server->reset();
+        if (options.from_console) read_reveals(room, unread);
+        if (results) results->update(room.results());
+    }
+    if (!context.json && signal != SIGHUP) say("\n{}", Lines{room.results()});
 }
 
 }  // namespace
@@ -167,6 +242,11 @@ void add_lesson_serve(CLI::App& lesson, Context& context) {
         ->type_name("HOST[:PORT]");
     serve->add_flag("--self-paced", options->self_paced,
                     "reveal an answer to each student who has answered, without waiting for the trainer");
+    serve
+        ->add_option("--results", options->results,
+                     "a new CSV file in which to keep the results (default: a new one in ~/.local/state/indoubt/classes)")
+        ->type_name("FILE");
+    serve->add_flag("--from-console", options->from_console, "read the answers to reveal from the standard input")->group("");
     serve->callback([&context, options] { serve_class(context, *options); });
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "lessons/classroom/blank_stepper.h"
 #include "view/export/csv_tables.h"
 
 namespace indoubt::lessons {
@@ -25,9 +26,13 @@ std::vector<const Lesson*> challenges_of(const Course& course) {
     return challenges;
 }
 
+Text solved_text(const Solution& solution) { return solution.from_link ? msg("Solved from a link") : msg("Solved"); }
+
 std::string lesson_list(const Controls& out, const Course& course, const Student* student) {
     return out.contents(topics_of(course), [&](const Lesson& lesson) {
-        const std::string mark = student && student->solved.contains(lesson.name) ? " " + out.text("b", "solved", msg("Solved")) : "";
+        const std::string mark = student && student->solved.contains(lesson.name)
+                                     ? " " + out.text("b", "solved", solved_text(student->solved.at(lesson.name)))
+                                     : "";
         return run_link(lesson.name, {}, escaped(lesson.title)) + mark;  // A summary can give an answer away.
     });
 }
@@ -70,13 +75,15 @@ std::string student_table(const Controls& out, const Course& course, const Roste
     for (const Student* student : roster.students()) {
         const auto at = std::ranges::find_if(course, [&](const Player& player) { return player.lesson().name == student->lesson; });
         std::string cells = element("th", "", element("bdi", "", escaped(student->name)));
-        cells += element("td", "", at == course.end() ? "–" : run_link(student->lesson, student->bookmark, escaped(at->lesson().title)));
+        const std::string title = at == course.end() ? out.html_of(msg("Blank stepper")) : escaped(at->lesson().title);
+        cells += element("td", "", student->lesson.empty() ? "–" : run_link(student->lesson, student->bookmark, title));
         cells += element("td", "", std::to_string(student->choices.size()));
         for (const Lesson* challenge : challenges) {
             const auto solution = student->solved.find(challenge->name);
-            cells +=
-                element("td", "",
-                        solution == student->solved.end() ? "–" : run_link(challenge->name, solution->second, out.html_of(msg("Solved"))));
+            cells += element("td", "",
+                             solution == student->solved.end()
+                                 ? "–"
+                                 : run_link(challenge->name, solution->second.bookmark, out.html_of(solved_text(solution->second))));
         }
         const std::string asks = out.confirmation(msg("Remove %1 and their results?", student->name));
         rows += element("tr", "", cells + element("td", "", out.button(msg("Remove"), "remove", student->name, asks)));
@@ -103,7 +110,7 @@ std::string join_page(const Controls& out) {
 }
 
 std::string student_page(const Controls& out, const Course& course, const Student& student) {
-    return out.header(msg("A course on commit protocols"), element("bdi", "remark", escaped(student.name))) +
+    return out.header(msg("A course on commit protocols"), element("bdi", "remark", escaped(student.name)) + blank_stepper_menu(out)) +
            lesson_list(out, course, &student);
 }
 
@@ -111,7 +118,7 @@ std::string trainer_page(const Controls& out, const Course& course, const Roster
     const std::string pace = "<input type=\"checkbox\"" + action_attributes("pace", roster.self_paced() ? "trainer" : "self") +
                              (roster.self_paced() ? " checked> " : "> ");
     return out.header(msg("Your class"), element("label", "", pace + out.html_of(msg("Self-paced: answering reveals the answer"))) +
-                                             out.button(msg("Export the results"), "results")) +
+                                             out.button(msg("Export the results"), "results") + blank_stepper_menu(out)) +
            invitation(out, roster, address) + out.text("h2", "", msg("Questions")) + current_questions(out, course, roster) +
            out.text("h2", "", msg("Students: %1", roster.students().size())) + student_table(out, course, roster) +
            out.text("h2", "", msg("Lessons")) + lesson_list(out, course, nullptr);
@@ -128,7 +135,10 @@ std::string results_csv(const Course& course, const Roster& roster) {
     for (const Student* student : roster.students()) {
         view::CsvCells cells;
         std::size_t correct = 0;
-        for (const Lesson* challenge : challenges) cells.emplace_back(student->solved.contains(challenge->name) ? "solved" : "");
+        for (const Lesson* challenge : challenges) {
+            const auto solution = student->solved.find(challenge->name);
+            cells.emplace_back(solution == student->solved.end() ? "" : solution->second.from_link ? "solved from a link" : "solved");
+        }
         each_question(course, [&](const Lesson&, const QuestionId& id, const Question& question) {
             std::string& cell = cells.emplace_back();
             const auto choice = student->choices.find(id);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "lessons/classroom/blank_stepper.h"
 #include "lessons/course/bookmark_text.h"
 #include "lessons/course/challenge.h"
 #include "lessons/course/playback.h"
@@ -76,7 +77,9 @@ class Classroom::Exchange {
         if (!admit()) return m_reply;
         if (m_is_trainer) direct_class();
         if (const auto lesson = find_lesson(m_course, m_request.lesson); lesson != m_course.end())
-            play(lesson);
+            play(*lesson);
+        else if (const auto blank = open_blank_stepper(m_request.lesson, m_out))
+            play(*blank);
         else
             show_home();
         return std::move(m_reply);
@@ -138,11 +141,11 @@ class Classroom::Exchange {
         return start.resumed(std::move(bookmark).value());
     }
 
-    void play(Course::const_iterator lesson) {
-        auto player = resume(*lesson);
+    void play(const Player& start) {
+        auto player = resume(start);
         if (!player) {
             notify(msg("The run cannot be opened: %1", player.error().message));
-            player = lesson->resumed(lesson->bookmark());
+            player = start.resumed(start.bookmark());
         } else if (!keep_answers_hidden(*player)) {
             if (const auto done = act(*player); !done) notify(done.error().message);
         }
@@ -151,8 +154,8 @@ class Classroom::Exchange {
         RunView view = view_of(*player);
         std::vector<const Lesson*> path;
         for (const Topic& topic : topics_of(m_course)) path.insert(path.end(), topic.lessons.begin(), topic.lessons.end());
-        const auto at = std::ranges::find(path, &lesson->lesson());
-        if (at > path.begin()) view.previous = at[-1]->name;
+        const auto at = std::ranges::find(path, &start.lesson());
+        if (at > path.begin() && at != path.end()) view.previous = at[-1]->name;
         if (path.end() - at > 1) view.next = at[1]->name;
         exchange_with_roster(*player, view);
         m_reply.node = view.node.name();
@@ -237,8 +240,8 @@ class Classroom::Exchange {
         view.inspecting = m_request.inspecting;
         view.is_trainer = m_is_trainer;
         if (asks("scroll")) view.scroll = static_cast<double>(number());
-        view.node = stepper.situation().nodes.front().node;
-        for (const simulation::NodeSituation& node : stepper.situation().nodes)
+        view.node = stepper.situation().lanes().front().node;
+        for (const simulation::NodeSituation& node : stepper.situation().lanes())
             if (node.node.name() == (asks("node") ? m_request.value : m_request.node)) view.node = node.node;
         if (player.question_open()) return view;
         const bool follows = !view.inspecting && (asks("next") || asks("back") || asks("step") || asks("undo") || asks("seek") ||
@@ -266,7 +269,11 @@ class Classroom::Exchange {
         if (!known) return;
         std::tie(known->lesson, known->page) = id;
         known->bookmark = m_reply.bookmark;
-        if (m_reply.succeeded) known->solved.emplace(m_request.lesson, m_reply.bookmark);
+        if (m_reply.succeeded) {
+            const Solution solution{m_reply.bookmark, m_request.from_link};
+            Solution& kept = known->solved.try_emplace(m_request.lesson, solution).first->second;
+            if (kept.from_link && !solution.from_link) kept = solution;
+        }
         if (const auto choice = known->choices.find(id); choice != known->choices.end()) view.choice = choice->second;
     }
 
@@ -303,6 +310,17 @@ void Classroom::set_address(JoinAddress address) {
 void Classroom::set_self_paced(bool self_paced) {
     const std::scoped_lock lock(m_mutex);
     m_roster.set_self_paced(self_paced);
+}
+
+void Classroom::reveal(const QuestionId& question) {
+    const std::scoped_lock lock(m_mutex);
+    m_roster.reveal(question);
+}
+
+std::vector<std::string> Classroom::lesson_names() const {
+    std::vector<std::string> names;
+    for (const Player& player : m_english) names.push_back(player.lesson().name);
+    return names;
 }
 
 std::string Classroom::results() const {

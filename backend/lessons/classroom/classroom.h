@@ -14,7 +14,7 @@ struct ClassRequest {
     std::string token = {}, action = {}, value = {};
     std::string lesson = {}, bookmark = {};  // Without a lesson, the reply is the contents or the trainer's page.
     std::string name = {}, language = {}, node = {}, address = {};
-    bool inspecting = false, from_this_computer = false;
+    bool inspecting = false, from_this_computer = false, from_link = false;
     double width = 1366, height = 660;
 };
 
@@ -38,6 +38,8 @@ class Classroom {
     const std::string& trainer_token() const { return m_trainer_token; }
     void set_address(JoinAddress address);
     void set_self_paced(bool self_paced);
+    void reveal(const QuestionId& question);
+    std::vector<std::string> lesson_names() const;
     std::string results() const;  // Empty if no student has joined.
 
     ClassReply handle(const ClassRequest& request);

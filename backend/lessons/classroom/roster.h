@@ -25,12 +25,17 @@ inline constexpr RateLimit wrong_code_limit{20, std::chrono::seconds(60)}, reque
 
 using QuestionId = std::pair<std::string, std::size_t>;  // The lesson and the page.
 
+struct Solution {
+    std::string bookmark;
+    bool from_link = false;  // The run began as a shared link, so the moves may be another student's.
+};
+
 struct Student {
     std::string name;
     std::map<QuestionId, std::size_t> choices = {};
-    std::set<QuestionId> seen = {};                  // The answers that this student has revealed in a self-paced class.
-    std::map<std::string, std::string> solved = {};  // The bookmark of the first solution of each challenge.
-    std::string lesson = {}, bookmark = {};          // The latest run.
+    std::set<QuestionId> seen = {};               // The answers that this student has revealed in a self-paced class.
+    std::map<std::string, Solution> solved = {};  // The first solution of each challenge. One of their own replaces one from a link.
+    std::string lesson = {}, bookmark = {};       // The latest run.
     std::size_t page = 0;
     RateLimit requests = request_limit;
 };

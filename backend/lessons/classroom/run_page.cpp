@@ -54,7 +54,7 @@ class RunPage {
         if (m_open) return html;
         std::string choices = m_out.button(msg("Before and after undo"), "compare", {}, enabled_if(!m_player.moves_before_undo().empty()));
         for (const commit::Protocol& protocol : commit::protocols()) {
-            if (protocol.name == m_lesson.scenario.setup.protocol.name) continue;
+            if (protocol.name == m_lesson.scenario.setup.protocol.name || m_lesson.scenario.client) continue;
             const bool suggested = protocol.name == m_lesson.compare_with;
             choices.insert(suggested ? 0 : choices.size(), m_out.button(msg("%1 (%2)", base::term(protocol.title), protocol.name),
                                                                         "compare", std::string(protocol.name), suggested ? keys("c") : ""));
@@ -137,7 +137,8 @@ class RunPage {
     }
 
     std::string inspector() const {
-        const auto& node = *std::ranges::find(m_stepper.situation().nodes, m_view.node, &simulation::NodeSituation::node);
+        const auto lanes = m_stepper.situation().lanes();
+        const auto& node = *std::ranges::find(lanes, m_view.node, &simulation::NodeSituation::node);
         std::string html = m_view.message ? lines(message_lines(m_stepper.trace()[*m_view.message])) : "";
         if (node.role != simulation::NodeSituation::Role::participant) html += replicas();
         return R"(<aside class="inspector" tabindex="0">)" + html + lines(node_lines(m_stepper, node)) + "</aside>";
@@ -166,13 +167,14 @@ class RunPage {
 
     std::string moves() const {
         const std::vector<OfferedMove> offers = m_stepper.offered();
-        const auto& nodes = m_stepper.situation().nodes;
+        const auto nodes = m_stepper.situation().lanes();
         std::string tabs, sides;
         base::NodeId before = nodes.back().node;
         for (const simulation::NodeSituation& node : nodes) {
             const std::string name = node.node.name();
             tabs += m_out.button(base::verbatim(name), "node", name,
                                  pressed_if(node.node == m_view.node) + (std::exchange(before, node.node) == m_view.node ? keys("n") : ""));
+            if (node.role == simulation::NodeSituation::Role::client) continue;
             sides += element("label", "",
                              "<input type=\"checkbox\"" + attribute("value", name) + "> " + escaped(name) + " " +
                                  m_out.html_of(events::stored_name(node.title)));

@@ -20,6 +20,7 @@ from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.chrome.service import Service
 
 LAPTOP, PHONE = (1366, 660), (375, 667)
+WITH_CLIENTS = ["fractured-read", "locking-read", "fool-the-auditor", "saga", "saga-retry", "break-the-saga"]
 
 
 class Browser:
@@ -112,7 +113,7 @@ def play_course(room, language, size, names=()):
             equal(student.texts("h1, .caption"), [lesson["title"], page["caption"]])
             student.look(name)
             covered = "[...document.querySelectorAll('.caption, .question button')].some(one => one.getBoundingClientRect().bottom > document.querySelector('nav').getBoundingClientRect().top)"
-            assert size == PHONE or not student.value(covered), f"{name} does not fit the screen"
+            assert (size == PHONE and not page["question"]) or not student.value(covered), f"{name} does not fit the screen"
             if page["question"]:
                 student.press("1")
                 equal(student.texts(".correct b"), [answer["text"] for answer in page["question"]["answers"] if answer["correct"]])
@@ -128,13 +129,19 @@ def every_lesson_has_the_trace_of_the_native_player(room):
 
 
 def a_phone_plays_in_chinese(room):
-    play_course(room, "zh_CN", PHONE, ["coordinator-crash", "raft-figure-8", "block-2pc"])
+    play_course(room, "zh_CN", PHONE, ["coordinator-crash", "raft-figure-8", "block-2pc", *WITH_CLIENTS])
+
+
+def a_phone_shows_every_question(room):
+    play_course(room, "en", PHONE, ["raft-failover", "raft-minority", "raft-figure-8", *WITH_CLIENTS])
 
 
 def every_challenge_is_solved_with_the_trace_of_the_native_player(room):
     force = ["Operator: force a commit (LAMP)", "Operator: force a rollback (BIKE)"]
     solutions = {"block-2pc": ["Next move"] * 6 + ["T", "Crash"], "lose-money-in-3pc": ["Next move"] * 10 + ["Partition", "B Banque du Lac", "Cut off"],
-                 "resolve-without-damage": ["A", *force, "B", *force]}
+                 "resolve-without-damage": ["A", *force, "B", *force],
+                 "fool-the-auditor": ["Client", "Start an audit", "A", "PREPARE from T (AUDIT1)", "Check the accounts and vote (AUDIT1)"],
+                 "break-the-saga": ["Next move"] * 18 + ["Client", "Time out"]}
     equal(list(solutions), [lesson["name"] for lesson in room.lesson("list")["lessons"] if lesson["challenge"]])
     room.start()
     student = room.student("Ana")
@@ -150,11 +157,56 @@ def every_challenge_is_solved_with_the_trace_of_the_native_player(room):
         student.click("Save the solution")
         native = room.lesson("run", student.downloaded(f"{name}.solution.textproto"), "--challenge", name)
         equal((native["solved"], native["trace_hash"]), (True, trace))
-    matches("\nAna,0,0,3,solved,solved,solved,", room.direct("results")["file"])
+    matches("\nAna,0,0,5," + "solved," * 5, room.direct("results")["file"])
     trainer = room.browse(room.trainer_url)
-    equal(trainer.texts(".students a")[1:], ["Solved"] * 3)
-    trainer.click("Challenge: resolve without damage")
+    equal(trainer.texts(".students a")[1:], ["Solved"] * 5)
+    trainer.click("Challenge: break the saga")
     equal(trainer.trace(), trace)
+    trainer.open(f"{room.url}#lesson=break-the-saga")
+    assert trainer.trace() != trace, "the projector shows the student's solution"
+
+    ben = room.student("Ben", url=student.value("document.querySelector('#share input').value"))
+    ben.click("Check solution")
+    matches("\nBen,0,0,1,,,,,solved from a link,", room.direct("results")["file"])
+    ben.click("Contents", "Challenge: break the saga", *clicks, "Check solution")
+    matches("\nBen,0,0,1,,,,,solved,", room.direct("results")["file"])
+
+
+def the_back_button_and_a_second_tab_lose_no_move(room):
+    room.start("block-2pc")
+    ana = room.student("Ana", url=room.url + "#lesson=block-2pc")
+    moves = lambda: int(ana.value("document.querySelector('[data-slide=seek]').max"))
+    ana.press(*"sssss")
+    first, address = ana.driver.current_window_handle, ana.driver.current_url
+    ana.driver.switch_to.new_window("tab")
+    second = ana.driver.current_window_handle
+    ana.open(address)
+    ana.driver.switch_to.window(first)
+    ana.click("Contents", "Challenge: block 2PC")
+    ana.press(*"ssssss")
+    for _ in range(2):
+        ana.driver.back()
+        ana.settle()
+    equal(moves(), 11)
+    ana.driver.switch_to.window(second)
+    wait_for("the second tab to follow", lambda: moves() == 11)
+    ana.driver.refresh()
+    ana.settle()
+    ana.press("s")
+    equal(moves(), 12)
+
+
+def a_blank_stepper_runs_any_protocol(room):
+    room.start("commit")
+    ana = room.student("Ana", PHONE)
+    ana.click("Blank stepper")
+    ana.value("document.querySelector('#blank select').value = 'paxos-commit'")
+    ana.look("blank-menu")
+    ana.click("Open the stepper")
+    ana.press(*"s" * 12)
+    matches("2[AB], ballot 0", ana.texts(".figure")[0])
+    ana.look("blank")
+    equal(room.browse(room.trainer_url).texts(".students a"), ["Blank stepper"])
 
 
 def a_run_survives_a_reload_a_link_and_a_restart(room):
@@ -229,7 +281,8 @@ def the_trainer_sees_the_answers_before_revealing_them(room):
     equal([(row["student"], row["answered"], row["correct"] == "1") for row in rows], [("'" + name, "1", correct[2]), ("Ben", "1", correct[1]), ("Cleo", "1", correct[1])])
 
 
-CASES = [every_lesson_has_the_trace_of_the_native_player, a_phone_plays_in_chinese, every_challenge_is_solved_with_the_trace_of_the_native_player,
+CASES = [every_lesson_has_the_trace_of_the_native_player, a_phone_plays_in_chinese, a_phone_shows_every_question,
+         every_challenge_is_solved_with_the_trace_of_the_native_player, the_back_button_and_a_second_tab_lose_no_move, a_blank_stepper_runs_any_protocol,
          a_run_survives_a_reload_a_link_and_a_restart, the_trainer_sees_the_answers_before_revealing_them]
 
 if __name__ == "__main__":

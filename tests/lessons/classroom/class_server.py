@@ -27,7 +27,7 @@ class Classroom:
 
     def start(self, *options, listen=("--listen", "127.0.0.1:0"), wrapper=()):
         self.process = subprocess.Popen([*wrapper, self.program, "--json", "lesson", "serve", *listen, *options], cwd=self.directory,
-                                        stdout=subprocess.PIPE, text=True, start_new_session=True)
+                                        stdout=subprocess.PIPE, text=True, start_new_session=True, env=os.environ | {"HOME": str(self.directory)})
         text = ""
         for line in self.process.stdout:
             text += line
@@ -35,12 +35,13 @@ class Classroom:
                 break
         announced = json.loads(text)
         self.url, self.code, self.trainer_url = announced["urls"][0], announced["code"], announced["trainer_url"]
+        self.results_file = self.directory / announced["results_file"]
 
-    def stop(self):
+    def stop(self, how=signal.SIGTERM):
         if process := self.process:
             self.process = None
-            os.killpg(process.pid, signal.SIGTERM)
-            assert process.wait(PATIENCE_S) == 0
+            os.killpg(process.pid, how)
+            assert process.wait(PATIENCE_S) == (-how if how == signal.SIGKILL else 0)
 
     def lesson(self, *arguments, code=0):
         done = subprocess.run([self.program, "--json", "lesson", *arguments], cwd=self.directory, capture_output=True, text=True)

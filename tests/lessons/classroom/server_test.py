@@ -2,13 +2,14 @@
 """The classroom's process, and the marking of a folder."""
 import csv
 import re
+import signal
 import sys
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from lessons.classroom.class_server import Classroom
 from support.cases import argument_parser, run_each
-from support.checks import equal, matches
+from support.checks import equal, eventually, matches
 from support.requirements import require
 
 
@@ -22,7 +23,7 @@ def it_listens_on_loopback_and_opens_nothing_for_a_student(room):
     (room.directory / "private.lesson.textproto").write_text("title: 'Private'")
     room.start("block-2pc", listen=(), wrapper=("strace", "-f", "--seccomp-bpf", "-o", "calls", "-e", "trace=%file,connect,bind,accept,accept4"))
     token = room.join("Ana")
-    for lesson in "private.lesson.textproto", "private", "fencing":
+    for lesson in "private.lesson.textproto", "private", "fencing", "blank/2pc/99/0/0":
         matches("no such lesson", room.post(token=token, lesson=lesson)["notice"])
     assert "Forced writes" in room.post(token=token, lesson="block-2pc", action="compare", value="raft-2pc")["html"]
     equal(status(room, "GET", "/private.lesson.textproto"), 404)
@@ -31,7 +32,22 @@ def it_listens_on_loopback_and_opens_nothing_for_a_student(room):
     equal(set(re.findall(r'bind\(.*inet_addr\("(.*?)"', calls)), {"127.0.0.1"})
     equal(re.findall(r"connect\((?!.*/nscd/).*", calls), [])  # The C library looks up the user's name.
     serving = re.split(r"accept4?\(", calls, maxsplit=1)[1]
-    equal([path for path in re.findall(r'"(.+?)"', serving) if not path.startswith(("/proc/", "/sys/"))], [])
+    equal([path for path in re.findall(r'"(.+?)"', serving) if not path.startswith(("/proc/", "/sys/", str(room.results_file.parent)))], [])
+
+
+def the_results_outlast_the_terminal_and_the_process(room):
+    students = lambda: [row["student"] for row in csv.DictReader(room.results_file.open(encoding="utf-8-sig"))]
+    room.start("commit")
+    room.join("Ana")
+    room.stop(signal.SIGHUP)
+    equal((students(), room.results_file.parent.stat().st_mode & 0o777), (["Ana"], 0o700))
+    room.start("commit", "--results", "mine.csv")
+    room.join("Ben")
+    eventually(room.results_file.exists)
+    room.stop(signal.SIGKILL)
+    equal((room.results_file.name, students()), ("mine.csv", ["Ben"]))
+    matches("already exists", room.lesson("serve", "--results", "mine.csv", code=2)["error"]["message"])
+    matches("cannot write", room.lesson("serve", "--results", "missing/results.csv", code=2)["error"]["message"])
 
 
 def bad_requests_are_refused(room):
@@ -66,7 +82,7 @@ def every_file_of_a_folder_is_marked(room):
     equal([room.lesson("run", "class", *options, code=1)["solved"] for options in ((), ("--challenge", "class/easy.lesson.textproto"))], [2, 1])
 
 
-CASES = [it_listens_on_loopback_and_opens_nothing_for_a_student, bad_requests_are_refused, every_file_of_a_folder_is_marked]
+CASES = [it_listens_on_loopback_and_opens_nothing_for_a_student, the_results_outlast_the_terminal_and_the_process, bad_requests_are_refused, every_file_of_a_folder_is_marked]
 
 if __name__ == "__main__":
     require("strace")

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "engine/commit/machine.h"
+#include "lessons/course/lesson.h"
 #include "places/lab/protocol_page.h"
 
 namespace indoubt::console::lab {
@@ -36,10 +37,10 @@ BlankStepperDialog::BlankStepperDialog(QWidget* parent) : DialogFrame(tr("Blank 
 
     const auto fitToProtocol = [=] {
         const commit::Protocol& chosen = **commit::find_protocol(protocol->currentData().toString().toStdString());
-        const bool replicated = chosen.declared.keepers == commit::Keepers::managers || chosen.refuted.faults > 0;
+        const bool replicated = lessons::has_managers(chosen);
         faults->setEnabled(replicated);
         faults->setValue(replicated ? 1 : 0);
-        cooperative->setEnabled(!replicated && chosen.declared.termination == commit::Declared::none);
+        cooperative->setEnabled(lessons::can_cooperate(chosen));
     };
     fitToProtocol();
     connect(protocol, &QComboBox::currentIndexChanged, this, fitToProtocol);

@@ -7,6 +7,7 @@
 
 class QCheckBox;
 class QLabel;
+class QSpinBox;
 
 namespace indoubt::console::lab {
 
@@ -18,16 +19,26 @@ class ClassroomWindow : public widgets::DialogFrame {
     void reject() override;
 
   private:
+    QWidget* makeSettings();
+    void chooseLessons();
+    void setLessons(const QStringList& files);
     void start();
     void openClassPage();
     void readAnnouncement();
     void showStopped(const QString& why);
     void showState();
+    QString resultsText() const;
 
     QProcess m_server;
     QByteArray m_output;
-    QString m_classPage;  // empty: no class is running
+    QString m_classPage;    // empty: no class is running
+    QString m_resultsFile;  // empty: they are not saved
+    QStringList m_files;    // empty: the built-in course
+    QWidget* m_settings = nullptr;
     QCheckBox* m_network;
+    QSpinBox* m_port = nullptr;
+    QPushButton* m_useCourse = nullptr;
+    widgets::TextLabel* m_lessons = nullptr;
     QLabel* m_qrCode;
     widgets::TextLabel *m_address, *m_status;
 };

@@ -19,6 +19,7 @@
 #include "lessons/course/challenge.h"
 #include "lessons/course/playback.h"
 #include "lessons/figure/html_export.h"
+#include "places/lessons/class_link.h"
 #include "places/lessons/comparison_view.h"
 #include "places/lessons/partition_dialog.h"
 #include "places/lessons/projector.h"
@@ -220,6 +221,10 @@ void LessonWindow::setFullScreen(bool full) { setWindowState(windowState().setFl
 void LessonWindow::play(const std::function<void()>& change, bool followRun) {
     m_notice->announce({}, false);
     change();
+    const lessons::Lesson& lesson = m_player.lesson();
+    const bool showsAnswer = m_player.at_page() && lesson.pages[m_player.page()].question && !m_player.question_open();
+    if (showsAnswer && revealToClass && !revealToClass(lesson.name, m_player.page()))
+        m_notice->announce(tr("The class does not have this lesson, so the students do not see the answer."), true);
     refresh(followRun);
 }
 
@@ -279,6 +284,10 @@ void LessonWindow::refresh(bool followRun) {
     const bool recallsTask = lesson.challenge && !m_player.at_page();
     m_source->setText(recallsTask ? feed::qs(lesson.pages.back().say) : feed::localized(msg("Source: %1", lesson.cites)));
     m_source->setVisible(recallsTask || (opensOrCloses && !lesson.cites.empty() && !lesson.pages[m_player.page()].question));
+    if (revealToClass && m_player.question_open()) {
+        m_source->setText(tr("A class is running, so choosing an answer reveals it to all students."));
+        m_source->show();
+    }
     showQuestion();
     showMoney();
     showNavigation();
@@ -289,7 +298,9 @@ void LessonWindow::showNavigation() {
     const std::size_t page = m_player.page(), made = m_player.stepper().history().size();
     m_pageNumber->setText(tr("Page %1 of %2").arg(page + 1).arg(m_player.lesson().pages.size()));
     m_pageNumber->setVisible(m_player.lesson().pages.size() > 1);
-    m_next->setText(m_player.question_open() ? tr("Show answer") : leadsToNextLesson() ? tr("Next lesson") : tr("Next"));
+    m_next->setText(m_player.question_open() ? (revealToClass ? tr("Show answer to all") : tr("Show answer"))
+                    : leadsToNextLesson()    ? tr("Next lesson")
+                                             : tr("Next"));
     const auto enable = [this](QPushButton* button, bool enabled) {
         if (!enabled) releaseFocus(button, m_stage);
         button->setEnabled(enabled);
@@ -349,6 +360,7 @@ void LessonWindow::fillCompareMenu(QMenu* menu) {
     if (const auto protocol = commit::find_protocol(suggested)) addProtocol(**protocol);
     menu->addAction(tr("Before and after undo"), this, [this] { showComparison(lessons::compare_with_undone(m_player)); })
         ->setEnabled(!m_player.moves_before_undo().empty());
+    if (m_player.lesson().scenario.client) return;
     menu->addSeparator();
     for (const commit::Protocol& protocol : commit::protocols())
         if (protocol.name != suggested && protocol.name != m_player.stepper().plan().setup.protocol.name) addProtocol(protocol);

@@ -1,14 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <netinet/in.h>
+#include <unistd.h>
+
+#include <QFileDialog>
 #include <QLabel>
+#include <QSpinBox>
 #include <QPushButton>
 #include <QtTest>
 #include <QProcess>
 #include <QPointer>
 
+#include "base/output_file.h"
 #include "console/feed/feed_support.h"
 #include "console/support/painted_text.h"
 #include "console/support/pictures.h"
+#include "lessons/course/sample_lessons.h"
+#include "places/lab/classroom_window.h"
 #include "places/lab/lab_place.h"
+#include "places/lessons/lesson_window.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/dialog_frame.h"
@@ -53,7 +62,54 @@ class LabPlaceTest : public QObject {
         QVERIFY(!joins("Ben"));
     }
 
+    void the_window_reveals_an_answer_of_the_trainers_own_lesson_to_the_class() {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("my own.lesson.textproto");
+        QVERIFY(base::write_output(path.toStdString(), tests::crash_lesson()).ok());
+        lab::ClassroomWindow classroom;
+        classroom.show();
+        classroom.findChild<QPushButton*>("classroom.choose")->click();
+        auto* files = classroom.findChild<QFileDialog*>("classLessonsDialog");
+        emit files->filesSelected({path});
+        files->close();
+        const int port = freePort();
+        classroom.findChild<QSpinBox*>("classroom.port")->setValue(port);
+        classroom.findChild<QPushButton*>("classroom.start")->click();
+        const auto* address = classroom.findChild<QLabel*>("classroom.address");
+        const QString url = QString("http://127.0.0.1:%1/").arg(port);
+        QTRY_VERIFY(address->text().startsWith(url));
+        const auto post = [&](const QJsonObject& request) {
+            QProcess curl;
+            curl.start("curl", {"--noproxy", "*", "--json", QJsonDocument(request).toJson(), url + "play"});
+            curl.waitForFinished();
+            return QJsonDocument::fromJson(curl.readAll()).object();
+        };
+        QJsonObject student{{"token", post({{"action", "join"}, {"name", "Ana"}, {"value", address->text().right(6)}})["token"]},
+                            {"lesson", "my own"},
+                            {"action", "next"}};
+        student["run"] = post(student)["run"];
+        student["action"] = "show";
+
+        auto* lesson = new teaching::LessonWindow(tests::required(lessons::Player::start(tests::required(lessons::open_lesson(path.toStdString())))));
+        auto* next = lesson->findChild<QPushButton*>("lesson.next");
+        next->click();
+        QCOMPARE(next->text(), "Show answer to all");
+        QVERIFY(post(student)["html"].toString().contains("What may A do?") && !post(student)["html"].toString().contains("Correct."));
+        next->click();
+        QTRY_VERIFY(post(student)["html"].toString().contains("Correct."));
+        lesson->close();
+    }
+
   private:
+    static int freePort() {
+        const int socket = ::socket(AF_INET, SOCK_STREAM, 0);
+        sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+        socklen_t size = sizeof address;
+        auto* generic = reinterpret_cast<sockaddr*>(&address);
+        const bool bound = ::bind(socket, generic, size) == 0 && ::getsockname(socket, generic, &size) == 0;
+        ::close(socket);
+        return bound ? ntohs(address.sin_port) : 0;
+    }
     QPushButton* button(const QString& name) { return m_place->findChild<QPushButton*>(name); }
     tests::FedCluster m_fed;
     std::unique_ptr<lab::LabPlace> m_place;
