@@ -8342,10 +8342,6 @@
         <translation>加入码：%1</translation>
     </message>
     <message>
-        <source>On the class page, you see the answers, reveal the correct ones and export the results.</source>
-        <translation>在课堂页面上，你可以查看作答情况、公布正确答案并导出成绩。</translation>
-    </message>
-    <message>
         <source>Only browsers on this computer can join.</source>
         <translation>只有这台电脑上的浏览器可以加入。</translation>
     </message>
@@ -8372,6 +8368,54 @@
     <message>
         <source>End the class?</source>
         <translation>结束课堂？</translation>
+    </message>
+    <message>
+        <source>Choose lesson files...</source>
+        <translation>选择课程文件...</translation>
+    </message>
+    <message>
+        <source>Use the built-in course</source>
+        <translation>使用内置课程</translation>
+    </message>
+    <message>
+        <source>7480, or any free port</source>
+        <translation>7480，或任一空闲端口</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>&amp;Port</source>
+        <translation>端口(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Choose the lessons of the class</source>
+        <translation>选择本课堂的课程</translation>
+    </message>
+    <message>
+        <source>Lessons and scenarios (*.textproto)</source>
+        <translation>课程和场景 (*.textproto)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>The built-in course</source>
+        <translation>内置课程</translation>
+    </message>
+    <message>
+        <source>%1 files</source>
+        <translation>%1 个文件</translation>
+    </message>
+    <message>
+        <source>The class page shows the students&apos; answers. Reveal the correct one there, or in a lesson window.</source>
+        <translation>课堂页面显示学生的作答。可以在那里或在课程窗口中公布正确答案。</translation>
+    </message>
+    <message>
+        <source>The results are saved in %1</source>
+        <translation>成绩保存在 %1</translation>
     </message>
 </context>
 <context>
@@ -8764,6 +8808,42 @@
     <message>
         <source>F&amp;ind the shortest trace</source>
         <translation>查找最短轨迹(&amp;I)</translation>
+    </message>
+    <message>
+        <source>The saga</source>
+        <translation>该 Saga</translation>
+    </message>
+    <message>
+        <source>A correct saga pays or refunds</source>
+        <translation>正确的 Saga 要么付款，要么退款</translation>
+    </message>
+    <message>
+        <source>Requests and answers are delayed and duplicated, and the saga times out and crashes twice. Its final state always agrees with the bookings.</source>
+        <translation>请求和应答会延迟、重复，Saga 会超时并崩溃两次。它的最终状态始终与入账记录一致。</translation>
+    </message>
+    <message>
+        <source>A saga refunds after a timeout</source>
+        <translation>Saga 在超时后退款</translation>
+    </message>
+    <message>
+        <source>The saga takes a timeout for a rejection, and refunds the payer. The late credit is paid too.</source>
+        <translation>Saga 把超时当作拒绝，给付款人退款。迟到的贷记也被支付了。</translation>
+    </message>
+    <message>
+        <source>A saga&apos;s rejections are not final</source>
+        <translation>Saga 的拒绝不是最终的</translation>
+    </message>
+    <message>
+        <source>The saga calls Submit, so a rejection frees the key. A repeated step is then booked after the end.</source>
+        <translation>Saga 调用 Submit，所以拒绝会释放幂等键。重复的步骤随后会在结束之后入账。</translation>
+    </message>
+    <message>
+        <source>A saga has no outbox</source>
+        <translation>Saga 没有发件箱</translation>
+    </message>
+    <message>
+        <source>The saga does not send its stored step again after a restart. A crash before sending leaves it open.</source>
+        <translation>Saga 重启后不会重发已存储的步骤。发送之前的一次崩溃就使它无法结束。</translation>
     </message>
 </context>
 <context>
@@ -17078,6 +17158,18 @@
     <message>
         <source>Your moves are not saved.</source>
         <translation>你的操作尚未保存。</translation>
+    </message>
+    <message>
+        <source>The class does not have this lesson, so the students do not see the answer.</source>
+        <translation>课堂中没有这一课，所以学生看不到答案。</translation>
+    </message>
+    <message>
+        <source>Show answer to all</source>
+        <translation>向全班公布答案</translation>
+    </message>
+    <message>
+        <source>A class is running, so choosing an answer reveals it to all students.</source>
+        <translation>课堂正在进行，选择答案就会向所有学生公布。</translation>
     </message>
 </context>
 <context>

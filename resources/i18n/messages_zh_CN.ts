@@ -60,6 +60,14 @@
         <translation>培训师的电脑没有响应。你的操作仍保存在此浏览器中。</translation>
     </message>
     <message>
+        <source>%1 already exists; choose a new file, so that no results are lost</source>
+        <translation>%1 已存在；请选择一个新文件，以免丢失成绩</translation>
+    </message>
+    <message>
+        <source>cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
         <source>not connected to a cluster</source>
         <translation>未连接到集群</translation>
     </message>
@@ -154,10 +162,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
     </message>
     <message>
         <source>As of %1.</source>
@@ -2246,6 +2250,14 @@
     <message>
         <source>Debits exceed credits by %1.</source>
         <translation>借方比贷方多 %1。</translation>
+    </message>
+    <message>
+        <source>Payment %1 had been posted by only some of its banks, or had heuristic damage.</source>
+        <translation>付款 %1 当时只在部分银行入账，或存在启发式不一致。</translation>
+    </message>
+    <message>
+        <source>Further such payments: %1.</source>
+        <translation>另有 %1 笔这样的付款。</translation>
     </message>
     <message>
         <source>Debits equal credits.</source>
@@ -8504,6 +8516,42 @@
         <translation>补偿</translation>
     </message>
     <message>
+        <source>off</source>
+        <translation>关</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>开</translation>
+    </message>
+    <message>
+        <source>Blank stepper</source>
+        <translation>空白单步执行器</translation>
+    </message>
+    <message>
+        <source>Protocol</source>
+        <translation>协议</translation>
+    </message>
+    <message>
+        <source>Participants</source>
+        <translation>参与者</translation>
+    </message>
+    <message>
+        <source>Acceptors or replicas, if the protocol has them</source>
+        <translation>接受者或副本的数量（如果协议有）</translation>
+    </message>
+    <message>
+        <source>Cooperative termination, in 2PC</source>
+        <translation>协作终止（仅限 2PC）</translation>
+    </message>
+    <message>
+        <source>Open the stepper</source>
+        <translation>打开单步执行器</translation>
+    </message>
+    <message>
+        <source>Solved from a link</source>
+        <translation>通过链接解出</translation>
+    </message>
+    <message>
         <source>Solved</source>
         <translation>已解出</translation>
     </message>
@@ -8816,6 +8864,10 @@
         <translation>课程“%1”不是挑战</translation>
     </message>
     <message>
+        <source>a run with an auditor or a saga cannot be compared with another protocol</source>
+        <translation>带有审计员或 Saga 的运行不能与其他协议比较</translation>
+    </message>
+    <message>
         <source>the runs cannot be compared, because move %1 has no counterpart under %2: %3</source>
         <translation>无法比较这两次运行，因为第 %1 步在 %2 下没有对应的步骤：%3</translation>
     </message>
@@ -8934,6 +8986,10 @@
     <message>
         <source>%1 from %2 to %3</source>
         <translation>%2 发往 %3 的%1</translation>
+    </message>
+    <message>
+        <source>The client is no node of the cluster. It only submits payments.</source>
+        <translation>客户端不是集群的节点，它只提交支付。</translation>
     </message>
     <message>
         <source>Log of %1</source>
@@ -9140,6 +9196,10 @@
         <translation>锁、租约与隔离</translation>
     </message>
     <message>
+        <source>Isolation</source>
+        <translation>隔离性</translation>
+    </message>
+    <message>
         <source>Heuristic decisions</source>
         <translation>启发式决定</translation>
     </message>
@@ -9180,6 +9240,14 @@
         <translation>得知 %1 宕机</translation>
     </message>
     <message>
+        <source>sends</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>%1 (duplicate)</source>
+        <translation>%1（重复）</translation>
+    </message>
+    <message>
         <source>waiting for the disk</source>
         <translation>等待磁盘</translation>
     </message>
@@ -9198,10 +9266,6 @@
     <message>
         <source>%1 lost</source>
         <translation>%1 丢失</translation>
-    </message>
-    <message>
-        <source>%1 (duplicate)</source>
-        <translation>%1（重复）</translation>
     </message>
     <message>
         <source>logs %1</source>
@@ -9408,6 +9472,10 @@
         <translation>等待锁</translation>
     </message>
     <message>
+        <source>A saga's money is in transit</source>
+        <translation>Saga 的资金在途</translation>
+    </message>
+    <message>
         <source>The node or its disk has stalled</source>
         <translation>节点或其磁盘卡住了</translation>
     </message>
@@ -9434,6 +9502,22 @@
     <message>
         <source>Backup coordinator</source>
         <translation>备用协调者</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>Candidate</source>
+        <translation>候选者</translation>
+    </message>
+    <message>
+        <source>Pre-candidate</source>
+        <translation>预候选者</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>跟随者</translation>
     </message>
     <message>
         <source>leader</source>
@@ -15800,6 +15884,18 @@
         <translation>后续交易</translation>
     </message>
     <message>
+        <source>Audit total</source>
+        <translation>审计总额</translation>
+    </message>
+    <message>
+        <source>Saga result</source>
+        <translation>Saga 结果</translation>
+    </message>
+    <message>
+        <source>Saga end</source>
+        <translation>Saga 终止</translation>
+    </message>
+    <message>
         <source>%1 prepares %2 without its locks</source>
         <translation>%1 未获得锁就准备了 %2</translation>
     </message>
@@ -16096,6 +16192,38 @@
         <translation>模拟账户没有响应</translation>
     </message>
     <message>
+        <source>Start an audit</source>
+        <translation>开始审计</translation>
+    </message>
+    <message>
+        <source>The auditor submits %1, which reads every account.</source>
+        <translation>审计员提交 %1，它会读取每个账户。</translation>
+    </message>
+    <message>
+        <source>Auditor</source>
+        <translation>审计员</translation>
+    </message>
+    <message>
+        <source>%1 found a total of %2 instead of %3</source>
+        <translation>%1 得到的总额是 %2，而不是 %3</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>正在读取</translation>
+    </message>
+    <message>
+        <source>no result</source>
+        <translation>没有结果</translation>
+    </message>
+    <message>
+        <source>total %1</source>
+        <translation>总额 %1</translation>
+    </message>
+    <message>
+        <source>audit reads %1</source>
+        <translation>审计读到 %1</translation>
+    </message>
+    <message>
         <source>the payment was not accepted</source>
         <translation>支付未被接受</translation>
     </message>
@@ -16280,6 +16408,26 @@
         <translation>节点等待磁盘期间，任何输入都不会先于它发给自己的消息被处理</translation>
     </message>
     <message>
+        <source>%1 Bank %2 rejects it.</source>
+        <translation>%1银行 %2 拒绝了它。</translation>
+    </message>
+    <message>
+        <source>%1 Bank %2 books it.</source>
+        <translation>%1银行 %2 将它入账。</translation>
+    </message>
+    <message>
+        <source>one saga; each step is atomic, and its bank may book or reject it</source>
+        <translation>一个 Saga；每一步都是原子的，其银行可以入账或拒绝</translation>
+    </message>
+    <message>
+        <source>the queue delays, reorders and duplicates messages, but loses none; the saga may time out at any time</source>
+        <translation>队列会延迟、重排和重复消息，但不会丢失；Saga 随时可能超时</translation>
+    </message>
+    <message>
+        <source>only the saga crashes, and it always restarts</source>
+        <translation>只有 Saga 会崩溃，而且它总会重启</translation>
+    </message>
+    <message>
         <source>a violation was found</source>
         <translation>发现违反项</translation>
     </message>
@@ -16434,6 +16582,10 @@
     <message>
         <source>The sender has sent this message before.</source>
         <translation>发送方以前发送过这条消息。</translation>
+    </message>
+    <message>
+        <source>the client cannot make this move now</source>
+        <translation>客户端现在不能执行这一步</translation>
     </message>
     <message>
         <source>this scenario has no node "%1"</source>
@@ -16598,6 +16750,14 @@
     <message>
         <source>%1 times out and accepts the votes that it has received.</source>
         <translation>%1 超时，接受已收到的投票。</translation>
+    </message>
+    <message>
+        <source>Time out: retry the stored requests</source>
+        <translation>超时：重试已存储的请求</translation>
+    </message>
+    <message>
+        <source>%1 tries its stored requests again.</source>
+        <translation>%1 再次尝试已存储的请求。</translation>
     </message>
     <message>
         <source>Time out: take over</source>
@@ -16882,6 +17042,122 @@
     <message>
         <source>idle</source>
         <translation>空闲</translation>
+    </message>
+    <message>
+        <source>a credit or a refund is booked without the debit</source>
+        <translation>没有扣款，却有贷记或退款入账</translation>
+    </message>
+    <message>
+        <source>both the credit and the refund are booked</source>
+        <translation>贷记和退款都已入账</translation>
+    </message>
+    <message>
+        <source>the final state of the saga contradicts the bookings</source>
+        <translation>Saga 的最终状态与入账记录矛盾</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>未开始</translation>
+    </message>
+    <message>
+        <source>stranded</source>
+        <translation>资金滞留</translation>
+    </message>
+    <message>
+        <source>request %1</source>
+        <translation>请求 %1</translation>
+    </message>
+    <message>
+        <source>Deliver %1</source>
+        <translation>投递 %1</translation>
+    </message>
+    <message>
+        <source>Send %1</source>
+        <translation>发送 %1</translation>
+    </message>
+    <message>
+        <source>The saga sends its request %1 to the queue.</source>
+        <translation>Saga 把请求 %1 发送到队列。</translation>
+    </message>
+    <message>
+        <source>Start the saga</source>
+        <translation>启动 Saga</translation>
+    </message>
+    <message>
+        <source>The saga starts, and stores DEBIT as its step.</source>
+        <translation>Saga 启动，并把 DEBIT 存为当前步骤。</translation>
+    </message>
+    <message>
+        <source>Time out</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>The saga times out, takes that for a rejection, and stores REFUND as its step.</source>
+        <translation>Saga 超时，把超时当作拒绝，并把 REFUND 存为当前步骤。</translation>
+    </message>
+    <message>
+        <source>The saga times out, and prepares to send %1 again.</source>
+        <translation>Saga 超时，准备再次发送 %1。</translation>
+    </message>
+    <message>
+        <source>Duplicate %1</source>
+        <translation>重复 %1</translation>
+    </message>
+    <message>
+        <source>%1 A copy stays in the queue.</source>
+        <translation>%1队列中还留有一份副本。</translation>
+    </message>
+    <message>
+        <source>The saga crashes.</source>
+        <translation>Saga 崩溃。</translation>
+    </message>
+    <message>
+        <source>The saga restarts and reads its stored step.</source>
+        <translation>Saga 重启并读取已存储的步骤。</translation>
+    </message>
+    <message>
+        <source>stores: %1</source>
+        <translation>存储：%1</translation>
+    </message>
+    <message>
+        <source>Saga</source>
+        <translation>Saga</translation>
+    </message>
+    <message>
+        <source>Faulty saga</source>
+        <translation>有缺陷的 Saga</translation>
+    </message>
+    <message>
+        <source>waits for %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>步骤 %1</translation>
+    </message>
+    <message>
+        <source>%1 in transit</source>
+        <translation>%1 在途</translation>
+    </message>
+    <message>
+        <source>the saga stays at its step %1 for ever</source>
+        <translation>Saga 永远停在步骤 %1</translation>
+    </message>
+    <message>
+        <source>Coordinator %1 receives the request %2.</source>
+        <translation>协调者 %1 收到请求 %2。</translation>
+    </message>
+    <message>
+        <source>The saga ignores an answer about %1, because that is no longer its step.</source>
+        <translation>Saga 忽略关于 %1 的应答，因为那已不是它的当前步骤。</translation>
+    </message>
+    <message>
+        <source>The saga learns that %1 has committed.</source>
+        <translation>Saga 得知 %1 已提交。</translation>
+    </message>
+    <message>
+        <source>The saga learns that %1 was rejected.</source>
+        <translation>Saga 得知 %1 被拒绝。</translation>
     </message>
     <message>
         <source>fault rule: only a live cluster has disk faults</source>
@@ -19352,10 +19628,6 @@
         <translation>答复 %1</translation>
     </message>
     <message>
-        <source>waits for %1</source>
-        <translation>等待 %1</translation>
-    </message>
-    <message>
         <source>replica</source>
         <translation>副本</translation>
     </message>
@@ -20382,6 +20654,18 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>Payment %1 had been posted by only some of its banks.</source>
+        <translation type="vanished">支付 %1 当时只在部分银行入账。</translation>
+    </message>
+    <message>
+        <source>Deliver: %1</source>
+        <translation type="vanished">投递：%1</translation>
+    </message>
+    <message>
+        <source>Duplicate: %1</source>
+        <translation type="vanished">重复：%1</translation>
     </message>
     <message>
         <source>nothing was changed. %1, %1-wal and %1.lock belong together: move the current files aside and restore the set from a single copy</source>
