@@ -4,7 +4,7 @@
 #include "verify/simulation/scenario_plan.h"
 
 namespace indoubt::v1 {
-class Scenario_ClientMove;
+class Scenario_ClientMove;  // NOLINT(readability-identifier-naming): protoc chooses the name.
 }
 
 namespace indoubt::simulation {

@@ -97,7 +97,7 @@ ScenarioResult ScenarioRun::result(const std::vector<PlannedExpectation>& expect
     for (const PlannedExpectation& expected : expectations) {
         if (expected.client.empty()) continue;
         const bool holds = expected.client == client_state();
-        result.expectations.push_back({"the client reports: " + expected.client, holds, holds ? "" : client_state()});
+        result.expectations.push_back({"the client reports " + expected.client, holds, holds ? "" : client_state()});
     }
     return result;
 }

@@ -119,7 +119,12 @@ class ClientsTest : public QObject {
             Stepper stepper = stepper_of(trade_in("locking"));
             for (int made = 0; made < 120; ++made) {
                 auto offers = stepper.offered();
-                std::erase_if(offers, [](const auto& one) { return one.move.kind == Kind::order; });
+                std::erase_if(offers, [&](const auto& one) {  // Few audits commit among failures, so half of the runs have none.
+                    const bool fails = one.move.kind == Kind::crash || one.move.kind == Kind::drop || one.move.kind == Kind::timer ||
+                                       one.move.vote == events::Vote::no;
+                    return one.move.kind == Kind::order || (fails && seed % 2 == 0);
+                });
+                if (offers.empty()) break;
                 const auto move = random.chance(700) ? stepper.default_move() : std::nullopt;
                 QVERIFY(stepper.apply(move.value_or(offers[random.below(offers.size())].move)).ok());
             }

@@ -63,7 +63,7 @@ base::Result<> RemoteHost::received(HostMessage& message) {
     }
     for (const operators::ScreeningRequest& due : message.screening)
         if (due.payment && m_observers.screening && m_observers.screening->has_listener())
-            m_observers.screening->add(due.payment, [this, number = due.number](runtime::Screening result) {
+            m_observers.screening->add(due.payment, [this, number = due.number](const runtime::Screening& result) {
                 m_link.call({}, operators::ScreeningAnswer{number, result});
             });
     if (m_returned_hlc == 0) wait_for_consumers();
