@@ -83,7 +83,8 @@ add_from fonts-wqy-microhei '\.ttc$' share/fonts
 cp "$root/packaging/bundle/fonts.conf" "$bundle/share"
 
 step "Libraries"
-needed=$(env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "${programs[@]}" "${modules[@]}")
+# The compiler's directory may come before Debian's in the linker cache, and has copies of libraries such as libgomp.
+needed=$(env -u LD_PRELOAD LD_LIBRARY_PATH="$bundle/lib:$(qmake6 -query QT_INSTALL_LIBS)" ldd "${programs[@]}" "${modules[@]}")
 if grep 'not found' <<<"$needed"; then fail "the libraries above are missing"; fi
 # The C runtime must match the system's loader and name service modules, so it is not bundled. The C++ library was installed above.
 mapfile -t libraries < <(awk '$2 == "=>" && $1 !~ /^lib(c|m|mvec|dl|rt|pthread|resolv|util|gcc_s|stdc\+\+)\.so/ { print $3 }' <<<"$needed" | sort -u)

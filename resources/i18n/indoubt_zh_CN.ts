@@ -8827,7 +8827,7 @@
     </message>
     <message>
         <source>The saga takes a timeout for a rejection, and refunds the payer. The late credit is paid too.</source>
-        <translation>Saga 把超时当作拒绝，给付款人退款。迟到的贷记也被支付了。</translation>
+        <translation>Saga 把超时当作拒绝，给付款方退款。迟到的贷记也被支付了。</translation>
     </message>
     <message>
         <source>A saga&apos;s rejections are not final</source>

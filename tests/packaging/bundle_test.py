@@ -18,7 +18,7 @@ from support.checks import PATIENCE_S, wait_for
 from support.requirements import require
 from xa.end_to_end.servers import conda_programs, start_servers
 
-SYSTEM_RUNTIME = re.compile(r"/(ld-linux[^/]*|lib(c|m|pthread|resolv|gcc_s|nss_\w+)|gconv/[^/]+)\.so")
+SYSTEM_RUNTIME = re.compile(r"/(ld-linux[^/]*|lib(c|m|dl|pthread|resolv|gcc_s|nss_\w+)|gconv/[^/]+)\.so")
 
 
 class BundleTest(unittest.TestCase):
