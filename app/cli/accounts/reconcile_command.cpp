@@ -26,7 +26,8 @@ Json statement_entry_json(const statements::Entry& entry) {
 Json probable_matches_json(const Reconciled& run) {
     return list_of(run.probable, [&](const statements::ProbableMatch& match) -> Json {
         return {{"statement", statement_entry_json(run.bank.statement.entries[match.statement])},
-                {"ledger", list_of(match.ledger, [&](std::size_t k) { return statement_entry_json(run.ledger.entries[k]); })}};
+                {"ledger", list_of(match.ledger, [&](std::size_t k) { return statement_entry_json(run.ledger.entries[k]); })},
+                {"other_account", match.other_account}};
     });
 }
 
@@ -47,6 +48,7 @@ void print_probable_matches(const Reconciled& run, std::size_t shown) {
     }
     table.print();
     if (shown < run.probable.size()) say("These are the first {}. --dry-run and --json show all.\n", shown);
+    for (const Text& warning : books::other_account_warnings(run)) say("{}\n", warning);
 }
 
 void print_reconciled(const Reconciled& run, bool dry_run) {

@@ -30,7 +30,12 @@ std::vector<std::string_view> name_parts(const Words& words) {
 
 PartyAccount::PartyAccount(std::string_view written) {
     constexpr std::size_t field_bytes = 34;
-    if (written.empty() || written.find('*') != std::string_view::npos || written.find("XXXX") != std::string_view::npos) return;  // masked
+    if (written.contains('*') || written.contains("XXXX")) {
+        m_visible_end = base::spelled(written.substr(written.find_last_of("*X") + 1));
+        std::erase_if(m_visible_end, [](char c) { return !is_digit(c); });
+        return;
+    }
+    if (written.empty()) return;
     const std::string number = base::account_number(base::parts_of(written).number);
     m_iban = base::looks_like_iban(number);
     m_number = base::spelled(base::beginning(number, field_bytes));
@@ -51,6 +56,19 @@ Agreement PartyAccount::compare(const PartyAccount& other) const {
     };
     if (ends(m_number, other.m_number) || ends(other.m_number, m_number)) return Agreement::same;
     return m_iban == other.m_iban ? Agreement::different : Agreement::doubtful;
+}
+
+bool PartyAccount::is_surely(const PartyAccount& other) const {
+    constexpr std::size_t distinctive_digits = 8;
+    if (compare(other) != Agreement::same) return false;
+    const auto& [part, whole] = std::minmax(m_number, other.m_number, [](const auto& a, const auto& b) { return a.size() < b.size(); });
+    return part.size() == whole.size() || part.size() >= distinctive_digits || whole[whole.size() - part.size() - 1] == '0';
+}
+
+bool PartyAccount::hides_another(const PartyAccount& other) const {
+    std::string digits(m_visible_end.size(), '0');  // Leading zeros were removed.
+    std::ranges::copy_if(other.m_number, std::back_inserter(digits), is_digit);
+    return !digits.ends_with(m_visible_end);
 }
 
 PartyName::PartyName(std::string_view written) : m_words(written) {

@@ -14,9 +14,12 @@ class PartyAccount {
     bool is_iban() const { return m_iban; }
     const std::string& number() const { return m_number; }
     Agreement compare(const PartyAccount& other) const;
+    // Unlike compare(), it does not accept a short number that another one may end with by chance.
+    bool is_surely(const PartyAccount& other) const;
+    bool hides_another(const PartyAccount& other) const;  // This number is masked, and its visible end is not that of the other.
 
   private:
-    std::string m_number;
+    std::string m_number, m_visible_end;
     bool m_iban = false;
 };
 

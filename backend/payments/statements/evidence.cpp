@@ -246,6 +246,23 @@ Agreement compare_parties(const Item& stated, const Item& posted, bool mirror) {
     return mirror && result == Agreement::different ? Agreement::doubtful : result;
 }
 
+bool pays_other_account(const Item& stated, const Item& posted, bool mirror) {
+    if (mirror || stated.minor >= 0 || goes_back(stated)) return false;
+    const auto is_ours = [&](const PartyAccount& account) {
+        return std::ranges::any_of(posted.accounts, [&](const PartyAccount& one) {
+            return account.is_surely(one) && (account.number() == one.number() || !banks_differ(*stated.entry, *posted.entry));
+        });
+    };
+    if (stated.accounts.empty()) {
+        const PartyAccount masked(stated.entry->party_account);
+        return quotes_foreign_account(stated, posted) || (!posted.accounts.empty() && masked.hides_another(posted.accounts.front()));
+    }
+    const PartyAccount& account = stated.accounts.front();
+    // A posting without a counterparty, such as a withdrawal, can name the account only in its reference.
+    if (posted.accounts.empty()) return account.is_iban() && !quotes(posted, Words(account.number()));
+    return !is_ours(account);
+}
+
 std::optional<Evidence> weigh(const Item& stated, const Item& posted, bool mirror) {
     constexpr std::size_t equal_text = 10'000;  // more than the length of any text
     const Agreement identifier = compare_identifiers(stated, posted);
@@ -257,6 +274,7 @@ std::optional<Evidence> weigh(const Item& stated, const Item& posted, bool mirro
     Evidence evidence{identifier == Agreement::same, supports(reference), supports(party), party == Agreement::same};
     evidence.contradicted =
         !mirror && party == Agreement::same && !stated.name.empty() && compare_names(stated, posted) == Agreement::different;
+    evidence.other_account = pays_other_account(stated, posted, mirror);
     // A word such as "Rent" also occurs in the texts of other payments.
     const bool has_code = evidence.reference && posted.remittance.front().has_code();
     evidence.confirmed = evidence.confirmed || (has_code && party == Agreement::unknown);

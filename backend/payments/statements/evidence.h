@@ -37,18 +37,22 @@ Item item_of(const Entry& entry);
 // What two entries agree on.
 struct Evidence {
     bool identifier = false, reference = false, party = false;
-    bool confirmed = false;     // by the same account, whole name or document number
-    bool contradicted = false;  // it has the same account, but another name
-    bool ambiguous = false;     // the entry could as well be another payment
-    std::size_t closeness = 0;  // prefers equal texts to similar ones, and longer references to shorter ones
+    bool confirmed = false;      // by the same account, whole name or document number
+    bool contradicted = false;   // it has the same account, but another name
+    bool ambiguous = false;      // the entry could as well be another payment
+    bool other_account = false;  // see pays_other_account()
+    std::size_t closeness = 0;   // prefers equal texts to similar ones, and longer references to shorter ones
     int strength() const { return (identifier ? 4 : 0) + (reference ? 1 : 0) + (party ? 1 : 0); }
-    bool is_probable() const { return contradicted || (!identifier && (!confirmed || ambiguous)); }
+    bool is_probable() const { return contradicted || other_account || (!identifier && (!confirmed || ambiguous)); }
 };
 
 // Whether the entry is cash or a bank's charge, and the posting is an ordinary payment.
 bool kinds_differ(const Item& stated, const Item& posted);
 
 Agreement compare_parties(const Item& stated, const Item& posted, bool mirror);
+
+// Whether the bank has paid an account that cannot be tied to the posting's. In invoice fraud, everything but the account agrees.
+bool pays_other_account(const Item& stated, const Item& posted, bool mirror);
 
 // Empty if they contradict each other.
 std::optional<Evidence> weigh(const Item& stated, const Item& posted, bool mirror);

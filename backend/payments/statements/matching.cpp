@@ -131,9 +131,14 @@ class Matcher {
         for (const Item& item : m_stated) m_result.statement.push_back(item.used);
         for (const Item& item : m_posted) m_result.ledger.push_back(item.used);
         for (const auto& [i, k] : m_result.other_amounts) m_result.statement[i] = m_result.ledger[k] = false;
-        // No operator sees a match of stored differences, so an ambiguous one leaves them open.
+        // No operator sees a match of stored differences, so a doubtful one leaves them open.
         for (const auto& [i, k, evidence] : pairs)
             if (m_options.were_compared && evidence.ambiguous) m_result.statement[i] = m_result.ledger[k] = false;
+        for (const ProbableMatch& match : m_result.probable) {
+            if (!m_options.were_compared || !match.other_account) continue;
+            m_result.statement[match.statement] = false;
+            for (const std::size_t k : match.ledger) m_result.ledger[k] = false;
+        }
         std::ranges::sort(m_result.probable, {}, &ProbableMatch::statement);
         return std::move(m_result);
     }
@@ -176,7 +181,7 @@ class Matcher {
             if (m_stated[i].minor != m_posted[k].minor)
                 m_result.other_amounts.emplace_back(i, k);
             else if (evidence.is_probable())
-                m_result.probable.push_back({i, {k}});
+                m_result.probable.push_back({i, {k}, evidence.other_account});
         }
     }
 
@@ -208,21 +213,26 @@ class Matcher {
             const bool identified =
                 sum.batch == total.batch && batch_sizes[total.batch] == 1 && (itemised_by_bank || total.accounts.empty());
             bool is_new = false;
+            Evidence evidence;
             for (const std::size_t i : members[place_of(sum, sums)]) {
                 const Item &stated = itemised_by_bank ? parts[i] : total, &posted = itemised_by_bank ? total : parts[i];
                 if (!identified && !fits_batch(stated, posted)) return std::nullopt;
+                evidence.other_account = evidence.other_account || (!identified && pays_other_account(stated, posted, m_options.mirror));
                 is_new = is_new || !were_compared(stated, posted);
             }
-            return is_new ? std::optional(Evidence{}) : std::nullopt;
+            return is_new ? std::optional(evidence) : std::nullopt;
         };
-        assign(sums, totals, {keys_by(&Item::batch), fits});
+        const auto doubt = [&](const Assigned& pair) {
+            const auto& [sum, total, evidence] = pair;
+            if (itemised_by_bank)
+                for (const std::size_t i : members[sum]) m_result.probable.push_back({i, {total}, evidence.other_account});
+            else
+                m_result.probable.push_back({total, members[sum], evidence.other_account});
+        };
+        for (const Assigned& pair : assign(sums, totals, {keys_by(&Item::batch), fits}))
+            if (pair.evidence.other_account) doubt(pair);
         if (!m_options.were_compared)
-            for (const auto& [sum, total, evidence] : assign(sums, totals, {.keys = amount_and_day, .weigh = fits, .equal_counts = true})) {
-                if (itemised_by_bank)
-                    for (const std::size_t i : members[sum]) m_result.probable.push_back({i, {total}});
-                else
-                    m_result.probable.push_back({total, members[sum]});
-            }
+            std::ranges::for_each(assign(sums, totals, {.keys = amount_and_day, .weigh = fits, .equal_counts = true}), doubt);
         for (std::size_t i = 0; i < sums.size(); ++i)
             for (const std::size_t member : members[i]) parts[member].used = sums[i].used;
     }

@@ -15,6 +15,7 @@ namespace indoubt::statements {
 struct ProbableMatch {
     std::size_t statement;
     std::vector<std::size_t> ledger;  // several for a batch
+    bool other_account = false;       // The bank has paid an account that cannot be tied to that of the posting.
 };
 
 struct Matching {

@@ -101,6 +101,16 @@ PROBABLE += [({"reference": posted}, {"reference": stated}) for posted, stated i
     (ANNA, {"name": name}) for name in ("Frau A. Muller", "Anna Maria Müller", "Anna und Ben Müller")]
 PROBABLE += [(INVOICE, {"name": VELO["name"], "code": "RRTN", "owner": (OWNER[0], "")}), ({"reference": "ATM fee"}, {"text": "ATM fee", "code": "CHRG"})]
 
+# Invoice fraud: the name and the reference agree, but the account cannot be tied to ours.
+DOMESTIC = INVOICE | {"account": "880042"}
+SAME += [(DOMESTIC, VELO | INVOICE | {"account": "DE02500105170000880042"})]
+OTHER_ACCOUNT = [(DOMESTIC | ids, VELO | INVOICE | ids | {"account": STRANGER["account"]})
+                 for ids in ({}, {"end_to_end_id": "E9"}, {"uetr": "7c9e6679-7425-40de-944b-e07fc1f90ae7"})] + [
+    (DOMESTIC, VELO | INVOICE | written) for written in ({"account": "DE02500105170077880042"}, {"account": "DE02500105170000880042", "bic": "COBADEFF"})] + [
+    (INVOICE, VELO | INVOICE | {"account": account}) for account in ("5400099", "DE12 **** 0099")] + [
+    (INVOICE | {"end_to_end_id": "E8"}, {"end_to_end_id": "E8", "name": VELO["name"], "reference": f"INV-1 IBAN {STRANGER['account']}"})]
+PROBABLE += OTHER_ACCOUNT
+
 
 def open_payees(daemon):
     for one in ANNA, BEN:
@@ -178,6 +188,19 @@ def an_entry_that_fits_several_counterparties_is_probable(daemon):
     daemon.reconcile(document(statement([])))
     found = daemon.reconcile(document(statement([salary, salary, *others], day(1))))["differences"]
     equal(sorted(row["ledger_minor"] for row in found if row["ledger_minor"]), [-2, -2, -1, -1])
+
+
+def a_changed_account_is_named_and_offsets_nothing(daemon):
+    daemon.open("880042", "B", "--bank", "KSTLNLA0")
+    daemon.post([line(-500, "E9", **VELO | DOMESTIC), line(700, **VELO | DOMESTIC), *[line(-1, payment_information_id="RUN", **VELO | DOMESTIC)] * 2])
+    changed = VELO | INVOICE | {"account": STRANGER["account"]}
+    rows = [line(-500, "E9", **changed), line(700, **changed), line(-2, batch="RUN", **changed)]
+    result = daemon.reconcile(document(statement(rows)), "--dry-run", code=0)
+    equal([(row["statement"]["minor"], row["other_account"]) for row in result["probable_matches"]], [(-500, True), (-2, True)])
+    matches(f"paid 5.00 EUR to {STRANGER['account']}, which cannot be tied", daemon.ctl("reconcile", "bank.xml", "--account", ACCOUNT, "--dry-run"))
+    daemon.reconcile(document(statement([])))
+    found = daemon.reconcile(document(statement(rows, day(1))))["differences"]
+    equal(sorted(row["ledger_minor"] for row in found if row["ledger_minor"]), [-500, -1, -1])
 
 
 def the_counterparty_may_have_the_same_account_name(daemon):
@@ -260,6 +283,7 @@ def planted_faults_are_found_in_any_order(daemon):
             assert cut - faults <= result["probable"] <= cut, (result["probable"], cut)
 
 
-CASES = [each_way_of_writing_an_entry_gets_its_verdict, equal_payments_are_told_apart, an_entry_for_one_posting_does_not_pass_for_a_similar_one,
+CASES = [a_changed_account_is_named_and_offsets_nothing,
+         each_way_of_writing_an_entry_gets_its_verdict, equal_payments_are_told_apart, an_entry_for_one_posting_does_not_pass_for_a_similar_one,
          an_entry_that_fits_several_counterparties_is_probable, the_counterparty_may_have_the_same_account_name,
          another_counterparty_is_probable_on_a_mirror_account, differences_keep_their_ids, planted_faults_are_found_in_any_order]
