@@ -36,7 +36,13 @@ Result<Decimal> parse_decimal(std::string_view plain) {
     return shortest({plain.starts_with('-') ? -size : size, static_cast<int>(digits.size() - point)});
 }
 
-Result<std::string> plain_number(std::string_view written, char mark) {
+Result<Decimal> parse_price(std::string_view plain) {
+    if (!plain.ends_with('%')) return parse_decimal(plain);
+    const auto percent = parse_decimal(plain.substr(0, plain.size() - 1));
+    return percent ? shortest({percent->digits, percent->scale + 2}) : percent;
+}
+
+Result<std::string> plain_number(std::string_view written) {
     std::string text = plain_text(written), sign;
     for (const std::string_view prefix : {"-", "−", "+"}) {
         if (!text.starts_with(prefix)) continue;
@@ -44,11 +50,13 @@ Result<std::string> plain_number(std::string_view written, char mark) {
         sign = prefix == "+" ? "" : "-";
         break;
     }
+    const std::string unit = text.ends_with('%') ? "%" : "";
+    if (!unit.empty()) text.erase(text.find_last_not_of(' ', text.size() - 2) + 1);
     const auto [point, comma] = decimal_readings(text);
     if (point.empty() && comma.empty()) return not_a_number(written);
-    if (point.empty() || comma.empty() || point == comma) return sign + (point.empty() ? comma : point);
-    if (mark != 0) return sign + (mark == '.' ? point : comma);
-    const bool point_is_whole = point.find('.') == point.npos;
+    if (point.empty() || comma.empty() || point == comma) return sign + (point.empty() ? comma : point) + unit;
+    const bool point_is_whole = !point.contains('.');
+    if (!unit.empty()) return sign + (point_is_whole ? comma : point) + unit;
     return invalid_argument(msg("%1 is ambiguous: write %2 or %3", text, point_is_whole ? point : comma, text + "0"));
 }
 
@@ -72,6 +80,20 @@ Result<Decimal> sum_of(Decimal a, Decimal b) {
 Result<Decimal> product_of(Decimal a, Decimal b) {
     if (__builtin_mul_overflow(a.digits, b.digits, &a.digits)) return number_too_large();
     return shortest({a.digits, a.scale + b.scale});
+}
+
+Decimal rounded(Decimal number, int decimals, Rounding rule) {
+    if (rule == Rounding::none) return number;
+    const int sign = number.digits < 0 ? -1 : 1;
+    int first_dropped = 0;
+    bool more_dropped = false;
+    for (; number.scale > decimals; --number.scale, number.digits /= 10) {
+        more_dropped = more_dropped || first_dropped != 0;
+        first_dropped = sign * static_cast<int>(number.digits % 10);
+    }
+    const bool is_half = first_dropped == 5 && !more_dropped;
+    const bool stays = first_dropped < 5 || rule == Rounding::down || (is_half && rule == Rounding::half_even && number.digits % 2 == 0);
+    return shortest({number.digits + (stays ? 0 : sign), number.scale});
 }
 
 Result<Amount> exact_amount(Decimal number, Currency currency) {

@@ -10458,28 +10458,8 @@
         <translation>导入账户</translation>
     </message>
     <message>
-        <source>CSV file</source>
-        <translation>CSV 文件</translation>
-    </message>
-    <message>
-        <source>The first row names the columns account, holder, bank, currency and optionally balance.</source>
-        <translation>第一行须为列名 account、holder、bank、currency，以及可选的 balance。</translation>
-    </message>
-    <message>
-        <source>Check the file</source>
-        <translation>检查文件</translation>
-    </message>
-    <message>
         <source>Open the accounts</source>
         <translation>开立账户</translation>
-    </message>
-    <message>
-        <source>Choose a file.</source>
-        <translation>请选择文件。</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>正在检查…</translation>
     </message>
     <message>
         <source>Opening...</source>
@@ -10488,6 +10468,30 @@
     <message>
         <source>Accounts opened: %1.</source>
         <translation>已开立账户：%1。</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>new account</source>
+        <translation>新账户</translation>
+    </message>
+    <message>
+        <source>holder</source>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>opening balance</source>
+        <translation>期初余额</translation>
+    </message>
+    <message>
+        <source>The file needs the columns account, holder, bank, currency and optionally balance.</source>
+        <translation>文件需要 account、holder、bank、currency 各列，balance 列可选。</translation>
     </message>
 </context>
 <context>
@@ -10738,14 +10742,6 @@
         <translation>状态</translation>
     </message>
     <message>
-        <source>Choose a file.</source>
-        <translation>请选择文件。</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>正在检查…</translation>
-    </message>
-    <message>
         <source>Settling...</source>
         <translation>正在结算…</translation>
     </message>
@@ -10760,6 +10756,30 @@
     <message>
         <source>Collect and pay</source>
         <translation>收取并支付</translation>
+    </message>
+    <message>
+        <source>Rounding of each member&apos;s amount</source>
+        <translation>各会员金额的舍入方式</translation>
+    </message>
+    <message>
+        <source>None: reject amounts that are not exact</source>
+        <translation>不舍入：拒绝不精确的金额</translation>
+    </message>
+    <message>
+        <source>Half up</source>
+        <translation>四舍五入</translation>
+    </message>
+    <message>
+        <source>Half to even</source>
+        <translation>四舍六入五成双</translation>
+    </message>
+    <message>
+        <source>Down, towards zero</source>
+        <translation>向零截断</translation>
+    </message>
+    <message>
+        <source>The clearing house bears the remainder.</source>
+        <translation>舍入差额由清算所承担。</translation>
     </message>
 </context>
 <context>
@@ -11561,6 +11581,26 @@
         <source>Preview</source>
         <translation>预览</translation>
     </message>
+    <message>
+        <source>a CSV file or an Excel workbook</source>
+        <translation>CSV 文件或 Excel 工作簿</translation>
+    </message>
+    <message>
+        <source>Columns: %1</source>
+        <translation>列：%1</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>请选择文件。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查…</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::ReconcileDialog</name>
@@ -11675,6 +11715,14 @@
     <message>
         <source>Record the result</source>
         <translation>记录结果</translation>
+    </message>
+    <message>
+        <source>other account</source>
+        <translation>账户不符</translation>
+    </message>
+    <message>
+        <source>Entries with another account: %1.</source>
+        <translation>账户不符的条目：%1。</translation>
     </message>
 </context>
 <context>
@@ -12377,10 +12425,6 @@
         <translation>交收证券交易</translation>
     </message>
     <message>
-        <source>CSV file</source>
-        <translation>CSV 文件</translation>
-    </message>
-    <message>
         <source>trade</source>
         <translation>交易</translation>
     </message>
@@ -12433,10 +12477,6 @@
         <translation>价格</translation>
     </message>
     <message>
-        <source>of one unit</source>
-        <translation>每单位</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>金额</translation>
     </message>
@@ -12461,14 +12501,6 @@
         <translation>卖方证券账户</translation>
     </message>
     <message>
-        <source>Choose a file.</source>
-        <translation>请选择文件。</translation>
-    </message>
-    <message>
-        <source>Checking...</source>
-        <translation>正在检查…</translation>
-    </message>
-    <message>
         <source>Settle the trade</source>
         <translation>交收这笔交易</translation>
     </message>
@@ -12481,12 +12513,16 @@
         <translation>正在结算…</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>另有 %1 个</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>of one unit, or a percentage such as 99.875%</source>
+        <translation>单价，或 99.875% 这样的百分比</translation>
     </message>
 </context>
 <context>
@@ -14230,10 +14266,6 @@
         <translation>导入账户…</translation>
     </message>
     <message>
-        <source>from a CSV file</source>
-        <translation>来自 CSV 文件</translation>
-    </message>
-    <message>
         <source>&lt;b&gt;Step 1 of 3: open accounts.&lt;/b&gt; A payment needs a payer and a payee.</source>
         <translation>&lt;b&gt;第 1 步（共 3 步）：开立账户。&lt;/b&gt;支付需要付款方和收款方。</translation>
     </message>
@@ -14252,6 +14284,10 @@
     <message>
         <source>&lt;b&gt;Step 3 of 3: make the first payment.&lt;/b&gt; Afterwards, Admin can keep the cluster running in the background and invite colleagues.</source>
         <translation>&lt;b&gt;第 3 步（共 3 步）：发起第一笔支付。&lt;/b&gt;之后可在“管理”中让集群在后台运行并邀请同事。</translation>
+    </message>
+    <message>
+        <source>from a CSV file or a workbook</source>
+        <translation>从 CSV 文件或工作簿导入</translation>
     </message>
 </context>
 <context>

@@ -2304,6 +2304,10 @@
         <translation>日期：该账户直到 %1 才开立</translation>
     </message>
     <message>
+        <source>On %1, the bank paid %2 to %3, which cannot be tied to the account in the ledger. Confirm that account with the payee.</source>
+        <translation>银行于 %1 向 %3 支付了 %2，无法确认该账户就是账本中的账户。请向收款方核实该账户。</translation>
+    </message>
+    <message>
         <source>"%1" is not the letter, name or BIC of exactly one bank of this cluster</source>
         <translation>“%1”不能唯一对应此集群中某家银行的字母、名称或 BIC</translation>
     </message>
@@ -2318,6 +2322,10 @@
     <message>
         <source>the opening balance must not be negative</source>
         <translation>期初余额不能为负数</translation>
+    </message>
+    <message>
+        <source>%1: the opening balance is zero</source>
+        <translation>%1：期初余额为零</translation>
     </message>
     <message>
         <source>%1 would be mistaken for an internal account of a bank</source>
@@ -2540,18 +2548,6 @@
         <translation>time：%1 像是日期，而不是自 1970 年起的秒数；请将日期写成 2026-11-20 或 2026-11-20T09:15:30Z</translation>
     </message>
     <message>
-        <source>a backtest takes at most %1 payments</source>
-        <translation>一次回测最多处理 %1 笔支付</translation>
-    </message>
-    <message>
-        <source>the file contains no payments</source>
-        <translation>文件中没有支付</translation>
-    </message>
-    <message>
-        <source>the header must have one column "%1"; the required columns are time, payer, payee, amount and fraud</source>
-        <translation>表头必须恰有一列“%1”；必需的列为 time、payer、payee、amount 和 fraud</translation>
-    </message>
-    <message>
         <source>%1: expected %2, but found "%3"</source>
         <translation>%1：应为%2，实际为“%3”</translation>
     </message>
@@ -2560,20 +2556,20 @@
         <translation>1、0 或空单元格</translation>
     </message>
     <message>
-        <source>a currency code such as EUR</source>
-        <translation>货币代码（如 EUR）</translation>
-    </message>
-    <message>
-        <source>the row has %1 columns, but the header has %2</source>
-        <translation>该行有 %1 列，而表头有 %2 列</translation>
-    </message>
-    <message>
         <source>a time such as 2026-11-20T09:15:30Z, or seconds since 1970</source>
         <translation>时间（如 2026-11-20T09:15:30Z）或自 1970 年起的秒数</translation>
     </message>
     <message>
         <source>a complete account number</source>
         <translation>完整的账号</translation>
+    </message>
+    <message>
+        <source>a currency code such as EUR</source>
+        <translation>货币代码（如 EUR）</translation>
+    </message>
+    <message>
+        <source>an amount that is not negative</source>
+        <translation>非负的金额</translation>
     </message>
     <message>
         <source>no mapping covers the title "%1"</source>
@@ -4068,8 +4064,8 @@
         <translation>锁已释放。</translation>
     </message>
     <message>
-        <source>"%1" is not a date of the form YYYY-MM-DD</source>
-        <translation>“%1”不是 YYYY-MM-DD 格式的日期</translation>
+        <source>%1: only one of the prices %2 and %3 is a percentage</source>
+        <translation>%1：价格 %2 和 %3 中只有一个是百分比</translation>
     </message>
     <message>
         <source>the file has prices of both %1 and %2</source>
@@ -4082,6 +4078,14 @@
     <message>
         <source>%1 is listed twice</source>
         <translation>%1 出现了两次</translation>
+    </message>
+    <message>
+        <source>The price was zero</source>
+        <translation>成交价确实为零</translation>
+    </message>
+    <message>
+        <source>the trade_price is zero; leave it empty for a position from the previous day</source>
+        <translation>trade_price 为零；前一日的持仓应将其留空</translation>
     </message>
     <message>
         <source>the contract %1 has no price</source>
@@ -4100,10 +4104,6 @@
         <translation>一次保证金结算最多包含 %1 个会员</translation>
     </message>
     <message>
-        <source>the amounts for %1 sum to %2 %3 instead of zero; a position is missing or wrong</source>
-        <translation>%1 的盈亏合计为 %2 %3，而不是零；有持仓缺失或有误</translation>
-    </message>
-    <message>
         <source>the clearing house cannot be its own member</source>
         <translation>清算所不能是自己的会员</translation>
     </message>
@@ -4112,20 +4112,24 @@
         <translation>账户 %1 的币种为 %2，而非 %3</translation>
     </message>
     <message>
+        <source>the amounts for %1 sum to %2 %3 instead of zero; a position is missing or wrong</source>
+        <translation>%1 的盈亏合计为 %2 %3，而不是零；有持仓缺失或有误</translation>
+    </message>
+    <message>
+        <source>%1: %2; to round it, choose a rule (--round)</source>
+        <translation>%1：%2；如需舍入，请选择舍入方式（--round）</translation>
+    </message>
+    <message>
+        <source>%1 moves from %2 to %3, which is more than %4 percent</source>
+        <translation>%1 从 %2 变为 %3，涨跌幅超过 %4％</translation>
+    </message>
+    <message>
+        <source>%1: the settlement price differs from the trade_price by more than %2 percent</source>
+        <translation>%1：结算价与 trade_price 相差超过 %2％</translation>
+    </message>
+    <message>
         <source>the clearing house needs a current account in a currency</source>
         <translation>清算所需要一个以货币计价的活期账户</translation>
-    </message>
-    <message>
-        <source>%1 was closed as unpaid</source>
-        <translation>%1 已按未支付结案</translation>
-    </message>
-    <message>
-        <source>the damage of %1 was dismissed, so it counts as settled by hand; check the accounts</source>
-        <translation>%1 的不一致已被忽略，因此视为已手工结清；请核对账户</translation>
-    </message>
-    <message>
-        <source>%1 is not resolved</source>
-        <translation>%1 尚未处理完毕</translation>
     </message>
     <message>
         <source>the prices are dated %1, which is in the future</source>
@@ -4172,6 +4176,18 @@
         <translation>已暂扣</translation>
     </message>
     <message>
+        <source>every amount equals that of %1; check that the prices are not an old file with a new date</source>
+        <translation>所有金额都与 %1 相同；请确认这不是只改了日期的旧价格文件</translation>
+    </message>
+    <message>
+        <source>%1 The clearing house keeps %2 from rounding.</source>
+        <translation>%1舍入差额 %2 归清算所。</translation>
+    </message>
+    <message>
+        <source>%1 The clearing house pays %2 for rounding.</source>
+        <translation>%1舍入差额 %2 由清算所支付。</translation>
+    </message>
+    <message>
         <source>%1 If the run of %2 began from the wrong prices, correct it too.</source>
         <translation>%1如果 %2 的结算以错误的价格为起点，也请一并更正。</translation>
     </message>
@@ -4200,6 +4216,14 @@
         <translation>%1 已按其他数据结算过；如需收付差额，请确认这是一次更正（--correct）</translation>
     </message>
     <message>
+        <source>a payment that is not a trade has used the key %1, so this trade has not settled; give it another ID</source>
+        <translation>一笔非证券交易的支付已使用键 %1，因此这笔交易尚未交收；请改用其他 ID</translation>
+    </message>
+    <message>
+        <source>this ID is already settled or scheduled with other terms or another date; check that trade first</source>
+        <translation>该编号已按其他条款或日期交收或排期；请先核对那笔交易</translation>
+    </message>
+    <message>
         <source>the holders differ: "%1" pays "%2", but "%3" delivers to "%4"</source>
         <translation>持有人不一致：“%1”向“%2”付款，但由“%3”向“%4”交付证券</translation>
     </message>
@@ -4208,20 +4232,32 @@
         <translation>交易必须有编号，以免重复交收</translation>
     </message>
     <message>
+        <source>"%1" is not a date of the form YYYY-MM-DD</source>
+        <translation>“%1”不是 YYYY-MM-DD 格式的日期</translation>
+    </message>
+    <message>
+        <source>it is unknown whether this ID was used: %1</source>
+        <translation>无法确定此编号是否已被使用：%1</translation>
+    </message>
+    <message>
+        <source>this ID is already settled or scheduled, and will not settle again</source>
+        <translation>此编号已交收或已预约，不会再次交收</translation>
+    </message>
+    <message>
+        <source>the settlement date %1 is in the past</source>
+        <translation>交收日期 %1 已过</translation>
+    </message>
+    <message>
+        <source>account %1 is marked "%2"</source>
+        <translation>账户 %1 的状态为“%2”</translation>
+    </message>
+    <message>
         <source>the seller lacks %1</source>
         <translation>卖方缺少 %1</translation>
     </message>
     <message>
         <source>the buyer lacks %1</source>
         <translation>买方缺少 %1</translation>
-    </message>
-    <message>
-        <source>a payment that is not a trade has used the key %1, so this trade has not settled; give it another ID</source>
-        <translation>一笔非证券交易的支付已使用键 %1，因此这笔交易尚未交收；请改用其他 ID</translation>
-    </message>
-    <message>
-        <source>this ID is already settled or scheduled with other terms or another date; check that trade first</source>
-        <translation>该编号已按其他条款或日期交收或排期；请先核对那笔交易</translation>
     </message>
     <message>
         <source>%1; it is retried until the end of the day</source>
@@ -10748,6 +10784,10 @@
         <translation>映射必须包含“units = major”或“units = minor”这一行</translation>
     </message>
     <message>
+        <source>line %1 has a decimal point, but line %2 has a decimal comma</source>
+        <translation>第 %1 行以点号作小数点，而第 %2 行以逗号作小数点</translation>
+    </message>
+    <message>
         <source>the file has no payments below its header</source>
         <translation>文件的表头下没有支付</translation>
     </message>
@@ -10786,14 +10826,6 @@
     <message>
         <source>the number of fields is %1, but line %2 has %3</source>
         <translation>字段数为 %1，但第 %2 行有 %3 个字段</translation>
-    </message>
-    <message>
-        <source>has %1 field, the header has %2</source>
-        <translation>有 %1 个字段，表头有 %2 个</translation>
-    </message>
-    <message>
-        <source>has %1 fields, the header has %2</source>
-        <translation>有 %1 个字段，表头有 %2 个</translation>
     </message>
     <message>
         <source>skipped line %1, which is not a payment: "%2"</source>
@@ -10860,12 +10892,12 @@
         <translation>已忽略的列：%1</translation>
     </message>
     <message>
-        <source>an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it</source>
-        <translation>有一个账号从第 16 位起全是零；可能被电子表格舍入了</translation>
+        <source>%1: the date 0 is read as an empty cell</source>
+        <translation>%1：日期 0 按空单元格处理</translation>
     </message>
     <message>
-        <source>the file does not declare an encoding; read as %1, based on "%2"</source>
-        <translation>文件未声明编码；根据“%2”按 %1 读取</translation>
+        <source>an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it</source>
+        <translation>有一个账号从第 16 位起全是零；可能被电子表格舍入了</translation>
     </message>
     <message>
         <source>"%1" is a spreadsheet placeholder for an error or a column that is too narrow; correct the cell and export the file again</source>
@@ -10966,10 +10998,6 @@
     <message>
         <source>duplicate column %1</source>
         <translation>列 %1 重复</translation>
-    </message>
-    <message>
-        <source>a row can have at most %1 columns</source>
-        <translation>一行最多可有 %1 列</translation>
     </message>
     <message>
         <source>the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)</source>
@@ -11080,8 +11108,8 @@
         <translation>结束引号后有多余文本</translation>
     </message>
     <message>
-        <source>has more than %1 fields, too many for a payment</source>
-        <translation>字段超过 %1 个，不是有效的支付行</translation>
+        <source>has more than %1 fields</source>
+        <translation>字段超过 %1 个</translation>
     </message>
     <message>
         <source>unterminated quoted field</source>
@@ -11162,6 +11190,34 @@
     <message>
         <source>"%1" does not match the %2 payments above it</source>
         <translation>“%1”与上方的 %2 笔支付不符</translation>
+    </message>
+    <message>
+        <source>skipped the title on line %1: "%2"</source>
+        <translation>已跳过第 %1 行的标题：“%2”</translation>
+    </message>
+    <message>
+        <source>Ignore the title</source>
+        <translation>忽略此标题</translation>
+    </message>
+    <message>
+        <source>"%1" looks like a row of the table, but is above the header</source>
+        <translation>“%1”像是表格的数据行，却位于表头之上</translation>
+    </message>
+    <message>
+        <source>the title "%1" may change the meaning of the rows</source>
+        <translation>标题“%1”可能改变各行的含义</translation>
+    </message>
+    <message>
+        <source>Ignore the column</source>
+        <translation>忽略此列</translation>
+    </message>
+    <message>
+        <source>the column "%1" is not read, but its value "%2" may change the meaning of the row</source>
+        <translation>列“%1”不会被读取，但其值“%2”可能改变该行的含义</translation>
+    </message>
+    <message>
+        <source>the row is in %1, but the title "%2" names %3</source>
+        <translation>该行的币种为 %1，而标题“%2”写的是 %3</translation>
     </message>
     <message>
         <source>pain.001.001.03 to .12, the German pain.001.002.03 and pain.001.003.03, and the Swiss pain.001.001.03.ch.02</source>
@@ -11260,44 +11316,48 @@
         <translation>EqvtAmt 需要货币兑换，不受支持；请使用 InstdAmt</translation>
     </message>
     <message>
-        <source>an Excel workbook (xls)</source>
-        <translation>Excel 工作簿（xls）</translation>
+        <source>the column "%1" is used although it is hidden</source>
+        <translation>列“%1”已隐藏，但仍被使用</translation>
     </message>
     <message>
-        <source>a PDF document</source>
-        <translation>PDF 文档</translation>
+        <source>cell %1 was not checked, because the file does not contain the result of its formula</source>
+        <translation>未核对单元格 %1，因为文件中没有其公式的结果</translation>
     </message>
     <message>
-        <source>a text document (rtf)</source>
-        <translation>文本文档（rtf）</translation>
+        <source>the row is hidden or filtered out; show it to import this payment</source>
+        <translation>该行已隐藏或被筛选掉；要导入这笔付款，请显示该行</translation>
+    </message>
+    <message>
+        <source>cell %1 is struck through; remove that format to import this payment</source>
+        <translation>单元格 %1 带有删除线；要导入这笔付款，请清除该格式</translation>
     </message>
     <message>
         <source>%1: the file specifies the debtor account %2, not %3; omit --from or correct the file</source>
         <translation>%1：文件指定的付款账户是 %2，而非 %3；请去掉 --from 或更正文件</translation>
     </message>
     <message>
-        <source>the workbook is encrypted; save a copy without a password</source>
-        <translation>工作簿已加密；请另存一份不带密码的副本</translation>
-    </message>
-    <message>
-        <source>the file is %1; save the payments as an Excel workbook (.xlsx) or as CSV</source>
-        <translation>该文件是%1；请将付款另存为 Excel 工作簿（.xlsx）或 CSV</translation>
-    </message>
-    <message>
         <source>a column mapping applies only to CSV files and workbooks, but this file is XML</source>
         <translation>列映射仅适用于 CSV 文件和工作簿，而此文件是 XML</translation>
     </message>
     <message>
-        <source>the first row must name the columns %1, each once</source>
-        <translation>第一行必须包含以下各列，且各出现一次：%1</translation>
+        <source>the header must have one column "%1"; the required columns are %2</source>
+        <translation>表头必须恰有一列“%1”；必需的列为 %2</translation>
     </message>
     <message>
-        <source>the value "%1" in column %2 would be ignored; only these columns are read: %3</source>
-        <translation>第 %2 列的值“%1”会被忽略；只读取以下各列：%3</translation>
+        <source>the row is hidden or filtered out; show it or delete it</source>
+        <translation>该行已隐藏或被筛选掉；请显示或删除该行</translation>
     </message>
     <message>
-        <source>the row has more fields than the header; a value that contains the separator must be quoted</source>
-        <translation>该行的字段多于表头；包含分隔符的值必须加引号</translation>
+        <source>cell %1 is struck through; remove that format or delete the row</source>
+        <translation>单元格 %1 带有删除线；请去掉该格式或删除该行</translation>
+    </message>
+    <message>
+        <source>%1; quote a number that contains the separator, or remove the surplus cell</source>
+        <translation>%1；请给包含分隔符的数字加引号，或删除多余的单元格</translation>
+    </message>
+    <message>
+        <source>%1; add the missing cell, even if it is empty</source>
+        <translation>%1；请补上缺少的单元格，即使它为空</translation>
     </message>
     <message>
         <source>%1: the value is missing</source>
@@ -11312,6 +11372,58 @@
         <translation>文件的表头下没有数据行</translation>
     </message>
     <message>
+        <source>%1: %2 is 0, which a spreadsheet may have written for an empty cell</source>
+        <translation>%1：%2 为 0，可能是电子表格把空单元格写成了 0</translation>
+    </message>
+    <message>
+        <source>"%1" has a time of day; give only the date</source>
+        <translation>“%1”包含时刻；请只填写日期</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>读作 %1</translation>
+    </message>
+    <message>
+        <source>"%1" is ambiguous (%2 or %3)</source>
+        <translation>“%1”有歧义（%2 或 %3）</translation>
+    </message>
+    <message>
+        <source>Read "%1"</source>
+        <translation>读取“%1”</translation>
+    </message>
+    <message>
+        <source>read the sheet "%1"; not imported: %2</source>
+        <translation>已读取工作表“%1”；未导入：%2</translation>
+    </message>
+    <message>
+        <source>lines %1</source>
+        <translation>第 %1 行</translation>
+    </message>
+    <message>
+        <source>has %1 field, the header has %2</source>
+        <translation>有 %1 个字段，表头有 %2 个</translation>
+    </message>
+    <message>
+        <source>has %1 fields, the header has %2</source>
+        <translation>有 %1 个字段，表头有 %2 个</translation>
+    </message>
+    <message>
+        <source>the number %1 contains a comma and must be quoted</source>
+        <translation>数字 %1 包含逗号，必须加引号</translation>
+    </message>
+    <message>
+        <source>%1: the number of fields is %2, but other rows have %3; check that no cell is shifted</source>
+        <translation>%1：有 %2 个字段，而其他行有 %3 个；请确认单元格没有错位</translation>
+    </message>
+    <message>
+        <source>%1: there are fewer fields than in the header, so the last columns are read as empty</source>
+        <translation>%1：字段少于表头，最后几列按空值读取</translation>
+    </message>
+    <message>
+        <source>%1: two cells look like one number with a thousands separator; if they are, quote it</source>
+        <translation>%1：两个单元格像是一个带千位分隔符的数字；如果是，请加引号</translation>
+    </message>
+    <message>
         <source>cell %1: %2</source>
         <translation>单元格 %1：%2</translation>
     </message>
@@ -11322,10 +11434,6 @@
     <message>
         <source>the file does not contain the result of this formula; recalculate the workbook in a spreadsheet program and save it</source>
         <translation>文件中没有此公式的结果；请在电子表格程序中重新计算工作簿并保存</translation>
-    </message>
-    <message>
-        <source>the column "%1" is used although it is hidden</source>
-        <translation>列“%1”已隐藏，但仍被使用</translation>
     </message>
     <message>
         <source>the number %1 may have been rounded, because spreadsheets keep only 15 digits; format the cell as text and enter it again</source>
@@ -11344,36 +11452,12 @@
         <translation>与上方的金额合并；请取消合并单元格</translation>
     </message>
     <message>
-        <source>cell %1 was not checked, because the file does not contain the result of its formula</source>
-        <translation>未核对单元格 %1，因为文件中没有其公式的结果</translation>
-    </message>
-    <message>
         <source>the format of the cell shows "%1", which does not identify a single currency; use a plain number format and a currency column</source>
         <translation>单元格格式显示“%1”，无法据此确定唯一的币种；请使用普通数字格式和币种列</translation>
     </message>
     <message>
-        <source>the row is hidden or filtered out; show it to import this payment</source>
-        <translation>该行已隐藏或被筛选掉；要导入这笔付款，请显示该行</translation>
-    </message>
-    <message>
-        <source>cell %1 is struck through; remove that format to import this payment</source>
-        <translation>单元格 %1 带有删除线；要导入这笔付款，请清除该格式</translation>
-    </message>
-    <message>
-        <source>contains a control character</source>
-        <translation>含有控制字符</translation>
-    </message>
-    <message>
-        <source>has %1 characters, at most %2 are allowed</source>
-        <translation>有 %1 个字符，最多允许 %2 个</translation>
-    </message>
-    <message>
         <source>sheet "%1": %2</source>
         <translation>工作表“%1”：%2</translation>
-    </message>
-    <message>
-        <source>%1; choose one with --sheet: %2</source>
-        <translation>%1；请用 --sheet 选择一个：%2</translation>
     </message>
     <message>
         <source>the sheet "%1" is empty</source>
@@ -11396,12 +11480,68 @@
         <translation>所有工作表均无可识别的表头</translation>
     </message>
     <message>
-        <source>several sheets may contain payments</source>
-        <translation>多个工作表可能包含付款</translation>
+        <source>several sheets may contain the table</source>
+        <translation>多个工作表可能包含该表格</translation>
     </message>
     <message>
-        <source>read the sheet "%1"; not imported: %2</source>
-        <translation>已读取工作表“%1”；未导入：%2</translation>
+        <source>%1; use one decimal separator in the whole file</source>
+        <translation>%1；整个文件只能使用一种小数点</translation>
+    </message>
+    <message>
+        <source>"%1" must not have a currency</source>
+        <translation>“%1”不能带有币种</translation>
+    </message>
+    <message>
+        <source>"%1" is in %2, not %3</source>
+        <translation>“%1”的币种是 %2，而不是 %3</translation>
+    </message>
+    <message>
+        <source>only a price can be a percentage</source>
+        <translation>只有价格可以是百分比</translation>
+    </message>
+    <message>
+        <source>"%1" may be a quote in 32nds; write it as a decimal number without an apostrophe</source>
+        <translation>“%1”可能是以 1/32 为单位的报价；请写成不带撇号的小数</translation>
+    </message>
+    <message>
+        <source>an Excel workbook (xls)</source>
+        <translation>Excel 工作簿（xls）</translation>
+    </message>
+    <message>
+        <source>a PDF document</source>
+        <translation>PDF 文档</translation>
+    </message>
+    <message>
+        <source>a text document (rtf)</source>
+        <translation>文本文档（rtf）</translation>
+    </message>
+    <message>
+        <source>the workbook is encrypted; save a copy without a password</source>
+        <translation>工作簿已加密；请另存一份不带密码的副本</translation>
+    </message>
+    <message>
+        <source>the file is %1; save it as an Excel workbook (.xlsx) or as CSV</source>
+        <translation>该文件是%1；请另存为 Excel 工作簿（.xlsx）或 CSV</translation>
+    </message>
+    <message>
+        <source>the file does not declare an encoding; read as %1, based on "%2"</source>
+        <translation>文件未声明编码；根据“%2”按 %1 读取</translation>
+    </message>
+    <message>
+        <source>a row can have at most %1 columns</source>
+        <translation>一行最多可有 %1 列</translation>
+    </message>
+    <message>
+        <source>contains a control character</source>
+        <translation>含有控制字符</translation>
+    </message>
+    <message>
+        <source>has %1 characters, at most %2 are allowed</source>
+        <translation>有 %1 个字符，最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>%1; choose one with --sheet: %2</source>
+        <translation>%1；请用 --sheet 选择一个：%2</translation>
     </message>
     <message>
         <source>%1. The encoding is probably %2, in which the file contains the word "%3". Save it as UTF-8, or declare that encoding in the first line</source>
@@ -11890,6 +12030,10 @@
     <message>
         <source>cell %1 is beyond the limit of %2 columns</source>
         <translation>单元格 %1 超出了 %2 列的上限</translation>
+    </message>
+    <message>
+        <source>the file is %1; save the payments as an Excel workbook (.xlsx) or as CSV</source>
+        <translation>该文件是%1；请将付款另存为 Excel 工作簿（.xlsx）或 CSV</translation>
     </message>
     <message>
         <source>an OpenDocument file (.ods)</source>
@@ -12998,6 +13142,10 @@
     <message>
         <source>account %1 still owes %2 on the loan %3; pay the loan off first</source>
         <translation>账户 %1 在贷款 %3 上仍欠 %2；请先结清贷款</translation>
+    </message>
+    <message>
+        <source>account %1 still owes %2 of variation margin for %3; repeat that margin run first</source>
+        <translation>账户 %1 仍欠 %3 的变动保证金 %2；请先重新执行该日的保证金结算</translation>
     </message>
     <message>
         <source>faults cannot be injected in the environment '%1'; use a sandbox or drill environment</source>
@@ -19322,6 +19470,18 @@
     <message>
         <source>an outcome of its last payment was forced, and the case is not closed yet</source>
         <translation>其最后一笔支付的结果被强制，且尚未结案</translation>
+    </message>
+    <message>
+        <source>%1 was closed as unpaid</source>
+        <translation>%1 已按未支付结案</translation>
+    </message>
+    <message>
+        <source>the damage of %1 was dismissed, so it counts as settled by hand; check the accounts</source>
+        <translation>%1 的不一致已被忽略，因此视为已手工结清；请核对账户</translation>
+    </message>
+    <message>
+        <source>%1 is not resolved</source>
+        <translation>%1 尚未处理完毕</translation>
     </message>
     <message>
         <source>forced, decision unknown</source>

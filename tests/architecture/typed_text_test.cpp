@@ -33,7 +33,7 @@ const QList<TextRule>& text_rules() {
          "widgets::Markup"},
         {"app/", {}, "Markup::of\\((?!(\\w+ \\? )?(tr|QStringLiteral)\\()", "marks of our own, and the person's words in the gaps"},
         {"app/", {widgets + "typed_text.cpp"}, "clipboard\\(\\)->set(Text|MimeData)", "widgets::copyText"},
-        {"app/", {widgets + "typed_text.cpp"}, "\\\\\"\\\\\"|join\\((QLatin1Char\\(|u)'\\\\t'", "widgets::csvRow or clipboardRow"},
+        {"app/", {widgets + "typed_text.cpp"}, "\\\\\"\\\\\"|join\\((QLatin1Char\\(|u)'\\\\t'", "widgets::csvStyle or clipboardRow"},
         {"app/", {}, "[sS]etWindowTitle\\((?!tr\\(\"[^\"]*\"\\)\\)|(widgets::)?titleText\\()", "widgets::titleText"},
         {"app/",
          {},

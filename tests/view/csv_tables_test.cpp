@@ -12,9 +12,9 @@ namespace {
 std::int64_t csv_test_zone(std::int64_t) { return -(3 * 3600 + 30 * 60); }
 
 QString cell_of(const view::CsvCells& heads, const view::CsvCells& cells, const char* head) {
-    const auto at = std::find(heads.begin(), heads.end(), head);
+    const auto at = std::find(heads.begin(), heads.end(), base::CsvCell(head));
     return at == heads.end() ? QStringLiteral("no such head")
-                             : QString::fromStdString(cells.at(static_cast<std::size_t>(at - heads.begin())));
+                             : QString::fromStdString(cells.at(static_cast<std::size_t>(at - heads.begin())).text);
 }
 
 }  // namespace
@@ -32,9 +32,9 @@ class CsvTablesTest : public QObject {
     // The same rule as the console's own (WidgetsTypedTextTest).
     void a_formula_stays_text_and_a_number_a_number() {
         for (const char* formula : {"=1+1", "=1", "+1+cmd", "-2+3", "-1|x", "@SUM(A1)", "\uff1d1+1", "'=1"})
-            QCOMPARE(view::csv_row({formula}), "'" + std::string(formula));
+            QCOMPARE(base::CsvStyle().row({formula}), "'" + std::string(formula));
         for (const char* safe : {"-120.00 EUR", "+5.2 ms", "+5.2 \u00b5s", "+49 30 123456", "-", "+01:00", "'t Hoen", "a=1"})
-            QCOMPARE(view::csv_row({safe}), std::string(safe));
+            QCOMPARE(base::CsvStyle().row({safe}), std::string(safe));
     }
 
     void a_payment_has_its_day_amount_and_currency_in_cells_of_their_own() {
@@ -52,7 +52,7 @@ class CsvTablesTest : public QObject {
         QCOMPARE(cell_of(heads, cells, "currency"), QStringLiteral("EUR"));
         QCOMPARE(cell_of(heads, cells, "state"), QStringLiteral("committed"));
         QCOMPARE(cell_of(heads, cells, "xid"), QString::fromStdString(script.xid(7).text()));
-        QVERIFY(view::csv_row(cells).find(",'=SUM(A1),") != std::string::npos);
+        QVERIFY(base::CsvStyle().row(cells).find(",'=SUM(A1),") != std::string::npos);
         const std::string account = payment->payment->debtor.account;
         QCOMPARE(cell_of(heads, cells, "debtor_account"), QString::fromStdString(account));
         view::CsvLook masked;

@@ -19,6 +19,7 @@
 #include "base/wide_sum.h"
 #include "cli/common/payments_at.h"
 #include "cli/common/render.h"
+#include "cli/common/table_options.h"
 #include "cli/common/time_given.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/tables/balance_at.h"
@@ -147,7 +148,7 @@ void list(Context& context, const AccountOptions& options) {
     const auto sums = unreadable.empty() ? sums_of(*found, options, *at != 0, !locations.empty()) : std::nullopt;
     if (*at != 0 && !sums) context.message("Banks post a payment at different times, so these balances may include it at only some of them.");
     if (options.csv) {
-        print_accounts_csv(found->accounts);
+        print_accounts_csv(context, found->accounts);
         for (const Text& location : locations) context.message(location);
         return context.message(missing_coverage(found->coverage));
     }
@@ -373,6 +374,7 @@ void add_account_commands(CLI::App& app, Context& context) {
     for (auto* command : {all, show, past})
         command->add_option("--at", options->at, "show the state at this time: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
     csv->excludes(all->get_option("--at"));
+    add_spreadsheet_options(*all, context, &options->csv);
 }
 
 }  // namespace indoubt::cli

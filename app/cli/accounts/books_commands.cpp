@@ -4,6 +4,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
+#include "cli/common/table_options.h"
 #include "view/fold/accounts/account_choice.h"
 
 namespace indoubt::cli {
@@ -13,9 +14,10 @@ constexpr const char* day_help = "today (the default), yesterday or YYYY-MM-DD, 
 
 struct BooksOptions {
     books::Period period;
-    std::string output, decimal = "point";
-    books::DecimalMark mark() const { return decimal == "comma" ? books::DecimalMark::comma : books::DecimalMark::point; }
+    std::string output;
 };
+
+base::CsvStyle books_style(const Context& context) { return {.spreadsheet = true, .decimal_comma = context.csv_style.decimal_comma}; }
 
 Json books_json(const books::TrialBalance& trial, const ReportFile& file) {
     return {{"day", trial.period.last},
@@ -53,7 +55,7 @@ void show_trial_balance(Context& context, client::OperatorClient& client, const 
     auto file = ReportFile::open(options.output, "--output", OutputFormat::csv);
     if (!context.take(file)) return;
     const auto trial = books::trial_balance(client, options.period.last);
-    if (!context.take(trial) || !context.take(file->write(books::trial_balance_csv(*trial, options.mark())))) return;
+    if (!context.take(trial) || !context.take(file->write(books::trial_balance_csv(*trial, books_style(context))))) return;
     if (!trial->balances() && !trial->external) context.fail_expectation();
     if (!context.json) {
         file->wanted() ? say("Wrote {}: {}.\n", file->name(), counted(trial->lines.size(), "account")) : print_trial_table(*trial);
@@ -79,7 +81,7 @@ void show_trial_balance(Context& context, client::OperatorClient& client, const 
 void export_journal(Context& context, client::OperatorClient& client, const BooksOptions& options) {
     auto file = ReportFile::open(options.output, "--output", OutputFormat::csv);
     if (!context.take(file) || !context.use_cluster_time_zone()) return;
-    const auto journal = books::journal(client, options.period, options.mark());
+    const auto journal = books::journal(client, options.period, books_style(context));
     if (!context.take(journal) || !context.take(file->write(journal->csv))) return;
     const books::TrialBalance& closing = journal->closing;
     Json document = books_json(closing, *file);
@@ -117,12 +119,8 @@ void add_books_commands(CLI::App& app, Context& context) {
     journal->callback([&context, options] { context.connected(export_journal, *options); });
     for (auto* command : {trial, journal}) {
         command->add_option("--output", options->output, "the CSV file to write")->type_name("FILE")->required(command == journal);
-        command
-            ->add_option("--decimal", options->decimal,
-                         "the decimal separator of your spreadsheet; with comma, semicolons separate the cells")
-            ->type_name("SIGN")
-            ->capture_default_str()
-            ->check(CLI::IsMember({"point", "comma"}));
+        command->add_flag("--spreadsheet")->description("has no effect, because this file is always written for a spreadsheet");
+        add_decimal_option(*command, context);
     }
 }
 

@@ -6,6 +6,7 @@
 #include "cli/accounts/statement_commands.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
+#include "cli/common/table_options.h"
 #include "client/books/statements.h"
 #include "payments/camt/statement_writer.h"
 
@@ -18,13 +19,15 @@ struct StatementOptions {
 };
 
 void export_statement(Context& context, client::OperatorClient& client, const StatementOptions& options) {
-    const bool csv = options.format.empty() ? base::spelled(options.output).ends_with(".csv") : options.format == "csv";
+    const bool spreadsheet = context.csv_style.spreadsheet;
+    const bool csv = options.format.empty() ? spreadsheet || base::spelled(options.output).ends_with(".csv") : options.format == "csv";
+    if (spreadsheet && !csv) return context.fail(base::invalid_argument("--spreadsheet writes CSV, not " + options.format));
     auto file = ReportFile::open(options.output == "-" ? "" : options.output, "--output", csv ? OutputFormat::csv : OutputFormat::xml);
     if (!context.take(file) || !context.use_cluster_time_zone()) return;
     const auto statement = books::statement_of(client, {options.account, options.node}, options.period);
     if (!context.take(statement)) return;
     const int version = options.format.empty() ? 8 : options.format.back() - '0';
-    const auto content = csv ? camt::statement_csv(*statement) : camt::statement_xml(*statement, version, now_ns());
+    const auto content = csv ? camt::statement_csv(*statement, context.csv_style) : camt::statement_xml(*statement, version, now_ns());
     if (!context.take(content) || (file->wanted() && !context.take(file->write(*content)))) return;
     const bool provisional = statement->last_day >= statement->today;
     if (context.json)
@@ -57,6 +60,7 @@ void add_account_statement(CLI::App& account, Context& context) {
         ->type_name("FORMAT")
         ->check(CLI::IsMember({"camt.053.001.02", "camt.053.001.04", "camt.053.001.08", "csv"}));
     command->add_option("--node", options->node, "the participant, if several have this account")->type_name("NODE");
+    add_spreadsheet_options(*command, context, nullptr);
     command->callback([&context, options] { context.connected(export_statement, *options); });
 }
 

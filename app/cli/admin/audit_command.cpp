@@ -11,10 +11,10 @@
 #include "cli/common/json_fields.h"
 #include "cli/common/render.h"
 #include "cli/common/server_names.h"
+#include "cli/common/table_options.h"
 #include "client/api/order_pages.h"
 #include "view/audit/bulk_actions.h"
 #include "view/audit/order_result.h"
-#include "view/export/csv_tables.h"
 #include "view/export/fields.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/written_time.h"
@@ -52,15 +52,17 @@ Json order_json(const view::GivenOrder& order) {
 
 void export_csv(Context& context, client::OperatorClient& client, const client::OrderQuestion& question) {
     bool has_header = false;  // A rejected filter prints nothing.
-    const auto print_header = [&has_header] {
-        if (!std::exchange(has_header, true))
-            say("{}\n", "time,person,action,payment,xid,account,reason,ticket,node,record,outcome,result");
+    const auto print_header = [&] {
+        if (std::exchange(has_header, true)) return;
+        print_csv(context,
+                  {"time", "person", "action", "payment", "xid", "account", "reason", "ticket", "node", "record", "outcome", "result"},
+                  true);
     };
     auto found = client::each_order(client, question, [&](const view::GivenOrder& order) {
         print_header();
-        say("{}\n", view::csv_row({view::utc_text(order.hlc), order.actor, order.action, order.payment,
-                                   order.xid.empty() ? "" : order.xid.text(), order.account, order.reason, order.ticket,
-                                   full_name(order.node), std::to_string(order.lsn), order.outcome, order.result}));
+        print_csv(context, {base::csv_time(view::utc_text(order.hlc)), order.actor, order.action.english(), order.payment,
+                            order.xid.empty() ? "" : order.xid.text(), order.account, order.reason.english(), order.ticket,
+                            full_name(order.node), base::csv_count(order.lsn), order.outcome.english(), order.result.english()});
     });
     if (!context.take(found)) return;
     print_header();
@@ -151,6 +153,7 @@ void add_audit_command(CLI::App& app, Context& context) {
         ->check(CLI::Range(std::int64_t{1}, std::numeric_limits<std::int64_t>::max()).description(""));
     command->add_flag("--each", options->each, "show bulk actions as one line per payment");
     command->add_flag("--csv", options->csv, "print CSV, with full ids and times in UTC");
+    add_spreadsheet_options(*command, context, &options->csv);
     command->callback([&context, options] { context.connected(list_audit, *options); });
 }
 

@@ -12,6 +12,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/server_names.h"
+#include "cli/common/table_options.h"
 #include "cli/common/time_given.h"
 #include "view/filter/event_filter.h"
 
@@ -39,7 +40,7 @@ void print_one(Context& context, const events::Event& event) {
 
 void print_all(Context& context, const EventOptions& options, const std::vector<events::Event>& events, const client::Coverages& coverage) {
     if (options.csv) {
-        print_events_csv(*context.client(), events);
+        print_events_csv(context, *context.client(), events);
         return context.message(missing_coverage(coverage));
     }
     if (!context.json) {
@@ -220,6 +221,7 @@ void add_event_commands(CLI::App& app, Context& context) {
     command->add_flag("--follow", options->follow, "print new events as they happen, one line or JSON document each, until Ctrl+C")
         ->excludes(from)
         ->excludes(csv);
+    add_spreadsheet_options(*command, context, &options->csv);
     command->callback([&context, options, from, limit] {
         auto filter = EventFilter::parse(options->filter, context.actor);
         if (!filter) return context.fail(base::invalid_argument("--filter: " + filter.error().message));

@@ -16,6 +16,7 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/report_file.h"
+#include "cli/common/table_options.h"
 #include "cli/common/time_given.h"
 #include "view/fold/written_time.h"
 #include "view/summary/incident_text.h"
@@ -118,7 +119,7 @@ void report_day(Context& context, const ReportOptions& options) {
     auto day = report::read_day(*client, options.day, reader);
     if (!context.take(day)) return;
     if (!options.list.empty()) return list_day_row(context, *client, *day, options.list);
-    const std::string text = csv ? report::day_csv(*day) : rendered_report(report::day_document(*day), options);
+    const std::string text = csv ? report::day_csv(*day, context.csv_style) : rendered_report(report::day_document(*day), options);
     if (file->wanted()) return save_report(context, *file, text, &day->complete_until);
     if (context.json) return context.print(day_json(*day));
     if (csv) warn_if_incomplete(context, day->complete_until);
@@ -239,6 +240,7 @@ void add_report_commands(CLI::App& app, Context& context) {
     day->add_option("--list", options->list, "list the payments of one row on risk, such as rejected or large-amount/released")
         ->type_name("ROW")
         ->excludes("--html", "--csv", "--output");
+    add_spreadsheet_options(*day, context, &options->csv);
     day->callback([&context, options] { report_day(context, *options); });
 
     auto* shift =

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/csv_writer.h"
 #include "client/api/operator_client.h"
 #include "cli/common/say.h"
 
@@ -33,6 +34,7 @@ class Context {
     std::string cluster_file, token_file, actor, saved_name;
     bool json = false, accepts_invitation = false;
     std::vector<std::string> words;  // the whole command line, to be repeated in advice
+    base::CsvStyle csv_style;        // set by --spreadsheet
 
     int exit_code = exit_ok;
     int ended_by = 0;  // a signal that was heard and obeyed: the program still ends by it, so that a script around it ends too

@@ -6,6 +6,7 @@
 
 #include "cli/common/completeness.h"
 #include "cli/common/render.h"
+#include "cli/common/table_options.h"
 #include "client/api/find_events.h"
 #include "client/api/read_state.h"
 #include "view/export/csv_tables.h"
@@ -30,15 +31,15 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
                              : client::TransactionList();
     if (!context.take(first)) return;
     std::size_t received = 0;
-    const auto print_heads = [whole] {
-        say("{}\n", view::csv_row(whole ? view::whole_payment_heads() : view::payment_heads()));
+    const auto print_heads = [&context, whole] {
+        print_csv(context, whole ? view::whole_payment_heads() : view::payment_heads(), true);
     };  // not before the filter is accepted
     const auto exported = client.export_payments(request, [&](const std::vector<view::TransactionPtr>& payments) {
         for (const auto& payment : payments) {
             if (++received == 1) print_heads();
             if (most == 0 || received <= most)
-                say("{}\n", view::csv_row(whole ? view::whole_payment_cells(*payment, first->now_hlc, local_times)
-                                                : view::payment_cells(*payment, local_times)));
+                print_csv(context, whole ? view::whole_payment_cells(*payment, first->now_hlc, local_times)
+                                         : view::payment_cells(*payment, local_times));
         }
         return true;
     });
@@ -49,19 +50,19 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
     if (most != 0 && received > most) context.message("The export stopped at --limit; more payments match.");
 }
 
-void print_accounts_csv(const std::vector<view::AccountRow>& accounts) {
-    say("{}\n", view::csv_row(view::account_heads()));
-    for (const auto& account : accounts) say("{}\n", view::csv_row(view::account_cells(account, local_times)));
+void print_accounts_csv(const Context& context, const std::vector<view::AccountRow>& accounts) {
+    print_csv(context, view::account_heads(), true);
+    for (const auto& account : accounts) print_csv(context, view::account_cells(account, local_times));
 }
 
-void print_events_csv(client::OperatorClient& client, const std::vector<events::Event>& events) {
+void print_events_csv(const Context& context, client::OperatorClient& client, const std::vector<events::Event>& events) {
     std::unordered_map<base::Xid, view::PaymentPtr, base::IdHash> payments;  // each payment is fetched once
-    say("{}\n", view::csv_row(view::event_heads()));
+    print_csv(context, view::event_heads(), true);
     for (const auto& event : events) {
         const auto [known, is_new] = payments.try_emplace(event.xid);
         if (is_new && !event.xid.empty())
             if (const auto payment = client.show(event.xid); payment && *payment) known->second = (*payment)->payment;
-        say("{}\n", view::csv_row(view::event_cells(event, known->second, local_times)));
+        print_csv(context, view::event_cells(event, known->second, local_times));
     }
 }
 
@@ -76,11 +77,11 @@ void print_all_events_csv(Context& context, client::OperatorClient& client, cons
     auto listed = client::recent_events(client, 0, [](const events::Event& event) { return event.kind != events::EventKind::balance; });
     std::sort(listed.begin(), listed.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     std::size_t next = 0;
-    say("{}\n", view::csv_row(view::event_heads()));
+    print_csv(context, view::event_heads(), true);
     auto missing = client::find_events(
         client, question, [&] { return next < listed.size() ? std::optional(std::move(listed[next++])) : std::nullopt; },
-        [](const events::Event& event, const view::PaymentPtr& payment) {
-            say("{}\n", view::csv_row(view::event_cells(event, payment, local_times)));
+        [&context](const events::Event& event, const view::PaymentPtr& payment) {
+            print_csv(context, view::event_cells(event, payment, local_times));
             return true;
         });
     if (!context.take(missing)) return;

@@ -29,8 +29,10 @@ std::string text_for(std::FILE* stream, const Lines& lines) {
     std::string out;
     for (std::size_t from = 0; from <= lines.text.size();) {
         const std::size_t end = std::min(lines.text.find('\n', from), lines.text.size());
-        out += text_for(stream, std::string_view(lines.text).substr(from, end - from));
-        if (end < lines.text.size()) out += '\n';
+        const std::string_view line = std::string_view(lines.text).substr(from, end - from);
+        const bool has_return = end < lines.text.size() && line.ends_with('\r');
+        out += text_for(stream, line.substr(0, line.size() - (has_return ? 1 : 0)));
+        if (end < lines.text.size()) out += has_return ? "\r\n" : "\n";
         from = end + 1;
     }
     return out;

@@ -7,6 +7,7 @@
 #include "cli/common/context.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
+#include "cli/common/table_options.h"
 #include "cli/lab/lesson_class.h"
 #include "lessons/course/lesson_check.h"
 #include "lessons/course/topics.h"
@@ -165,6 +166,7 @@ void add_lesson_commands(CLI::App& app, Context& context) {
     run->add_option("--challenge", options->challenge, "accept only a solution of this challenge, and grade it by these rules")
         ->type_name("NAME|FILE");
     run->add_option("--output", options->output, "also write the marks of a folder to this CSV file")->type_name("FILE");
+    add_spreadsheet_options(*run, context, nullptr);
     add_lesson_serve(*group, context);
     save->add_flag("--all", options->all, "export the whole course, with a table of contents");
     save->add_option("--output", options->output, "the HTML file to write")->type_name("FILE")->required();

@@ -8,7 +8,6 @@
 #include "cli/common/report_file.h"
 #include "cli/lab/lesson_class.h"
 #include "lessons/course/lesson_check.h"
-#include "view/export/csv_tables.h"
 
 namespace indoubt::cli {
 
@@ -60,7 +59,8 @@ void mark_solutions(Context& context, const std::string& folder, const std::stri
     if (!context.take(report)) return;
     Json list = Json::array();
     Table table({{"FILE", Align::left, 0}, {"CHALLENGE"}, {"RESULT"}, {"REASON", Align::left, 0}});
-    std::string csv = "\xEF\xBB\xBF" + view::csv_row({"file", "challenge", "result", "reason"}) + "\n";
+    const base::CsvStyle& style = context.csv_style;
+    std::string csv = (style.spreadsheet ? "" : "\xEF\xBB\xBF") + style.header({"file", "challenge", "result", "reason"});  // as released
     std::size_t solved = 0;
     for (const std::filesystem::path& file : *files) {
         SolutionMark mark = mark_of(file, challenge);
@@ -71,7 +71,7 @@ void mark_solutions(Context& context, const std::string& folder, const std::stri
         solved += reason.empty() ? 1U : 0U;
         list.push_back({{"file", name}, {"challenge", mark.challenge}, {"solved", reason.empty()}, {"reason", reason}});
         table.row({name, mark.challenge, result, reason});
-        csv += view::csv_row({name, mark.challenge, result, reason}) + "\n";
+        csv += style.line({name, mark.challenge, result, reason});
     }
     if (report->wanted() && !context.take(report->write(csv))) return;
     if (solved < files->size()) context.fail_expectation();

@@ -144,8 +144,7 @@ class ResultsFile {
     // A failure is reported once, and the next call tries again.
     void update(const std::string& results) {
         if (results == m_written) return;
-        const auto written =
-            base::write_output(m_path, "\xEF\xBB\xBF" + results, {.interactive = true});  // Excel needs the byte order mark.
+        const auto written = base::write_output(m_path, results, {.interactive = true});
         if (written) m_written = results;
         if (!std::exchange(m_failing, !written) && !written) tell("cannot write {}: {}\n", m_path, written.error().message);
     }
@@ -224,7 +223,7 @@ void serve_class(Context& context, const ClassroomOptions& options) {
         signal = ::sigtimedwait(&ends, nullptr, &interval);
         if (signal > 0) server->reset();
         if (options.from_console) read_reveals(room, unread);
-        if (results) results->update(room.results());
+        if (results) results->update(room.results({.spreadsheet = true}));
     }
     if (!context.json && signal != SIGHUP) say("\n{}", Lines{room.results()});
 }

@@ -13,6 +13,7 @@
 #include "cli/common/json.h"
 #include "cli/payments/import_progress.h"
 #include "cli/common/render.h"
+#include "cli/common/table_options.h"
 #include "cli/payments/import_questions.h"
 #include "client/import/saved_answers.h"
 #include "payments/files/column_map.h"
@@ -29,20 +30,6 @@ constexpr std::size_t lines_most = 100;          // on a terminal; of more payme
 
 using workload::Readings;
 
-// As people type them.
-std::optional<Readings::Dates> dates_of(const std::string& word) {
-    const std::string plain = CLI::detail::to_lower(word);
-    if (plain == "day-first" || plain == "day" || plain == "dmy") return Readings::Dates::day_first;
-    if (plain == "month-first" || plain == "month" || plain == "mdy") return Readings::Dates::month_first;
-    if (plain == "year-first" || plain == "year" || plain == "ymd") return Readings::Dates::year_first;
-    return std::nullopt;
-}
-std::optional<Readings::Decimal> decimal_of(const std::string& word) {
-    const std::string plain = CLI::detail::to_lower(word);
-    if (plain == "point" || plain == "dot" || plain == ".") return Readings::Decimal::point;
-    if (plain == "comma" || plain == ",") return Readings::Decimal::comma;
-    return std::nullopt;
-}
 
 // The names of our own that a CSV file may do without, over as many lines as they need.
 std::string optional_columns() {
@@ -290,8 +277,8 @@ base::Result<Readings> ImportWords::readings() const {
     auto given = map_file.empty() ? base::Result<Readings>(Readings{}) : workload::load_map(map_file);
     if (!given) return base::invalid_argument("--map-file: " + given.error().message);
     given->from = from;
-    given->dates = dates_of(dates).value_or(given->dates);
-    given->decimal = decimal_of(decimal).value_or(given->decimal);
+    if (dates != Readings::Dates::unsaid) given->dates = dates;
+    if (decimal != Readings::Decimal::unsaid) given->decimal = decimal;
     given->minor_units = given->minor_units || minor_units;
     if (header_line) given->header_line = header_line;
     if (!sheet.empty()) given->sheet = sheet;
@@ -418,14 +405,7 @@ void add_import(CLI::App& app, Context& context) {
     command->add_option("--output", options->report, "write a pain.002 status report to this file, once all branches have posted or "
                                                      "after 10 s")->type_name("OUT");
     command->add_option("--from", options->from, "the debtor account, if the file has none")->type_name("ACCOUNT");
-    command->add_option("--dates", options->dates, "how to read ambiguous dates such as 03/04/2026 or 26-12-28: day-first, month-first "
-                                                   "or year-first")
-        ->type_name("ORDER")
-        ->check([](const std::string& word) { return dates_of(word) ? "" : "must be day-first, month-first or year-first"; });
-    command->add_option("--decimal", options->decimal, "the decimal separator in ambiguous amounts such as 1.234 or 1,234: point or "
-                                                       "comma")
-        ->type_name("SIGN")
-        ->check([](const std::string& word) { return decimal_of(word) ? "" : "must be point or comma"; });
+    add_reading_options(*command, options->decimal, &options->dates);
     auto* map = command->add_option("--map", options->map, "the fields of columns, which are given by name or by position from 1; the field \"ignore\" skips a column")
                     ->type_name("COLUMN=FIELD,...")->join(',');
     command->add_flag("--minor-units", options->minor_units, "amounts are in minor units: 1250 means 12.50 EUR");

@@ -8,7 +8,9 @@
 namespace indoubt::cli {
 
 struct ImportWords {
-    std::string file, open_accounts, mapping, report, from, dates, decimal;
+    std::string file, open_accounts, mapping, report, from;
+    workload::Readings::Dates dates = workload::Readings::Dates::unsaid;
+    workload::Readings::Decimal decimal = workload::Readings::Decimal::unsaid;
     std::string map, map_file, save_map, sheet, currency;
     std::optional<std::size_t> header_line;
     bool check_only = false, minor_units = false, allow_duplicates = false, allow_other_names = false, strict = false, ask_again = false;

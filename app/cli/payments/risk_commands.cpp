@@ -3,6 +3,7 @@
 
 #include "cli/common/find_payment.h"
 #include "cli/common/render.h"
+#include "cli/common/table_options.h"
 #include "cli/common/time_given.h"
 #include "client/api/risk_calls.h"
 #include "client/import/risk_files.h"
@@ -13,7 +14,8 @@ namespace indoubt::cli {
 namespace {
 
 struct RiskOptions {
-    std::string file, reason, csv, from, label_delay = "7d", reference, label;
+    workload::TableFile csv;
+    std::string file, reason, from, label_delay = "7d", reference, label;
     bool use_default = false;
     std::optional<std::int64_t> review, reject;
 };
@@ -152,9 +154,11 @@ void try_risk_rules(Context& context, const RiskOptions& options) {
     if (set->rules.empty()) return context.fail(base::invalid_argument("there are no rules to test; name a rule file, or use --default"));
     set->thresholds = {options.review.value_or(set->thresholds.review), options.reject.value_or(set->thresholds.reject)};
     if (!context.take(risk::validate(set->thresholds))) return;
-    if (!options.csv.empty()) {
-        auto payments = workload::read_labelled_csv(options.csv, *delay_ns);
-        if (context.take(payments)) print_backtest(context, risk::backtest(*set, std::move(payments).value(), *from_ns));
+    if (workload::TableFile file = options.csv; !file.path.empty()) {
+        auto payments = workload::read_labelled_csv(file, *delay_ns);
+        if (!payments) return fail_table(context, payments.error(), {&file});
+        for (const Text& warning : file.warnings) context.message("warning: " + warning.english());
+        print_backtest(context, risk::backtest(*set, std::move(payments).value(), *from_ns));
     } else if (auto* client = context.client()) {
         const auto result = client->risk().backtest(risk::with_thresholds(chosen->text, set->thresholds), *from_ns);
         if (context.take(result)) print_backtest(context, *result);
@@ -225,7 +229,8 @@ void add_risk_commands(CLI::App& app, Context& context) {
 
     auto* test = group->add_subcommand("try", "test rules on the cluster's past payments or on a labelled CSV file; nothing is changed");
     test->add_option("file", options->file, "the rule file (default: the rules in force)")->type_name("FILE")->excludes(add_default(test));
-    auto* csv = test->add_option("--csv", options->csv, "a file with the columns time, payer, payee, amount and fraud")->type_name("FILE");
+    auto* csv =
+        test->add_option("--csv", options->csv.path, "a file with the columns time, payer, payee, amount and fraud")->type_name("FILE");
     test->add_option("--label-delay", options->label_delay, "how long after a payment in the CSV file its label becomes known")
         ->type_name("SPAN")
         ->capture_default_str()
@@ -233,6 +238,7 @@ void add_risk_commands(CLI::App& app, Context& context) {
     test->add_option("--since", options->from, "count the payments from this time on; earlier ones serve as history")->type_name("TIME");
     test->add_option("--review", options->review, "use this threshold for a review instead of the file's")->type_name("POINTS");
     test->add_option("--reject", options->reject, "use this threshold for a rejection instead of the file's")->type_name("POINTS");
+    add_table_options(*test, options->csv.answers, false);
     test->callback([&context, options] { try_risk_rules(context, *options); });
 
     auto* mark = app.get_subcommand("tx")->add_subcommand("mark", "label a payment as fraud or as good, for the risk rules and backtests");

@@ -4,6 +4,7 @@
 #include "cli/common/confirm.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/common/table_options.h"
 #include "cli/payments/business_commands.h"
 #include "client/api/instrument_calls.h"
 #include "client/securities/margin_run.h"
@@ -19,12 +20,14 @@ struct InstrumentOptions {
 
 struct TradeOptions {
     securities::TradeOrder order;
-    std::string file;
+    workload::TableFile file;
     bool dry_run = false, yes = false;
 };
 
 struct MarginOptions {
     std::string house, positions, prices;
+    workload::TableAnswers answers;
+    base::Rounding rounding = base::Rounding::none;
     bool dry_run = false, yes = false, correct = false;
 };
 
@@ -65,8 +68,8 @@ Json trade_json(const securities::Trade& trade) {
             {"xid", nullable(trade.xid)}};
 }
 
-void print_trades(const Context& context, const securities::Trades& trades) {
-    if (context.json) return context.print({{"trades", list_of(trades, trade_json)}});
+void print_trades(const Context& context, const securities::Trades& trades, const workload::TableFile& file) {
+    if (context.json) return context.print({{"trades", list_of(trades, trade_json)}, {"warnings", file.warnings}});
     Table table({{"TRADE"}, {"DATE"}, {"BUYER"}, {"SELLER"}, {"QUANTITY", Align::right}, {"AMOUNT", Align::right}, {"STATE"}});
     for (const securities::Trade& trade : trades)
         table.row({trade.payment.refs.reference, trade.payment.execution_date, party_name(trade.payment.debtor),
@@ -78,16 +81,18 @@ void print_trades(const Context& context, const securities::Trades& trades) {
 }
 
 void submit_trades(Context& context, client::OperatorClient& client, const TradeOptions& options, bool from_file) {
-    const auto plan = from_file ? securities::plan_trade_file(client, options.file) : securities::plan_trade(client, options.order);
-    if (!context.take(plan)) return;
-    if (options.dry_run) return print_trades(context, *plan);
-    const bool asks = from_file || plan->front().needs_attention();
-    if (asks && !options.yes) print_trades(context, *plan);
+    workload::TableFile file = options.file;
+    const auto plan = from_file ? securities::plan_trade_file(client, file) : securities::plan_trade(client, options.order);
+    if (!plan) return fail_table(context, plan.error(), {&file});
+    print_warnings(context, file.warnings);
+    if (options.dry_run) return print_trades(context, *plan, file);
+    const bool asks = from_file || plan->front().holders_differ;
+    if (asks && !options.yes) print_trades(context, *plan, file);
     if (asks && !confirmed(context, options.yes, "Settle " + counted(plan->size(), "trade"))) return;
     const auto trades = securities::settle_trades(client, *plan, context.actor);
     if (!context.take(trades)) return;
     if (std::ranges::any_of(*trades, &securities::Trade::needs_attention)) context.fail_expectation();
-    print_trades(context, *trades);
+    print_trades(context, *trades, file);
 }
 
 Json margin_line_json(const securities::MarginLine& line) {
@@ -107,6 +112,8 @@ void print_margin(const Context& context, const securities::MarginRun& run) {
                               {"settled", run.is_settled()},
                               {"corrects", run.corrects},
                               {"lacking_minor", wide_sum_json(run.lacking_minor)},
+                              {"remainder_minor", run.day.remainder_minor},
+                              {"warnings", run.warnings()},
                               {"members", list_of(run.lines, margin_line_json)}});
     Table table({{"MEMBER"}, {"ACCOUNT"}, {"MARGIN", Align::right}, {"OPEN", Align::right}, {"STATE"}});
     for (const securities::MarginLine& line : run.lines)
@@ -119,8 +126,10 @@ void print_margin(const Context& context, const securities::MarginRun& run) {
 }
 
 void settle_margin(Context& context, client::OperatorClient& client, const MarginOptions& options) {
-    const auto plan = securities::plan_margin(client, options.house, options.positions, options.prices);
-    if (!context.take(plan)) return;
+    workload::TableFile positions{options.positions, options.answers}, prices{options.prices, options.answers};
+    const auto plan = securities::plan_margin(client, options.house, positions, prices, options.rounding);
+    if (!plan) return fail_table(context, plan.error(), {&positions, &prices});
+    print_warnings(context, plan->warnings());
     if (options.dry_run || plan->is_settled()) return print_margin(context, *plan);
     const bool will_be_refused = plan->corrects && !options.correct;
     if (will_be_refused ? !context.json : !options.yes) print_margin(context, *plan);
@@ -154,8 +163,9 @@ void add_trade_commands(CLI::App& app, Context& context) {
     };
     add("id", order.id, "TEXT", "a unique ID for the trade, such as T-1; a repeated ID never settles twice")->required();
     add("--instrument", order.terms.instrument, "CODE", "the ISIN or code")->required();
-    add("--quantity", order.terms.quantity, "DECIMAL", "the quantity to deliver")->required();
-    add("--price", order.terms.price, "DECIMAL", "the price of one unit, in the currency of the cash accounts");
+    add("--quantity", order.terms.quantity, "DECIMAL", "the quantity to deliver; for a bond, its face value")->required();
+    add("--price", order.terms.price, "DECIMAL",
+        "the price of one unit, in the currency of the cash accounts; for a bond, a percentage of the face value such as 99.875%");
     add("--amount", order.amount, "DECIMAL", "the cash amount, instead of the price");
     add("--buyer", order.buyer, "ACCOUNT", "the account that pays")->required();
     add("--buyer-securities", order.terms.buyer_securities, "ACCOUNT", "the account that receives the securities")->required();
@@ -164,11 +174,12 @@ void add_trade_commands(CLI::App& app, Context& context) {
     add("--date", order.date, "DATE", "the settlement date (default: today)");
     settle->add_flag("--yes", options->yes, "do not ask if a securities account has another holder than its cash account");
     settle->callback([&context, options] { context.connected(submit_trades, *options, false); });
-    auto* list = group->add_subcommand("import", "settle the trades of a CSV file");
-    list->add_option("file", options->file, "a file whose columns are named like the options of `trade settle`")
+    auto* list = group->add_subcommand("import", "settle the trades of a CSV file or a workbook");
+    list->add_option("file", options->file.path, "a file whose columns are named like the options of `trade settle`")
         ->type_name("FILE")
         ->required();
     list->add_flag("--yes", options->yes, "do not ask for confirmation");
+    add_table_options(*list, options->file.answers, true);
     list->callback([&context, options] { context.connected(submit_trades, *options, true); });
     for (CLI::App* command : {settle, list}) command->add_flag("--dry-run", options->dry_run, "only check the terms and show the amounts");
 }
@@ -178,16 +189,24 @@ void add_margin_commands(CLI::App& app, Context& context) {
     auto* run = add_group(app, "margin", "settle the variation margin of futures")
                     ->add_subcommand("run", "collect a day's losses, and then pay its gains; a repeated run pays only what is open");
     run->add_option("--house", options->house, "the account of the clearing house")->type_name("ACCOUNT")->required();
-    run->add_option("--positions", options->positions, "a CSV file with the columns member, contract, quantity and optionally trade_price")
+    run->add_option("--positions", options->positions, "a table with the columns member, contract, quantity and optionally trade_price")
         ->type_name("FILE")
         ->required();
-    run->add_option("--prices", options->prices,
-                    "a CSV file with the columns date, contract, currency, multiplier, previous_price and price")
+    run->add_option("--prices", options->prices, "a table with the columns date, contract, currency, multiplier, previous_price and price")
         ->type_name("FILE")
         ->required();
+    const std::map<std::string, base::Rounding> rules{
+        {"half-up", base::Rounding::half_up}, {"half-even", base::Rounding::half_even}, {"down", base::Rounding::down}};
+    run->add_option_function<std::string>(
+           "--round", [options, rules](const std::string& rule) { options->rounding = rules.at(rule); },
+           "round each member's amount; the clearing house bears the remainder")
+        ->type_name("RULE")
+        ->check(CLI::IsMember(rules));
+    run->add_flag("--allow-zero-price", options->answers.zero_prices, "accept a trade_price of zero");
+    add_table_options(*run, options->answers, true);
     run->add_flag("--correct", options->correct, "pay the differences if the day was already run with other figures");
     run->add_flag("--dry-run", options->dry_run, "only show what each member pays or receives");
-    run->add_flag("--yes", options->yes, "do not ask for confirmation");
+    run->add_flag("--yes", options->yes, "do not ask for confirmation, even if there are warnings");
     run->callback([&context, options] { context.connected(settle_margin, *options); });
 }
 

@@ -9,6 +9,7 @@
 #include "cli/common/csv_lists.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/common/table_options.h"
 #include "cli/payments/business_commands.h"
 #include "client/api/payment_calls.h"
 #include "client/api/payment_lists.h"
@@ -224,6 +225,7 @@ void add_story_commands(CLI::App& app, Context& context) {
     all->add_option("--filter", options->filter, "a filter such as 'Lindholm 120.00' or 'state:held,scheduled'")->type_name("EXPR");
     all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 1'000'000));
     all->add_flag("--csv", options->csv, "print CSV with full ids; exports all matches unless --limit is given");
+    add_spreadsheet_options(*all, context, &options->csv);
     all->callback([&context, options, all] {
         if (options->csv && all->count("--limit") == 0) options->limit = 0;
         context.connected(list_whole, *options);

@@ -30,6 +30,7 @@
 #include "cli/tx/many_payments.h"
 #include "cli/common/payments_at.h"
 #include "cli/common/render.h"
+#include "cli/common/table_options.h"
 #include "cli/common/time_given.h"
 #include "cli/payments/typed_payment.h"
 #include "view/fold/outcomes/damage.h"
@@ -477,6 +478,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 1'000'000'000));
     all->add_option("--at", options->at, "show the state at this time: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
     all->add_flag("--csv", options->csv, "print CSV with full ids; exports all matches unless --limit is given")->excludes(all->get_option("--at"));
+    add_spreadsheet_options(*all, context, &options->csv);
     all->callback([&context, options, all] {
         if (options->csv && all->count("--limit") == 0) options->limit = 0;
         list(context, *options);

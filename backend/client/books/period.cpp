@@ -10,7 +10,6 @@
 #include "base/time_zone.h"
 #include "client/api/operator_client.h"
 #include "client/api/statement_calls.h"
-#include "client/books/spreadsheet_csv.h"
 #include "events/likeness.h"
 #include "view/export/csv_tables.h"
 #include "view/fold/accounts/account_choice.h"
@@ -163,28 +162,41 @@ base::Result<TrialBalance> trial_balance(client::OperatorClient& client, const s
     return read_period(client, {day, day}, [](const auto&, const auto&) { return base::Ok{}; });
 }
 
-std::string trial_balance_csv(const TrialBalance& trial, DecimalMark mark) {
-    std::string csv(byte_order_mark);
-    csv += SpreadsheetRow(mark).texts({"day", "node", "account", "holder", "currency", "debit", "credit"}).line();
-    const auto add = [&](std::initializer_list<std::string> names, base::WideSum minor, base::Currency currency) {
-        csv += SpreadsheetRow(mark).value(trial.period.last).texts(names).value(currency.code()).debit_and_credit(minor, currency).line();
+// Adds the cells of the debit and the credit. A negative amount is a debit.
+static void add_sides(base::CsvCells& cells, base::WideSum minor, base::Currency currency) {
+    std::string decimal = base::wide_sum_text(minor < 0 ? -minor : minor, currency);
+    decimal.resize(decimal.find(' '));
+    std::erase(decimal, ',');
+    cells.insert(cells.end(), {base::csv_number(minor < 0 ? decimal : ""), base::csv_number(minor < 0 ? "" : decimal)});
+}
+
+std::string trial_balance_csv(const TrialBalance& trial, const base::CsvStyle& style) {
+    std::string csv = style.header({"day", "node", "account", "holder", "currency", "debit", "credit"});
+    const auto add = [&](const std::string& node, const std::string& account, const std::string& holder, base::WideSum minor,
+                         base::Currency currency) {
+        base::CsvCells cells{base::csv_time(trial.period.last), node, account, holder, currency.code()};
+        add_sides(cells, minor, currency);
+        csv += style.line(cells);
     };
     for (const auto& [account, minor] : trial.lines)
-        add({account.node.name(), view::full_name(account), account.holder}, minor, account.currency);
-    for (const auto& [currency, total] : trial.totals) add({"", "", "Opening balances"}, -total.opening, currency);
+        add(account.node.name(), view::full_name(account), account.holder, minor, account.currency);
+    for (const auto& [currency, total] : trial.totals) add("", "", "Opening balances", -total.opening, currency);
     return csv;
 }
 
-base::Result<Journal> journal(client::OperatorClient& client, const Period& period, DecimalMark mark) {
+base::Result<Journal> journal(client::OperatorClient& client, const Period& period, const base::CsvStyle& style) {
     std::vector<std::tuple<events::Day, std::int64_t, std::string>> rows;
     const auto add = [&](const view::AccountRow& account, const statements::Entry& entry) {
-        SpreadsheetRow row(mark);
-        row.value(entry.day).value(view::iso_time(entry.hlc, base::business_offset));
-        row.texts({account.node.name(), view::full_name(account), account.holder, account.currency.code()})
-            .debit_and_credit(entry.minor, account.currency);
-        row.texts({entry.party, entry.party_account, entry.xid.empty() ? "Opening balance" : entry.reference, entry.end_to_end_id,
-                   entry.xid.empty() ? "" : entry.xid.text()});
-        rows.emplace_back(events::day_of(entry.day).value_or(0), entry.hlc, row.line());
+        base::CsvCells cells{base::csv_time(entry.day),
+                             base::csv_time(view::iso_time(entry.hlc, base::business_offset)),
+                             account.node.name(),
+                             view::full_name(account),
+                             account.holder,
+                             account.currency.code()};
+        add_sides(cells, entry.minor, account.currency);
+        cells.insert(cells.end(), {entry.party, entry.party_account, entry.xid.empty() ? "Opening balance" : entry.reference,
+                                   entry.end_to_end_id, entry.xid.empty() ? "" : entry.xid.text()});
+        rows.emplace_back(events::day_of(entry.day).value_or(0), entry.hlc, style.line(cells));
     };
     auto closing = read_period(client, period, [&](const view::AccountRow& account, const statements::Entry& entry) -> base::Result<> {
         add(account, entry);
@@ -196,11 +208,9 @@ base::Result<Journal> journal(client::OperatorClient& client, const Period& peri
     });
     if (!closing) return closing.error();
     std::ranges::stable_sort(rows, {}, [](const auto& row) { return std::pair(std::get<0>(row), std::get<1>(row)); });
-    Journal made{std::move(*closing), rows.size(), std::string(byte_order_mark)};
-    made.csv += SpreadsheetRow(mark)
-                    .texts({"day", "time", "node", "account", "holder", "currency", "debit", "credit", "counterparty",
-                            "counterparty_account", "reference", "end_to_end_id", "xid"})
-                    .line();
+    Journal made{std::move(*closing), rows.size(),
+                 style.header({"day", "time", "node", "account", "holder", "currency", "debit", "credit", "counterparty",
+                               "counterparty_account", "reference", "end_to_end_id", "xid"})};
     for (const auto& row : rows) made.csv += std::get<std::string>(row);
     return made;
 }

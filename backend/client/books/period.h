@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/csv_writer.h"
 #include "base/wide_sum.h"
 #include "client/api/replies.h"
 
@@ -49,15 +50,13 @@ struct TrialBalance {
 };
 base::Result<TrialBalance> trial_balance(client::OperatorClient& client, const std::string& day);
 
-// With a decimal comma, semicolons separate the cells.
-enum class DecimalMark : std::uint8_t { point, comma };
-std::string trial_balance_csv(const TrialBalance& trial, DecimalMark mark);
+std::string trial_balance_csv(const TrialBalance& trial, const base::CsvStyle& style);
 
 struct Journal {
     TrialBalance closing;
     std::size_t rows = 0;
     std::string csv = {};
 };
-base::Result<Journal> journal(client::OperatorClient& client, const Period& period, DecimalMark mark);
+base::Result<Journal> journal(client::OperatorClient& client, const Period& period, const base::CsvStyle& style);
 
 }  // namespace indoubt::books

@@ -6,14 +6,40 @@
 
 #include "base/instrument.h"
 #include "base/spelling.h"
-#include "base/written_amount.h"
+#include "payments/files/csv_evidence.h"
+#include "payments/files/csv_names.h"
+#include "payments/files/further_cells.h"
+#include "payments/files/letters.h"
 #include "payments/files/plain_table.h"
+#include "payments/files/row_widths.h"
+#include "payments/files/table_numbers.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
 namespace {
 
-using AccountCells = std::map<std::string, std::string>;  // by column
+bool has_listed_word(std::string_view text, std::string_view list) {
+    const std::string words = folded(text);
+    return std::ranges::any_of(words_of(words), [list](std::string_view word) { return lists_word(list, word); });
+}
+
+// Every account is opened as an ordinary one without limits, so the list must not say otherwise. No vocabulary is complete.
+bool changes_account(const FurtherCell& cell) {
+    constexpr std::string_view states =
+        " frozen freeze closed closing dormant inactive locked blocked suspended loan loans overdrawn debit soll eingefroren geschlossen "
+        "gesperrt 冻结 已冻结 销户 已销户 ";
+    constexpr std::string_view settings =
+        " balance balances saldo kontostand solde posted available overdraft limit floor ceiling maximum minimum credit sign unit scale "
+        "factor alias aliases 余额 期初余额 额度 ";
+    if (has_listed_word(cell.text, states)) return true;
+    if (cell.is_title) return false;
+    if (cell.column.empty()) return !cell.text.empty();
+    if (has_status_or_unit(cell)) return true;
+    if (means_pay(StatusKind::objection, cell.text)) return false;  // It is empty, or says no.
+    const CsvColumn known = column_named(cell.column).column;
+    return has_listed_word(cell.column, states) || has_listed_word(cell.column, settings) || known == amount || known == currency ||
+           known == creditor_account || (cell.numbers_missing && read_table_number(std::string(cell.text)).size.fault.empty());
+}
 
 base::Result<base::NodeId> listed_bank(const std::string& written, const events::ClusterShape& shape) {
     std::vector<base::NodeId> found;
@@ -32,38 +58,48 @@ base::Result<base::NodeId> listed_bank(const std::string& written, const events:
     return found.front();
 }
 
-base::Result<ListedAccount> listed_account(AccountCells cells, const events::ClusterShape& shape,
+base::Result<ListedAccount> listed_account(TableRow& row, const events::ClusterShape& shape,
                                            const std::vector<client::Instrument>& instruments) {
     for (const char* column : {"account", "holder"})
-        if (cells[column].empty() || cells[column].size() > base::limits::text_bytes_max)
+        if (row.text(column).size() > base::limits::text_bytes_max)
             return base::invalid_argument(msg("%1: must be 1 to %2 bytes", column, base::limits::text_bytes_max));
-    const auto node = listed_bank(cells["bank"], shape);
+    const auto node = listed_bank(row.text("bank"), shape);
     if (!node) return node.error();
-    const std::string code = base::normal_code(cells["currency"]);
+    const std::string code = base::normal_code(row.text("currency"));
     const auto instrument = std::ranges::find(instruments, code, &client::Instrument::code);
     const auto currency = instrument != instruments.end() ? instrument->unit : base::Currency::parse(code);
     if (!currency) return currency.error();
-    const auto balance = base::typed_amount(cells["balance"].empty() ? "0" : cells["balance"], *currency);
+    const auto balance = row.amount("balance", *currency);
     if (!balance) return balance.error();
     if (balance->minor < 0) return base::invalid_argument(msg("the opening balance must not be negative"));
-    const base::AccountName name = base::read_account(cells["account"]);
-    return ListedAccount{*node, {base::account_number(name.number), cells["holder"], *currency, balance->minor, -1, name.bank}};
+    const base::AccountName name = base::read_account(row.text("account"));
+    return ListedAccount{*node, {base::account_number(name.number), row.text("holder"), *currency, balance->minor, -1, name.bank}};
+}
+
+base::Result<std::vector<ListedAccount>> read_account_list(TableFile& file, const events::ClusterShape& shape,
+                                                           const std::vector<client::Instrument>& instruments) {
+    const TableFormat format{.columns = {{"account", CellRole::account},
+                                         {"holder"},
+                                         {"bank"},
+                                         {"currency"},
+                                         {"balance", CellRole::number, TableColumn::Need::none}},
+                             .rows_max = listed_accounts_max,
+                             .changes_row = changes_account};
+    std::vector<ListedAccount> accounts;
+    LineList empty;
+    const auto read = read_plain_table(file, format, [&](TableRow& row) -> base::Result<> {
+        auto account = listed_account(row, shape, instruments);
+        if (!account) return account.error();
+        if (account->line.posted_minor == 0) empty.add(row.line());
+        accounts.push_back(std::move(*account));
+        return base::Ok{};
+    });
+    if (!read) return read.error();
+    if (empty.size() != 0 && empty.size() != accounts.size()) file.warnings.push_back(msg("%1: the opening balance is zero", empty.text()));
+    return accounts;
 }
 
 }  // namespace
-
-base::Result<std::vector<ListedAccount>> read_account_list(const std::string& path, const events::ClusterShape& shape,
-                                                           const std::vector<client::Instrument>& instruments) {
-    const auto rows = read_plain_table(path, {{"account", "holder", "bank", "currency"}, {"balance"}, {}, listed_accounts_max});
-    if (!rows) return rows.error();
-    std::vector<ListedAccount> accounts;
-    for (const TableRow& row : *rows) {
-        const auto account = listed_account(row.cells, shape, instruments);
-        if (!account) return error_at(row.line, account.error().message);
-        accounts.push_back(*account);
-    }
-    return accounts;
-}
 
 base::Result<AccountPlan> plan_accounts(client::OperatorClient& client, const std::vector<ListedAccount>& accounts) {
     std::vector<std::string> numbers;
@@ -101,12 +137,12 @@ base::Result<AccountPlan> plan_accounts(client::OperatorClient& client, const st
     return plan;
 }
 
-base::Result<AccountPlan> plan_account_file(client::OperatorClient& client, const std::string& path) {
+base::Result<AccountPlan> plan_account_file(client::OperatorClient& client, TableFile& file) {
     const auto info = client.info();
     if (!info) return info.error();
     const auto instruments = client::list_instruments(client);
     if (!instruments) return instruments.error();
-    const auto accounts = read_account_list(path, info->shape, *instruments);
+    const auto accounts = read_account_list(file, info->shape, *instruments);
     return accounts ? plan_accounts(client, *accounts) : accounts.error();
 }
 

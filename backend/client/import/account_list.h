@@ -5,6 +5,7 @@
 
 #include "client/api/instrument_calls.h"
 #include "client/api/operator_client.h"
+#include "payments/files/table_file.h"
 
 namespace indoubt::workload {
 
@@ -21,12 +22,10 @@ struct AccountPlan {
     std::map<base::Currency, std::int64_t> totals;  // of the opening balances of `to_open`
 };
 
-// The columns are account, holder, bank, currency and optionally balance. Any other column with a value is refused.
-base::Result<std::vector<ListedAccount>> read_account_list(const std::string& path, const events::ClusterShape& shape,
-                                                           const std::vector<client::Instrument>& instruments = {});
 // Refuses a number that is mistyped or repeated, or that exists with another bank, holder or currency.
 base::Result<AccountPlan> plan_accounts(client::OperatorClient& client, const std::vector<ListedAccount>& accounts);
-base::Result<AccountPlan> plan_account_file(client::OperatorClient& client, const std::string& path);
+// The columns are account, holder, bank, currency and optionally balance.
+base::Result<AccountPlan> plan_account_file(client::OperatorClient& client, TableFile& file);
 base::Result<std::size_t> open_planned(client::OperatorClient& client, const AccountPlan& plan, const std::string& actor);
 Text plan_text(const AccountPlan& plan);
 

@@ -9,7 +9,6 @@
 #include "base/duration_text.h"
 #include "client/report/day_sections.h"
 #include "client/report/incident.h"
-#include "view/export/csv_tables.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::report {
@@ -190,29 +189,30 @@ Report day_document(const DayReport& report) {
     return document;
 }
 
-std::string day_csv(const DayReport& report) {
-    std::string out =
-        "day,section,key,currency,payments,amount,last_week_payments,last_week_amount,p50_us,p99_us,longest_us,slow,complete,filter\n";
-    const std::string date = report.day.date(), complete = report.complete_until.exact() ? "yes" : "no";
+std::string day_csv(const DayReport& report, const base::CsvStyle& style) {
+    using base::csv_count;
+    std::string out = style.header({"day", "section", "key", "currency", "payments", "amount", "last_week_payments", "last_week_amount",
+                                    "p50_us", "p99_us", "longest_us", "slow", "complete", "filter"});
+    const base::CsvCell date = base::csv_time(report.day.date());
+    const std::string complete = report.complete_until.exact() ? "yes" : "no";
     for (const DaySection& section : report.sections)
         for (const DayRow& row : section.rows)
             for (const base::Currency currency : row.currencies()) {
-                view::CsvCells cells{date, section.id, row.key, currency.empty() ? "" : currency.code()};
+                base::CsvCells cells{date, section.id, row.key, currency.empty() ? "" : currency.code()};
                 const auto add = [&](const summary::Volume& one, bool known) {
-                    cells.push_back(known ? std::to_string(one.count) : "");
-                    cells.push_back(known && !currency.empty() ? plain_decimal(one.sum) : "");
+                    cells.push_back(known ? csv_count(one.count) : "");
+                    cells.push_back(known && !currency.empty() ? base::csv_number(plain_decimal(one.sum)) : "");
                 };
                 add(summary::volume_in(row.volumes, currency), true);
                 add(summary::volume_in(row.last_week, currency), section.compared);
                 cells.insert(cells.end(), {"", "", "", "", section.complete ? complete : "no", row.filter_in(currency)});
-                out += view::csv_row(cells) + '\n';
+                out += style.line(cells);
             }
     const auto add_latency = [&](const std::string& key, const summary::Latency& one, const std::string& filter) {
         if (one.count == 0) return;
-        out += view::csv_row({date, "latency", key, "", std::to_string(one.count), "", "", "", std::to_string(one.p50_us),
-                              std::to_string(one.p99_us), std::to_string(one.longest_us), std::to_string(one.slow), complete,
-                              filter + outcome_terms(report, events::Outcome::commit)}) +
-               '\n';
+        out +=
+            style.line({date, "latency", key, "", csv_count(one.count), "", "", "", csv_count(one.p50_us), csv_count(one.p99_us),
+                        csv_count(one.longest_us), csv_count(one.slow), complete, filter + outcome_terms(report, events::Outcome::commit)});
     };
     add_latency("day", report.figures.latency, report.day.filter());
     for (std::size_t hour = 0; hour < CalendarDay::hours; ++hour)

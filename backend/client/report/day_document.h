@@ -4,13 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "base/csv_writer.h"
 #include "client/report/day.h"
 
 namespace indoubt::report {
 
 Report day_document(const DayReport& report);
 // One line for each row and currency, and one for the latency of each hour. It is the same in every language.
-std::string day_csv(const DayReport& report);
+std::string day_csv(const DayReport& report, const base::CsvStyle& style);
 
 std::vector<Text> day_headlines(const DayReport& report, bool with_attempts = true);
 std::vector<Text> day_notes(const DayReport& report);  // what the figures cover, and what they are compared with

@@ -2,11 +2,11 @@
 #include "client/securities/margin_calls.h"
 
 #include <set>
+
 #include "base/check.h"
-#include "base/decimal.h"
 #include "base/instrument.h"
-#include "events/likeness.h"
 #include "payments/files/plain_table.h"
+#include "payments/files/row_widths.h"
 #include "payments/files/text.h"
 #include "view/fold/accounts/account_identity.h"
 
@@ -15,42 +15,122 @@ namespace {
 
 using base::Decimal;
 using base::Result;
-using MarginCells = std::map<std::string, std::string>;
+
+constexpr int plausible_move_percent = 20;
+
+struct Price {
+    std::string written;  // as a plain number
+    Decimal value;
+};
+
+Result<Decimal> change_of(const Price& from, const Price& to) { return base::sum_of(to.value, {-from.value.digits, from.value.scale}); }
+
+bool is_large_move(const Price& from, const Price& to) {
+    const auto times = [](Decimal number, int factor) { return base::product_of(number, {number.digits < 0 ? -factor : factor, 0}); };
+    const auto change = change_of(from, to);
+    const auto moved = change ? times(*change, 100) : change, allowed = times(from.value, -plausible_move_percent);
+    const auto excess = moved && allowed ? base::sum_of(*moved, *allowed) : base::Error{};
+    return !excess || excess->digits > 0;
+}
+
+Result<Decimal> count_in(workload::TableRow& row, std::string_view column) {
+    const auto plain = row.quantity(column);
+    return plain ? base::parse_decimal(*plain) : plain.error();
+}
+
+base::Error in_margin_file(const workload::TableFile& file, const base::Error& error) {
+    return {error.code, msg("%1: %2", file.path, error.message)};
+}
 
 class MarginCalculator {
   public:
-    MarginCalculator(view::AccountRow house, const view::FindAccount& find) : m_day{{}, std::move(house), {}}, m_find(find) {}
+    MarginCalculator(view::AccountRow house, workload::TableFile& positions, workload::TableFile& prices, const view::FindAccount& find)
+        : m_day{{}, std::move(house), {}}, m_positions(positions), m_prices(prices), m_find(find) {}
 
-    Result<> add_price(const MarginCells& cells) {
-        const std::string& date = cells.at("date");
-        if (!events::day_of(date))
-            return base::invalid_argument(msg("\"%1\" is not a date of the form YYYY-MM-DD", workload::fitted(date, 40)));
+    Result<MarginDay> run(base::Rounding rounding) {
+        using enum workload::CellRole;
+        const workload::TableFormat prices{
+            {{"date", date}, {"contract"}, {"currency"}, {"multiplier", number}, {"previous_price", price}, {"price", price}},
+            positions_max};
+        const workload::TableFormat positions{
+            {{"member", account}, {"contract"}, {"quantity", number}, {"trade_price", price, workload::TableColumn::Need::none}},
+            positions_max};
+        if (auto read = read_plain_table(m_prices, prices, std::bind_front(&MarginCalculator::add_price, this)); !read)
+            return in_margin_file(m_prices, read.error());
+        if (auto read = read_plain_table(m_positions, positions, std::bind_front(&MarginCalculator::add_position, this)); !read)
+            return in_margin_file(m_positions, read.error());
+        if (auto balanced = check_contracts(); !balanced) return in_margin_file(m_positions, balanced.error());
+        if (auto called = add_calls(rounding); !called) return called.error();
+        add_warnings();
+        return m_day;
+    }
+
+  private:
+    struct Contract {
+        std::string currency;
+        std::size_t line = 0;
+        Price previous, price;
+        Decimal multiplier, gain = {};
+        std::set<view::AccountId> holders = {};
+        workload::LineList positions = {};
+    };
+    struct Member {
+        view::AccountRow account;
+        Decimal gain = {};
+    };
+
+    // All prices of a contract are percentages, or none is. `other` is one of them, or null.
+    static Result<Price> price_in(workload::TableRow& row, std::string_view column, const std::string& currency, const Price* other) {
+        const auto plain = row.price(column, base::Currency::of(currency));
+        const auto value = plain ? base::parse_price(*plain) : plain.error();
+        if (!value) return value.error();
+        if (other && other->written.ends_with('%') != plain->ends_with('%'))
+            return base::invalid_argument(msg("%1: only one of the prices %2 and %3 is a percentage", column, other->written, *plain));
+        return Price{*plain, *value};
+    }
+
+    Result<> add_price(workload::TableRow& row) {
+        const std::string &date = row.text("date"), currency = base::normal_code(row.text("currency"));
         if (!m_day.date.empty() && date != m_day.date)
             return base::invalid_argument(msg("the file has prices of both %1 and %2", m_day.date, date));
         m_day.date = date;
-        const Contract contract{base::normal_code(cells.at("currency")), number(cells, "previous_price"), number(cells, "price"),
-                                number(cells, "multiplier")};
-        if (contract.multiplier.digits <= 0) return base::invalid_argument(msg("the multiplier must be greater than zero"));
-        if (!m_contracts.emplace(base::normal_code(cells.at("contract")), contract).second)
-            return base::invalid_argument(msg("%1 is listed twice", cells.at("contract")));
+        const auto multiplier = count_in(row, "multiplier");
+        const auto previous = multiplier ? price_in(row, "previous_price", currency, nullptr) : multiplier.error();
+        const auto price = previous ? price_in(row, "price", currency, &*previous) : previous;
+        if (!price) return price.error();
+        if (multiplier->digits <= 0) return base::invalid_argument(msg("the multiplier must be greater than zero"));
+        if (!m_contracts.emplace(base::normal_code(row.text("contract")), Contract{currency, row.line(), *previous, *price, *multiplier})
+                 .second)
+            return base::invalid_argument(msg("%1 is listed twice", row.text("contract")));
         return base::Ok{};
     }
 
-    Result<> add_position(const MarginCells& cells) {
-        const auto found = m_contracts.find(base::normal_code(cells.at("contract")));
-        if (found == m_contracts.end()) return base::invalid_argument(msg("the contract %1 has no price", cells.at("contract")));
+    Result<Price> trade_price(workload::TableRow& row, const Contract& contract) {
+        auto price = price_in(row, "trade_price", contract.currency, &contract.price);
+        if (price && price->value.digits == 0 && !m_positions.answers.zero_prices) {
+            m_positions.offer(msg("The price was zero"), "--allow-zero-price").zero_prices = true;
+            return base::invalid_argument(msg("the trade_price is zero; leave it empty for a position from the previous day"));
+        }
+        if (price && is_large_move(*price, contract.price)) m_distant_trades.add(row.line());
+        return price;
+    }
+
+    Result<> add_position(workload::TableRow& row) {
+        const auto found = m_contracts.find(base::normal_code(row.text("contract")));
+        if (found == m_contracts.end()) return base::invalid_argument(msg("the contract %1 has no price", row.text("contract")));
         Contract& contract = found->second;
-        const auto account = member_account(cells.at("member"), contract);
-        if (!account) return account.error();
-        const Decimal quantity = number(cells, "quantity");
-        if (quantity.scale != 0) return base::invalid_argument(msg("the quantity must be a whole number of contracts"));
-        const bool carried = cells.at("trade_price").empty();
+        contract.positions.add(row.line());
+        const auto account = member_account(row.text("member"), contract);
+        const auto quantity = account ? count_in(row, "quantity") : account.error();
+        if (!quantity) return quantity.error();
+        if (quantity->scale != 0) return base::invalid_argument(msg("the quantity must be a whole number of contracts"));
+        const bool carried = row.text("trade_price").empty();
         const view::AccountId id{account->node, account->account};
         if (carried && !contract.holders.insert(id).second)
             return base::invalid_argument(msg("%1 has two positions in %2; list their net quantity once", account->account, found->first));
-        const Decimal start = carried ? contract.previous : number(cells, "trade_price");
-        auto gain = base::sum_of(contract.price, {-start.digits, start.scale});
-        for (const Decimal factor : {quantity, contract.multiplier})
+        const auto start = carried ? contract.previous : trade_price(row, contract);
+        auto gain = start ? change_of(*start, contract.price) : start.error();
+        for (const Decimal factor : {*quantity, contract.multiplier})
             if (gain) gain = base::product_of(*gain, factor);
         Member& member = m_members.try_emplace(id, Member{*account}).first->second;
         if (m_members.size() > margin_members_max)
@@ -62,36 +142,6 @@ class MarginCalculator {
         }
         return base::Ok{};
     }
-
-    Result<MarginDay> finish() {
-        for (const auto& [name, contract] : m_contracts)
-            if (contract.gain.digits != 0)
-                return base::invalid_argument(msg("the amounts for %1 sum to %2 %3 instead of zero; a position is missing or wrong", name,
-                                                  base::exact_text(contract.gain), contract.currency));
-        base::WideSum total = 0;
-        for (const auto& [id, member] : m_members) {
-            const auto due = base::exact_amount(member.gain, m_day.house.currency);
-            if (!due) return base::invalid_argument(msg("%1: %2", id.name, due.error().message));
-            m_day.calls.push_back({member.account, due->minor});
-            total += due->minor;
-        }
-        INDOUBT_CHECK(total == 0, "the variation margin of all members sums to zero");
-        return m_day;
-    }
-
-  private:
-    struct Contract {
-        std::string currency;
-        Decimal previous, price, multiplier, gain = {};
-        std::set<view::AccountId> holders = {};
-    };
-    struct Member {
-        view::AccountRow account;
-        Decimal gain = {};
-    };
-
-    // The reader of the table has checked the numbers.
-    static Decimal number(const MarginCells& cells, const char* column) { return *base::parse_decimal(cells.at(column)); }
 
     Result<view::AccountRow> member_account(const std::string& name, const Contract& contract) const {
         const auto member = m_find({{}, name, {}});
@@ -105,39 +155,64 @@ class MarginCalculator {
         return *member;
     }
 
+    Result<> check_contracts() const {
+        for (const auto& [name, contract] : m_contracts)
+            if (contract.gain.digits != 0)
+                return base::invalid_argument(msg("%1: %2", contract.positions.text(),
+                                                  msg("the amounts for %1 sum to %2 %3 instead of zero; a position is missing or wrong",
+                                                      name, base::exact_text(contract.gain), contract.currency)));
+        return base::Ok{};
+    }
+
+    Result<> add_calls(base::Rounding rounding) {
+        const base::Currency currency = m_day.house.currency;
+        base::WideSum remainder = 0, inexact = 0;
+        for (const auto& [id, member] : m_members) {
+            const bool is_inexact = member.gain.scale > currency.minor_digits();
+            const auto due = base::exact_amount(base::rounded(member.gain, currency.minor_digits(), rounding), currency);
+            if (!due && is_inexact && rounding == base::Rounding::none)
+                return base::invalid_argument(msg("%1: %2; to round it, choose a rule (--round)", id.name, due.error().message));
+            if (!due) return base::invalid_argument(msg("%1: %2", id.name, due.error().message));
+            m_day.calls.push_back({member.account, due->minor});
+            remainder -= due->minor;
+            inexact += is_inexact ? 1 : 0;
+        }
+        INDOUBT_CHECK(remainder >= -inexact && remainder <= inexact,
+                      "the margin of all members sums to zero, within one minor unit for each rounded amount");
+        m_day.remainder_minor = static_cast<std::int64_t>(remainder);
+        return base::Ok{};
+    }
+
+    void add_warnings() {
+        for (const auto& [name, contract] : m_contracts)
+            if (contract.positions.size() != 0 && is_large_move(contract.previous, contract.price))
+                m_prices.warnings.push_back(
+                    workload::at_line(contract.line, msg("%1 moves from %2 to %3, which is more than %4 percent", name,
+                                                         contract.previous.written, contract.price.written, plausible_move_percent)));
+        if (m_distant_trades.size() != 0)
+            m_positions.warnings.push_back(msg("%1: the settlement price differs from the trade_price by more than %2 percent",
+                                               m_distant_trades.text(), plausible_move_percent));
+        for (workload::TableFile* file : {&m_prices, &m_positions})
+            for (const Text& warning : std::exchange(file->warnings, {})) m_day.warnings.push_back(msg("%1: %2", file->path, warning));
+    }
+
     MarginDay m_day;
+    workload::TableFile &m_positions, &m_prices;
     const view::FindAccount& m_find;
     std::map<std::string, Contract> m_contracts;
     std::map<view::AccountId, Member> m_members;
+    workload::LineList m_distant_trades;
 };
-
-Result<> read_margin_rows(const std::string& path, const workload::TableFormat& format,
-                          const std::function<Result<>(const MarginCells&)>& add) {
-    const auto rows = workload::read_plain_table(path, format);
-    if (!rows) return base::Error{rows.error().code, msg("%1: %2", path, rows.error().message)};
-    for (const auto& [line, cells] : *rows)
-        if (const auto added = add(cells); !added)
-            return base::Error{added.error().code, msg("%1: %2", path, workload::at_line(line, added.error().message))};
-    return base::Ok{};
-}
 
 }  // namespace
 
-Result<MarginDay> calculate_margin(const std::string& house, const std::string& positions_path, const std::string& prices_path,
-                                   const view::FindAccount& find) {
-    const workload::TableFormat prices{{"date", "contract", "currency", "multiplier", "previous_price", "price"},
-                                       {},
-                                       {"multiplier", "previous_price", "price"},
-                                       positions_max};
-    const workload::TableFormat positions{{"member", "contract", "quantity"}, {"trade_price"}, {"quantity", "trade_price"}, positions_max};
+Result<MarginDay> calculate_margin(const std::string& house, workload::TableFile& positions, workload::TableFile& prices,
+                                   base::Rounding rounding, const view::FindAccount& find) {
     const auto account = find({{}, house, {}});
     if (!account) return account.error();
     if (account->currency.is_instrument() || account->kind != events::AccountKind::current)
         return base::invalid_argument(msg("the clearing house needs a current account in a currency"));
-    MarginCalculator calculator(*account, find);
-    auto read = read_margin_rows(prices_path, prices, [&](const MarginCells& cells) { return calculator.add_price(cells); });
-    if (read) read = read_margin_rows(positions_path, positions, [&](const MarginCells& cells) { return calculator.add_position(cells); });
-    return read ? calculator.finish() : read.error();
+    return MarginCalculator(*account, positions, prices, find).run(rounding);
 }
 
 }  // namespace indoubt::securities

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Calculates one day's variation margin from a file of positions and a file of settlement prices.
 #pragma once
+#include "base/decimal.h"
+#include "payments/files/table_file.h"
 #include "view/queries/trades.h"
 
 namespace indoubt::securities {
@@ -15,10 +17,13 @@ struct MarginCall {
 struct MarginDay {
     std::string date;
     view::AccountRow house;
-    std::vector<MarginCall> calls;  // one for each account, sorted by it; they sum to zero
+    std::vector<MarginCall> calls;     // one for each account, sorted by it
+    std::int64_t remainder_minor = 0;  // what the clearing house gains by rounding; with it, the calls sum to zero
+    std::vector<Text> warnings = {};   // those of both files, each with its path
 };
 
-base::Result<MarginDay> calculate_margin(const std::string& house, const std::string& positions_path, const std::string& prices_path,
-                                         const view::FindAccount& find);
+// The rounding applies to the total of each member.
+base::Result<MarginDay> calculate_margin(const std::string& house, workload::TableFile& positions, workload::TableFile& prices,
+                                         base::Rounding rounding, const view::FindAccount& find);
 
 }  // namespace indoubt::securities

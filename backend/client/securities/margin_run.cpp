@@ -10,26 +10,23 @@
 #include "client/api/named_account.h"
 #include "client/api/operator_client.h"
 #include "client/securities/stored_payments.h"
-#include "events/clearing_leg.h"
 #include "payments/files/text.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/outcomes/result.h"
+#include "view/queries/margin_history.h"
 
 namespace indoubt::securities {
 namespace {
 
-constexpr const char *margin_filter = "type:variation-margin", *date_entry = "margin_date", *figures_entry = "margin_figures";
+using view::margin_filter;
+using view::MarginHistory;
+using view::MarginPayment;
+using Standing = MarginPayment::Standing;
 
 view::AccountId id_of(const view::AccountRow& row) { return {row.node, row.account}; }
 
-std::string key_prefix(const std::string& date, const view::AccountId& house, const view::AccountId& member) {
-    const std::uint64_t accounts =
-        base::Hasher().add(house.node.packed()).add(house.name).add(member.node.packed()).add(member.name).value();
-    return fmt::format("{}{}/{:016x}-", events::margin_key_prefix, date, accounts);
-}
-
 std::string margin_key(const MarginDay& day, const MarginLine& line) {
-    return key_prefix(day.date, id_of(day.house), id_of(line.member)) + std::to_string(line.next_number);
+    return view::margin_key_prefix(day.date, id_of(day.house), id_of(line.member)) + std::to_string(line.next_number);
 }
 
 // It depends only on the amounts, so the same files in another order or format have the same digest.
@@ -40,74 +37,20 @@ std::string figures_digest(const MarginDay& day) {
     return fmt::format("{:016x}", hasher.value());
 }
 
-// What has become of one idempotency key. Of several attempts, the highest result counts.
-struct MarginPayment {
-    enum class Standing : std::uint8_t { failed, pending, spent, paid };  // spent: it is unpaid, and its key cannot be used again
-    Standing standing = Standing::failed;
-    Text detail = {};
-    std::int64_t at_ns = 0, minor = 0;
-    view::AccountId member = {};
-    std::string date = {}, figures = {};
-
-    bool is_unpaid() const { return standing == Standing::failed || standing == Standing::spent; }
-};
-using Standing = MarginPayment::Standing;
-using MarginHistory = std::map<std::string, MarginPayment>;
-
-void add_to_history(MarginHistory& history, const view::AccountId& house, const events::Payment& payment, MarginPayment entry) {
-    for (const auto* legs : {&payment.legs, &payment.elsewhere})
-        for (const events::Leg& leg : *legs) {
-            if (view::identity_of(leg) == house || events::keeps_position(leg)) continue;
-            entry.member = view::identity_of(leg);
-            entry.minor = leg.signed_minor();
-        }
-    for (const auto& [key, value] : payment.metadata) {
-        if (key == date_entry) entry.date = value;
-        if (key == figures_entry) entry.figures = value;
-    }
-    const bool of_house = payment.idempotency_key.starts_with(key_prefix(entry.date, house, entry.member));
-    if (!of_house) return;
-    MarginPayment& known = history[payment.idempotency_key];
-    const bool both_failed = entry.standing == Standing::failed && known.standing == Standing::failed;
-    if (both_failed ? known.detail.empty() && entry.at_ns > known.at_ns : entry.standing >= known.standing) known = std::move(entry);
-}
-
-MarginPayment standing_of(const view::Transaction& attempt) {
-    const std::string name = attempt.xid.short_text();
-    switch (view::result_of(attempt)) {
-        case view::PaymentResult::paid:
-            return {Standing::paid, {}, attempt.begun_hlc};
-        case view::PaymentResult::unpaid:
-            if (view::was_kept(attempt)) return {Standing::spent, msg("%1 was closed as unpaid", name), attempt.begun_hlc};
-            return {Standing::failed, {}, attempt.begun_hlc};
-        case view::PaymentResult::dismissed:
-            return {Standing::paid, msg("the damage of %1 was dismissed, so it counts as settled by hand; check the accounts", name),
-                    attempt.begun_hlc};
-        case view::PaymentResult::undecided:
-        case view::PaymentResult::pending:
-            break;
-    }
-    return {Standing::pending, msg("%1 is not resolved", name), attempt.begun_hlc};
-}
-
 // The schedule is read first, so that a payment that starts in between is seen at least once.
 Result<MarginHistory> read_margin_history(client::OperatorClient& client, const MarginDay& day) {
     const auto schedule = read_schedule(client, margin_filter);
     if (!schedule) return schedule.error();
     if (day.date > schedule->today) return base::invalid_argument(msg("the prices are dated %1, which is in the future", day.date));
-    MarginHistory history;
+    MarginHistory history(id_of(day.house));
     for (const auto& [key, row] : schedule->by_key) {
         const bool ended = row.state != "waiting" && row.state != "started";
         const Text detail = ended ? row.reason : row.why == "review" ? msg("held for review") : msg("it is accepted, but has not finished");
         const bool keeps_key = row.why == "review" && row.state != "expired";  // A user has rejected or cancelled a held payment.
-        add_to_history(history, id_of(day.house), *row.payment,
-                       {!ended      ? Standing::pending
-                        : keeps_key ? Standing::spent
-                                    : Standing::failed,
-                        detail, row.parked_ns});
+        history.add(*row.payment, {!ended ? Standing::pending : keeps_key ? Standing::spent : Standing::failed, detail, row.parked_ns});
     }
     const auto read = client.export_payments({.filter = margin_filter}, [&](const auto& rows) {
-        for (const view::TransactionPtr& row : rows) add_to_history(history, id_of(day.house), *row->payment, standing_of(*row));
+        for (const view::TransactionPtr& row : rows) history.add(*row);
         return true;
     });
     if (!read) return read.error();
@@ -119,9 +62,10 @@ Result<MarginHistory> read_margin_history(client::OperatorClient& client, const 
 
 // The numbers can have gaps, because the schedule forgets a spent key after some weeks.
 Result<> apply_history(const MarginDay& day, const MarginHistory& history, MarginLine& line) {
-    const std::string prefix = key_prefix(day.date, id_of(day.house), id_of(line.member));
+    const std::string prefix = view::margin_key_prefix(day.date, id_of(day.house), id_of(line.member));
     std::map<std::uint32_t, const MarginPayment*> numbered;
-    for (auto found = history.lower_bound(prefix); found != history.end() && found->first.starts_with(prefix); ++found)
+    const auto& payments = history.by_key();
+    for (auto found = payments.lower_bound(prefix); found != payments.end() && found->first.starts_with(prefix); ++found)
         numbered[static_cast<std::uint32_t>(std::strtoul(found->first.c_str() + prefix.size(), nullptr, 10))] = &found->second;
     for (const auto& [number, payment] : numbered) {
         const bool is_outdated = payment->is_unpaid() && payment->minor != line.open_minor();
@@ -134,30 +78,32 @@ Result<> apply_history(const MarginDay& day, const MarginHistory& history, Margi
     return base::Ok{};
 }
 
-// A member is in default if its last payment of an earlier day is an unpaid collection that no correction has replaced.
 void withhold_from_defaulters(const MarginHistory& history, MarginRun& run) {
-    std::map<std::string, const MarginPayment*> last_of_day;
-    std::map<view::AccountId, std::map<std::string, const MarginPayment*>> last_of_member;
-    for (const auto& [key, payment] : history)
-        for (const MarginPayment** last : {&last_of_day[payment.date], &last_of_member[payment.member][payment.date]})
-            if (!*last || payment.at_ns > (*last)->at_ns) *last = &payment;
-    for (MarginLine& line : run.lines)
-        for (const auto& [date, last] : last_of_member[id_of(line.member)]) {
-            const bool is_owed = last->minor < 0 && last->standing != Standing::paid && last->figures == last_of_day[date]->figures;
-            if (!is_owed || date >= run.day.date || line.pending_minor || line.open_minor() <= 0) continue;
-            line.is_withheld = true;
-            line.detail = msg("it still owes margin for %1; repeat that run first", date);
-            break;
-        }
+    const auto debts = history.debts();
+    for (MarginLine& line : run.lines) {
+        const auto owed = debts.find(id_of(line.member));
+        if (owed == debts.end() || owed->second.front()->date >= run.day.date || line.pending_minor || line.open_minor() <= 0) continue;
+        line.is_withheld = true;
+        line.detail = msg("it still owes margin for %1; repeat that run first", owed->second.front()->date);
+    }
 }
 
-// A day's amounts sum to zero, so whatever was collected beyond its payouts is still owed to members. An overdraft is not the house's own
-// money.
+// The date of the run before this one, if it had the same amounts.
+std::string repeated_date(const MarginHistory& history, const MarginDay& day) {
+    const auto last = history.last_by_date();
+    const auto later = last.lower_bound(day.date);
+    return later != last.begin() && std::prev(later)->second->figures == figures_digest(day) ? std::prev(later)->first : std::string();
+}
+
+// A day's amounts and its remainder sum to zero, so whatever was collected beyond its payouts and that remainder is still owed to
+// members. An overdraft is not the house's own money.
 Result<> check_cover(client::OperatorClient& client, const MarginHistory& history, MarginRun& run) {
     std::map<std::string, base::WideSum> surpluses;
-    for (const auto& [key, payment] : history)
+    for (const auto& [key, payment] : history.by_key())
         if (payment.standing == Standing::paid && payment.date != run.day.date) surpluses[payment.date] -= payment.minor;
-    for (const auto& [date, surplus] : surpluses) run.reserved_minor += std::max<base::WideSum>(surplus, 0);
+    const auto last = history.last_by_date();
+    for (const auto& [date, surplus] : surpluses)
+        run.reserved_minor += std::max<base::WideSum>(surplus - last.at(date)->remainder_minor, 0);
     base::WideSum payouts = 0;
     for (const MarginLine& line : run.lines) payouts += std::max({line.open_minor(), line.pending_minor.value_or(0), std::int64_t{0}});
     const auto house = client::one_account(client, run.day.house.account, run.day.house.node);
@@ -193,8 +139,8 @@ Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day)
     MarginRun run{day};
     const std::string figures = figures_digest(day);
     const MarginPayment* last = nullptr;
-    for (const auto& [key, payment] : *history) {
-        if (payment.date > day.date && run.next_date.empty()) run.next_date = payment.date;  // The keys are in the order of their dates.
+    for (const auto& [key, payment] : history->by_key()) {
+        if (payment.date > day.date && run.next_date.empty()) run.next_date = payment.date;
         if (payment.date != day.date || payment.is_unpaid()) continue;
         if (!last || payment.at_ns > last->at_ns) last = &payment;
         run.has_other_figures = run.has_other_figures || payment.figures != figures;
@@ -208,6 +154,7 @@ Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day)
         run.lines.push_back(std::move(line));
     }
     withhold_from_defaulters(*history, run);
+    run.repeated_date = repeated_date(*history, day);
     run.corrects = last && last->figures != figures && !run.is_settled();
     if (const auto checked = check_cover(client, *history, run); !checked) return checked.error();
     if (const auto checked = withhold_during_cases(client, run); !checked) return checked.error();
@@ -227,7 +174,8 @@ events::Payment margin_payment(const MarginDay& day, const MarginLine& line, con
     payment.amount = {std::abs(line.open_minor()), day.house.currency};
     payment.legs = {view::leg_on(payer, events::LegKind::debit, payment.amount.minor),
                     view::leg_on(payee, events::LegKind::credit, payment.amount.minor)};
-    payment.metadata = {{date_entry, day.date}, {figures_entry, figures}};
+    payment.metadata = {{view::margin_date_entry, day.date}, {view::margin_figures_entry, figures}};
+    if (day.remainder_minor != 0) payment.metadata.emplace_back(view::margin_remainder_entry, std::to_string(day.remainder_minor));
     payment.by = workload::fitted(actor, base::limits::text_bytes_max);
     return payment;
 }
@@ -277,9 +225,20 @@ bool MarginRun::is_settled() const {
     return std::ranges::all_of(lines, [](const MarginLine& line) { return line.state() == MarginState::settled; });
 }
 
+std::vector<Text> MarginRun::warnings() const {
+    std::vector<Text> all = day.warnings;
+    if (!repeated_date.empty())
+        all.push_back(msg("every amount equals that of %1; check that the prices are not an old file with a new date", repeated_date));
+    return all;
+}
+
 Text MarginRun::summary() const {
-    if (!has_other_figures || next_date.empty()) return amounts_summary();
-    return msg("%1 If the run of %2 began from the wrong prices, correct it too.", amounts_summary(), next_date);
+    Text text = amounts_summary();
+    if (const std::string remainder = base::text({std::abs(day.remainder_minor), day.house.currency}, true); day.remainder_minor != 0)
+        text = day.remainder_minor > 0 ? msg("%1 The clearing house keeps %2 from rounding.", text, remainder)
+                                       : msg("%1 The clearing house pays %2 for rounding.", text, remainder);
+    if (!has_other_figures || next_date.empty()) return text;
+    return msg("%1 If the run of %2 began from the wrong prices, correct it too.", text, next_date);
 }
 
 Text MarginRun::amounts_summary() const {
@@ -296,9 +255,9 @@ Text MarginRun::amounts_summary() const {
     return corrects ? msg("%1 This day was run with other figures, so this is a correction that pays only the differences.", text) : text;
 }
 
-Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string& house, const std::string& positions_path,
-                              const std::string& prices_path) {
-    const auto day = calculate_margin(house, positions_path, prices_path, account_finder(client));
+Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string& house, workload::TableFile& positions,
+                              workload::TableFile& prices, base::Rounding rounding) {
+    const auto day = calculate_margin(house, positions, prices, rounding, account_finder(client));
     return day ? read_run(client, *day) : day.error();
 }
 

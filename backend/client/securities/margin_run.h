@@ -31,18 +31,20 @@ struct MarginRun {
     bool corrects = false;             // The day's last payment was calculated from other figures.
     bool has_other_figures = false;    // Any of its payments was.
     std::string next_date = {};        // of the next day that has been run
+    std::string repeated_date = {};    // of the previous one, if all its amounts were the same
     base::WideSum reserved_minor = 0;  // collected for other days, and not paid out yet
     base::WideSum lacking_minor = 0;   // what the clearing house lacks to make every payout
 
     bool is_settled() const;
+    std::vector<Text> warnings() const;  // about figures that are possible, but implausible
     Text summary() const;
 
   private:
     Text amounts_summary() const;
 };
 
-base::Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string& house, const std::string& positions_path,
-                                    const std::string& prices_path);
+base::Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string& house, workload::TableFile& positions,
+                                    workload::TableFile& prices, base::Rounding rounding);
 // Collects, and then pays out if every payout is covered. Without `correct`, it refuses a run that `corrects`.
 base::Result<MarginRun> run_margin(client::OperatorClient& client, const MarginDay& day, bool correct, const std::string& actor);
 

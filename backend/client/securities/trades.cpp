@@ -22,15 +22,27 @@ namespace {
 
 std::string trade_key(const TradeOrder& order) { return "trade/" + order.id; }
 
+// The payment or stored request with the key of this trade, or null.
+Result<view::TransactionPtr> earlier_with_key(client::OperatorClient& client, const std::string& key) {
+    const auto story = client::story_of(client, {.text = key});
+    if (!story && story.error().code != base::ErrorCode::not_found) return story.error();
+    const view::TransactionPtr found = story ? story->payment : nullptr;
+    return found && found->payment && found->payment->idempotency_key == key ? found : nullptr;
+}
+
 // The date is one of the terms, so a command without one keeps that of its first run. If that cannot be read, the key still guards the
 // trade.
-Result<std::string> default_date(client::OperatorClient& client, const TradeOrder& order) {
-    const auto story = order.date.empty() ? client::story_of(client, {.text = trade_key(order)}) : view::PaymentStory{};
-    const events::PaymentPtr earlier = story && story->payment ? story->payment->payment : nullptr;
-    if (earlier && earlier->trade && earlier->idempotency_key == trade_key(order)) return earlier->execution_date;
-    const auto calendar = client.scheduled("", 1);
-    if (!calendar) return calendar.error();
-    return calendar->today;
+std::string default_date(client::OperatorClient& client, const TradeOrder& order, const std::string& today) {
+    const auto earlier = order.date.empty() ? earlier_with_key(client, trade_key(order)) : view::TransactionPtr();
+    return earlier && *earlier && (*earlier)->payment->trade ? (*earlier)->payment->execution_date : today;
+}
+
+// `holder` has the key of the trade, or is null if it is unknown.
+Text why_id_is_used(const events::Payment* holder) {
+    if (holder && !holder->trade)
+        return msg("a payment that is not a trade has used the key %1, so this trade has not settled; give it another ID",
+                   holder->idempotency_key);
+    return msg("this ID is already settled or scheduled with other terms or another date; check that trade first");
 }
 
 // A custodian may hold the securities for either side, but another holder can also mean a mistyped account.
@@ -61,7 +73,53 @@ Result<Trade> planned_trade(const TradeOrder& order, const view::FindAccount& fi
     }
     auto payment = view::expand_trade(std::move(request), find);
     if (!payment) return payment.error();
-    return Trade{*payment, TradeState::planned, holders_warning(*payment, find)};
+    const Text warning = holders_warning(*payment, find);
+    return Trade{*payment, TradeState::planned, warning, {}, !warning.empty()};
+}
+
+bool has_same_terms(const events::Payment& earlier, const events::Payment& trade) {
+    return earlier.trade && earlier.execution_date == trade.execution_date &&
+           std::ranges::all_of(trade.legs, [&](const events::Leg& leg) { return std::ranges::contains(earlier.legs, leg); });
+}
+
+// Warns of what will keep the trade from settling. The cluster checks all of it again.
+void forecast_trade(client::OperatorClient& client, const view::FindAccount& find, const std::string& today, Trade& trade) {
+    events::Payment& payment = trade.payment;
+    const auto earlier = earlier_with_key(client, payment.idempotency_key);
+    if (!earlier) client::add_clause(trade.detail, msg("it is unknown whether this ID was used: %1", earlier.error().message));
+    if (earlier && *earlier && view::may_have_paid(**earlier)) {
+        const events::Payment& used = *(*earlier)->payment;
+        if (!has_same_terms(used, payment)) return client::add_clause(trade.detail, why_id_is_used(&used));
+        payment.trade = used.trade;  // A workbook has 12.05 for 12.050, but the cluster compares the texts.
+        return client::add_clause(trade.detail, msg("this ID is already settled or scheduled, and will not settle again"));
+    }
+    if (payment.execution_date < today)
+        client::add_clause(trade.detail, msg("the settlement date %1 is in the past", payment.execution_date));
+    for (const events::Leg& leg : payment.legs) {
+        const auto account = find({{}, leg.account, leg.bank});
+        const events::AccountState state = account ? account->state : events::AccountState::open;
+        if (state != events::AccountState::open && (state != events::AccountState::no_payments_out || leg.kind == events::LegKind::debit))
+            client::add_clause(trade.detail, msg("account %1 is marked \"%2\"", account->account, base::term(events::word(state))));
+    }
+}
+
+Result<TradeOrder> trade_in_row(workload::TableRow& row, const view::FindAccount& find) {
+    TradeOrder order{row.text("id"),
+                     row.text("buyer"),
+                     row.text("seller"),
+                     {row.text("instrument"), {}, {}, row.text("buyer_securities"), row.text("seller_securities")},
+                     {},
+                     row.text("date")};
+    const auto cash = find({{}, order.buyer, {}}), holding = find({{}, order.terms.buyer_securities, {}});
+    if (!cash || !holding) return cash ? holding.error() : cash.error();
+    const auto quantity = row.quantity("quantity", holding->currency.minor_digits());
+    const auto price = quantity ? row.price("price", cash->currency) : quantity;
+    const auto amount = price ? row.amount("amount", cash->currency) : price.error();
+    if (!amount) return amount.error();
+    order.terms.quantity = *quantity;
+    order.terms.price = *price;
+    if (!row.text("amount").empty()) order.amount = base::decimal_text(amount->minor, cash->currency.minor_digits());
+    return order;
 }
 
 // What the buyer and the seller lack. The banks' answer would name only the first of the two.
@@ -78,14 +136,6 @@ Text shortfalls_of(const events::Payment& trade, const view::FindAccount& find) 
     return text;
 }
 
-Text why_id_is_used(client::OperatorClient& client, const std::string& key) {
-    const auto story = client::story_of(client, {.text = key});
-    const events::PaymentPtr holder = story && story->payment ? story->payment->payment : nullptr;
-    if (holder && holder->idempotency_key == key && !holder->trade)
-        return msg("a payment that is not a trade has used the key %1, so this trade has not settled; give it another ID", key);
-    return msg("this ID is already settled or scheduled with other terms or another date; check that trade first");
-}
-
 void submit_trade(client::OperatorClient& client, Trade& trade, const std::string& actor) {
     events::Payment request = trade.payment;
     request.legs.clear();
@@ -97,8 +147,11 @@ void submit_trade(client::OperatorClient& client, Trade& trade, const std::strin
         const base::ErrorCode code = reply.error().code;
         const bool refused = code == invalid_argument || code == not_found || code == permission_denied;
         trade.state = refused ? TradeState::rejected : TradeState::unknown;
-        trade.detail =
-            reply.error().reason == base::ReasonCode::key_reused ? why_id_is_used(client, request.idempotency_key) : reply.error().message;
+        trade.detail = reply.error().message;
+        if (reply.error().reason == base::ReasonCode::key_reused) {
+            const auto holder = earlier_with_key(client, request.idempotency_key);
+            trade.detail = why_id_is_used(holder && *holder ? (*holder)->payment.get() : nullptr);
+        }
         return;
     }
     trade.xid = reply->xid;
@@ -175,34 +228,44 @@ Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order) {
         if (!plain) return plain.error();
         *number = *plain;
     }
-    if (order.date.empty() || order.date == "today") {
-        const auto date = default_date(client, order);
-        if (!date) return date.error();
-        order.date = *date;
-    }
-    const auto trade = planned_trade(order, account_finder(client));
+    const auto calendar = client.scheduled("", 1);
+    if (!calendar) return calendar.error();
+    if (order.date.empty() || order.date == "today") order.date = default_date(client, order, calendar->today);
+    const view::FindAccount find = account_finder(client);
+    auto trade = planned_trade(order, find);
     if (!trade) return trade.error();
+    forecast_trade(client, find, calendar->today, *trade);
     return Trades{*trade};
 }
 
-Result<Trades> plan_trade_file(client::OperatorClient& client, const std::string& path) {
-    auto rows = workload::read_plain_table(
-        path, {{"id", "date", "instrument", "quantity", "buyer", "buyer_securities", "seller", "seller_securities"},
-               {"price", "amount"},
-               {"quantity", "price", "amount"},
-               listed_trades_max});
-    if (!rows) return rows.error();
+Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFile& file) {
+    using enum workload::CellRole;
+    constexpr auto optional = workload::TableColumn::Need::none;
+    const workload::TableFormat format{{{"id"},
+                                        {"date", date},
+                                        {"instrument"},
+                                        {"quantity", number},
+                                        {"price", price, optional},
+                                        {"amount", number, optional},
+                                        {"buyer", account},
+                                        {"buyer_securities", account},
+                                        {"seller", account},
+                                        {"seller_securities", account}},
+                                       listed_trades_max};
     const view::FindAccount find = account_finder(client);
     std::set<std::string> ids;
     Trades trades;
-    for (auto& [line, cells] : *rows) {
-        if (!ids.insert(cells["id"]).second) return workload::error_at(line, msg("%1 is listed twice", cells["id"]));
-        const events::TradeTerms terms{cells["instrument"], cells["quantity"], cells["price"], cells["buyer_securities"],
-                                       cells["seller_securities"]};
-        auto trade = planned_trade({cells["id"], cells["buyer"], cells["seller"], terms, cells["amount"], cells["date"]}, find);
-        if (!trade) return workload::error_at(line, trade.error().message);
+    const auto read = workload::read_plain_table(file, format, [&](workload::TableRow& row) -> Result<> {
+        if (!ids.insert(row.text("id")).second) return base::invalid_argument(msg("%1 is listed twice", row.text("id")));
+        const auto order = trade_in_row(row, find);
+        auto trade = order ? planned_trade(*order, find) : order.error();
+        if (!trade) return trade.error();
         trades.push_back(std::move(*trade));
-    }
+        return base::Ok{};
+    });
+    const auto calendar = read ? client.scheduled("", 1) : read.error();
+    if (!calendar) return calendar.error();
+    for (Trade& trade : trades) forecast_trade(client, find, calendar->today, trade);
     return trades;
 }
 

@@ -2,6 +2,7 @@
 // Previews and settles trades, for the command line and the console. The functions block.
 #pragma once
 #include "client/api/replies.h"
+#include "payments/files/table_file.h"
 
 namespace indoubt::securities {
 
@@ -20,8 +21,9 @@ std::string_view word(TradeState state);
 struct Trade {
     events::Payment payment;  // with the legs that the service will derive
     TradeState state = TradeState::planned;
-    Text detail = {};  // For a planned trade, it is a warning that the user must confirm.
+    Text detail = {};  // For a planned trade, these are its warnings.
     base::Xid xid = {};
+    bool holders_differ = false;  // The user must confirm this, because the cluster would accept it.
 
     bool needs_attention() const { return state >= TradeState::waiting || !detail.empty(); }
     base::Amount quantity() const { return payment.legs.back().amount; }
@@ -31,7 +33,7 @@ using Trades = std::vector<Trade>;
 // The numbers of the order may have a regional format.
 base::Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order);
 // One invalid row refuses the whole file.
-base::Result<Trades> plan_trade_file(client::OperatorClient& client, const std::string& path);
+base::Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFile& file);
 // Submits the trades in their order, and waits briefly for those that are due.
 base::Result<Trades> settle_trades(client::OperatorClient& client, Trades trades, const std::string& actor);
 

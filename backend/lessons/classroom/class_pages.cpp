@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "lessons/classroom/blank_stepper.h"
-#include "view/export/csv_tables.h"
 
 namespace indoubt::lessons {
 
@@ -124,32 +123,32 @@ std::string trainer_page(const Controls& out, const Course& course, const Roster
            out.text("h2", "", msg("Lessons")) + lesson_list(out, course, nullptr);
 }
 
-std::string results_csv(const Course& course, const Roster& roster) {
+std::string results_csv(const Course& course, const Roster& roster, const base::CsvStyle& style) {
     const auto challenges = challenges_of(course);
-    view::CsvCells head{"student", "answered", "correct", "solved"};
-    for (const Lesson* challenge : challenges) head.push_back(challenge->name);
+    base::CsvCells head{"student", "answered", "correct", "solved"};
+    for (const Lesson* challenge : challenges) head.emplace_back(challenge->name);
     each_question(course, [&](const Lesson& lesson, const QuestionId& id, const Question&) {
-        head.push_back(lesson.name + "/" + lesson.pages[id.second].id);
+        head.emplace_back(lesson.name + "/" + lesson.pages[id.second].id);
     });
-    std::string csv = view::csv_row(head) + "\n";
+    std::string csv = style.header(head);
     for (const Student* student : roster.students()) {
-        view::CsvCells cells;
+        base::CsvCells cells;
         std::size_t correct = 0;
         for (const Lesson* challenge : challenges) {
             const auto solution = student->solved.find(challenge->name);
             cells.emplace_back(solution == student->solved.end() ? "" : solution->second.from_link ? "solved from a link" : "solved");
         }
         each_question(course, [&](const Lesson&, const QuestionId& id, const Question& question) {
-            std::string& cell = cells.emplace_back();
+            std::string& cell = cells.emplace_back().text;
             const auto choice = student->choices.find(id);
             if (choice == student->choices.end()) return;
             const bool is_correct = question.answers[choice->second].correct;
             correct += is_correct ? 1 : 0;
             cell = fmt::format("{} ({})", is_correct ? "correct" : "incorrect", choice->second + 1);
         });
-        cells.insert(cells.begin(), {student->name, std::to_string(student->choices.size()), std::to_string(correct),
-                                     std::to_string(student->solved.size())});
-        csv += view::csv_row(cells) + "\n";
+        cells.insert(cells.begin(), {student->name, base::csv_count(student->choices.size()), base::csv_count(correct),
+                                     base::csv_count(student->solved.size())});
+        csv += style.line(cells);
     }
     return csv;
 }

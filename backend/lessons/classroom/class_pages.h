@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The classroom's pages outside a lesson, and its results.
 #pragma once
+#include "base/csv_writer.h"
 #include "lessons/classroom/controls.h"
 #include "lessons/classroom/join_address.h"
 #include "lessons/classroom/roster.h"
@@ -17,6 +18,6 @@ std::string student_page(const Controls& out, const Course& course, const Studen
 std::string trainer_page(const Controls& out, const Course& course, const Roster& roster, const JoinAddress& address);
 
 // One row for each student, with the sums, each challenge and each question.
-std::string results_csv(const Course& course, const Roster& roster);
+std::string results_csv(const Course& course, const Roster& roster, const base::CsvStyle& style);
 
 }  // namespace indoubt::lessons

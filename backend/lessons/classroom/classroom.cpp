@@ -122,7 +122,7 @@ class Classroom::Exchange {
         if (asks("remove")) m_room.m_roster.remove(m_request.value);
         if (!asks("results")) return;
         m_reply.file_name = "results.csv";
-        m_reply.file = "\xEF\xBB\xBF" + results_csv(m_course, m_room.m_roster);  // Excel needs the byte order mark.
+        m_reply.file = results_csv(m_course, m_room.m_roster, {.spreadsheet = true});
     }
 
     void show_home() {
@@ -323,9 +323,9 @@ std::vector<std::string> Classroom::lesson_names() const {
     return names;
 }
 
-std::string Classroom::results() const {
+std::string Classroom::results(const base::CsvStyle& style) const {
     const std::scoped_lock lock(m_mutex);
-    return m_roster.students().empty() ? "" : results_csv(m_english, m_roster);
+    return m_roster.students().empty() ? "" : results_csv(m_english, m_roster, style);
 }
 
 ClassReply Classroom::handle(const ClassRequest& request) { return Exchange(*this, request).reply(); }

@@ -3,6 +3,7 @@
 #pragma once
 #include <mutex>
 
+#include "base/csv_writer.h"
 #include "lessons/classroom/class_pages.h"
 #include "lessons/classroom/run_page.h"
 
@@ -40,7 +41,7 @@ class Classroom {
     void set_self_paced(bool self_paced);
     void reveal(const QuestionId& question);
     std::vector<std::string> lesson_names() const;
-    std::string results() const;  // Empty if no student has joined.
+    std::string results(const base::CsvStyle& style = {}) const;  // Empty if no student has joined.
 
     ClassReply handle(const ClassRequest& request);
 

@@ -170,16 +170,16 @@ base::Result<std::string> statement_xml(const statements::LedgerStatement& state
     return std::move(out).str();
 }
 
-std::string statement_csv(const statements::Statement& statement) {
-    const auto decimal = [&](std::int64_t minor) { return base::decimal_text(minor, statement.currency.minor_digits()); };
-    std::string text = "day,time,amount,currency,balance,counterparty,counterparty_account,reference,end_to_end_id,uetr,xid\n";
+std::string statement_csv(const statements::Statement& statement, const base::CsvStyle& style) {
+    const auto decimal = [&](std::int64_t minor) { return base::csv_number(base::decimal_text(minor, statement.currency.minor_digits())); };
+    std::string text = style.header({"day", "time", "amount", "currency", "balance", "counterparty", "counterparty_account", "reference",
+                                     "end_to_end_id", "uetr", "xid"});
     std::int64_t balance = statement.opening_minor;
     for (const Entry& entry : statement.entries) {
         balance += entry.minor;
-        text += view::csv_row({entry.day, view::iso_time(entry.hlc, base::business_offset), decimal(entry.minor), statement.currency.code(),
-                               decimal(balance), entry.party, entry.party_account, entry.reference, entry.end_to_end_id, entry.uetr,
-                               entry.xid.text()}) +
-                "\n";
+        text += style.line({base::csv_time(entry.day), base::csv_time(view::iso_time(entry.hlc, base::business_offset)),
+                            decimal(entry.minor), statement.currency.code(), decimal(balance), entry.party, entry.party_account,
+                            entry.reference, entry.end_to_end_id, entry.uetr, entry.xid.text()});
     }
     return text;
 }

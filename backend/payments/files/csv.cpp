@@ -12,8 +12,8 @@
 #include <set>
 
 #include "base/limits.h"
+#include "base/plain_text.h"
 #include "base/utf8.h"
-#include "payments/files/charset.h"
 #include "payments/files/column_map.h"
 #include "payments/files/csv_ignored.h"
 #include "payments/files/csv_kinds.h"
@@ -22,8 +22,9 @@
 #include "payments/files/currency_words.h"
 #include "payments/files/execution_time.h"
 #include "payments/files/letters.h"
+#include "payments/files/payment_cells.h"
 #include "payments/files/payment_file.h"
-#include "payments/files/sheet_cells.h"
+#include "payments/files/row_widths.h"
 #include "payments/files/text.h"
 #include "payments/files/xlsx.h"
 
@@ -51,6 +52,10 @@ std::uint64_t table_digest(std::string_view text) {
     std::string kept;
     std::ranges::copy_if(text, std::back_inserter(kept), [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); });
     return base::digest128(kept).high | 1u;
+}
+
+void unprotect(std::string& field) {
+    if (field.starts_with("=\"")) field = std::string(base::unguarded(field));
 }
 
 bool is_filled(const std::string& field) { return !collapse(field).empty(); }
@@ -94,7 +99,8 @@ bool is_same(const AmountReadings& a, const AmountReadings& b) {
 class CsvReader {
   public:
     CsvReader(CsvTable table, PaymentFile& file, FileRefusal& refusal, const Readings& readings)
-        : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal), m_ignored(m_header, readings) {}
+        : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal), m_ignored(m_header, readings),
+          m_widths(m_header.written, {m_header.at[amount].front()}, m_table.separator()) {}
 
     Result<> read(const Readings& readings, std::string_view text) {
         if (auto fits = check_row_limit(text); !fits) return fits;
@@ -107,6 +113,7 @@ class CsvReader {
             if (auto taken = take(*row); !taken) return taken;
         }
         if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file has no payments below its header"));
+        if (auto aligned = m_widths.finish(m_file.remarks); !aligned) return aligned;
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
         name_message();
         events::SourceRow source{table_digest(text), static_cast<std::uint32_t>(m_file.orders.size()), reading_digest(readings)};
@@ -186,6 +193,7 @@ class CsvReader {
                 row.line, m_table.separator() == ',' ? msg("%1; a field that contains a comma must be quoted", counted(fields)) : counted(fields));
         row.fields.resize(width);
         if (is_header_again(row)) return base::Ok{};
+        if (m_own_export) std::ranges::for_each(row.fields, unprotect);
         if (m_cells) {
             if (auto prepared = m_cells->prepare(row, m_file.remarks); !prepared) return prepared;
             if (is_empty(row)) return base::Ok{};
@@ -204,6 +212,7 @@ class CsvReader {
         if (m_header.absent && fields < width && m_table.separator() != '\t') return error_at(row.line, counted(fields));
         if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
             return too_many_payments(row.line);
+        if (auto aligned = m_widths.add(row, fields); !aligned) return aligned;
         PaymentOrder order;
         OpenCells open;
         if (!read_order(row, order, open)) return *m_error;
@@ -225,7 +234,7 @@ class CsvReader {
     Text counted(std::size_t fields) const {
         const std::size_t width = m_header.written.size();
         if (m_header.absent) return msg("the number of fields is %1, but line %2 has %3", fields, m_header.line, width);
-        return fields == 1 ? msg("has %1 field, the header has %2", fields, width) : msg("has %1 fields, the header has %2", fields, width);
+        return field_counts(fields, width);
     }
 
     // 12,50 without quotes is two fields: then one too many is there, or one that no name stands above.
@@ -398,6 +407,7 @@ class CsvReader {
         if (!m_header.done.empty() && !open.date_written.empty() && says_unpaid(open.date_written) &&
             is_done_column(m_header.name_of(execution_date)))
             open.date_written.clear();
+        if (open.date_written == "0") m_zero_dates.add(row.line);
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
         for (const std::size_t column : m_header.due) {
@@ -500,16 +510,21 @@ class CsvReader {
             ++unused;
         }
         if (!names.empty()) m_file.remarks.push_back(unused == 1 ? msg("ignored column: %1", names) : msg("ignored columns: %1", names));
+        if (m_zero_dates.size() != 0) m_file.remarks.push_back(msg("%1: the date 0 is read as an empty cell", m_zero_dates.text()));
         if (!m_rounded.empty())
             m_file.remarks.push_back(at_line(m_rounded.front(), msg("an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it")));
     }
 
     const CsvHeader m_header;
+    // Only there is a quoted ="0001" read as 0001, because the keys of other files must not change.
+    const bool m_own_export = std::ranges::contains(m_header.written, "xid") && std::ranges::contains(m_header.written, "idempotency_key");
     CsvRows m_table;
-    std::optional<SheetCells> m_cells;
+    std::optional<PaymentCells> m_cells;
     PaymentFile& m_file;
     FileRefusal& m_refusal;
     IgnoredSurvey m_ignored;
+    RowWidths m_widths;
+    LineList m_zero_dates;
     CsvRowsRead m_rows;
     std::optional<base::Error> m_error;
     std::vector<std::size_t> m_rounded;  // lines
@@ -527,20 +542,6 @@ Result<PaymentFile> read_table(TableSource input, PaymentFile file, FileRefusal&
     return file;
 }
 
-// What a Chinese keyboard types for , and ; and | where a person parts fields by hand. Within quotes they are letters.
-std::string with_plain_separators(std::string_view text) {
-    std::string out;
-    bool quoted = false;
-    for (std::size_t at = 0; at < text.size();) {
-        const std::string_view sign = text.substr(at, 3);
-        const char plain = quoted ? '\0' : sign == "，" ? ',' : sign == "；" ? ';' : sign == "｜" ? '|' : '\0';
-        quoted = quoted != (text[at] == '"');
-        out += plain != '\0' ? plain : text[at];
-        at += plain != '\0' ? sign.size() : 1;
-    }
-    return out;
-}
-
 }  // namespace
 
 Result<PaymentFile> read_sheet(const workbook::Sheet& sheet, const std::string& name, FileRefusal& refusal, const Readings& readings) {
@@ -553,20 +554,17 @@ Result<PaymentFile> read_sheet(const workbook::Sheet& sheet, const std::string& 
 Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, FileRefusal* refusal, const Readings& readings) {
     FileRefusal unwanted;
     FileRefusal& why = refusal ? *refusal : unwanted;
-    const auto text = decode_guessed(bytes);
+    const auto text = decode_table(bytes);
     if (!text) return text.error();
-    std::string_view content = text->utf8;
-    if (content.ends_with('\x1a')) content.remove_suffix(1);  // DOS programs end a file so
+    const std::string_view content = text->rows();
     PaymentFile file;
     file.format = Format::csv;
     file.name = name;
     file.message_id = why.message_id = message_id_of(text->utf8);
-    if (!text->guessed_by.empty())
-        file.remarks.push_back(msg("the file does not declare an encoding; read as %1, based on \"%2\"", text->encoding, text->guessed_by));
+    if (!text->remark.empty()) file.remarks.push_back(text->remark);
     FileRefusal before = why;
     auto read = read_table(content, file, why, readings);
-    const auto has = [&](std::string_view sign) { return content.find(sign) != content.npos; };
-    if (read || why.question || !(has("，") || has("；") || has("｜"))) return read;
+    if (read || why.question) return read;
     const std::string plain = with_plain_separators(content);
     if (plain == content) return read;
     auto again = read_table(std::string_view(plain), std::move(file), before, readings);

@@ -251,75 +251,14 @@ std::optional<CsvRow> next_row(CsvRows rows) {
     return std::nullopt;
 }
 
-struct Search {
-    std::vector<CsvRow> above;
-    std::optional<CsvRow> first, header;  // the first non-empty row; the best candidate so far
-    bool whole = false, wide = false;
-    std::size_t known = 0;
-    std::optional<base::Error> broken;
-    std::optional<CsvRows> rows;  // the rows after the header
-};
-
-base::Error too_wide(std::size_t line) { return error_at(line, msg("a row can have at most %1 columns", table_columns_max)); }
-
-Search search_with(CsvRows rows) {
-    Search found;
-    std::vector<CsvRow> above;
-    for (std::size_t i = 0; i < header_line_max && !rows.done() && !found.whole; ++i) {
-        auto row = rows.next();
-        if (!row) {
-            found.broken = row.error();
-            break;
-        }
-        if (row->fields.size() > table_columns_max) {
-            found.broken = too_wide(row->line);
-            found.wide = true;
-            break;
-        }
-        if (!found.first && !is_empty(*row)) found.first = *row;
-        const HeaderRow names(*row);
-        const std::size_t known = names.known();
-        if (names.is_whole() || known > found.known) {
-            found.whole = names.is_whole();
-            found.known = known;
-            found.header = *row;
-            found.above = above;
-            found.rows = rows;
-        }
-        above.push_back(std::move(*row));
-    }
-    return found;
+HeaderSearch search_payments_header(TableSource source) {
+    return search_header(source, [](const CsvRow& row) {
+        const HeaderRow names(row);
+        return HeaderFit{names.is_whole(), names.known()};
+    });
 }
 
-// Reads and removes a first line such as "sep=;", as spreadsheets do.
-std::optional<char> said_separator(std::string_view& text) {
-    std::string_view first = text.substr(0, text.find_first_of("\r\n"));
-    const std::size_t size = first.size();
-    if (first.starts_with('"')) first.remove_prefix(1);
-    if (first.size() < 5 || (first.substr(0, 4) != "sep=" && first.substr(0, 4) != "SEP=") || first.size() > 6) return std::nullopt;
-    const char separator = first[4];
-    text.remove_prefix(size);
-    text.remove_prefix(text.starts_with("\r\n") ? 2 : text.empty() ? 0 : 1);
-    return separator;
-}
-
-Search search_header(TableSource source) {
-    if (source.sheet) return search_with(CsvRows(*source.sheet));
-    std::string_view text = source.text;
-    std::size_t line = 1;
-    const auto said = said_separator(text);
-    if (said) ++line;
-    Search best;
-    for (const char separator : said ? std::vector{*said} : std::vector{',', ';', '\t', '|'}) {
-        Search found = search_with(CsvRows(text, separator, line));
-        const bool better = found.whole != best.whole ? found.whole : found.known > best.known;
-        if (better || (!best.header && !best.broken && (found.broken || !best.first))) best = std::move(found);
-        if (best.whole) break;
-    }
-    return best;
-}
-
-base::Error nothing_found(const Search& best) {
+base::Error nothing_found(const HeaderSearch& best) {
     if (best.broken) return *best.broken;
     const Text least = with_mapping_hint(
         msg("the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)"));
@@ -449,7 +388,7 @@ std::string CsvHeader::name_of(CsvColumn column) const {
     return has(column) ? fitted(written[at[column].front()], 60) : std::string(own_name(column));
 }
 
-bool has_known_header(TableSource source) { return search_header(source).whole; }
+bool has_known_header(TableSource source) { return search_payments_header(source).whole; }
 
 TableSample sample_of(TableSource source, const CsvTable* table) {
     std::string_view text = source.text;
@@ -478,9 +417,9 @@ Text with_mapping_hint(const Text& problem) { return msg("%1; %2", problem, msg(
 Result<CsvTable> find_table(TableSource source, const Readings& readings, bool* ambiguous) {
     if (readings.maps_columns()) {
         auto table = find_mapped_table(rows_by_shape(source), readings, ambiguous);
-        if (table || !search_header(source).wide) return table;
+        if (table || !search_payments_header(source).wide) return table;
     }
-    const Search best = search_header(source);
+    const HeaderSearch best = search_payments_header(source);
     if (!best.whole) return nothing_found(best);
     auto header = read_names(HeaderRow(*best.header), *best.rows, ambiguous);
     if (!header) return header.error();

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "payments/files/csv_names.h"
-#include "payments/files/csv_rows.h"
+#include "payments/files/table_source.h"
 
 namespace indoubt::workload {
 
@@ -55,12 +55,6 @@ struct CsvTable {
     CsvRows rows;
 };
 
-struct TableSource {
-    TableSource(std::string_view csv) : text(csv) {}
-    TableSource(const workbook::Sheet& cells) : text(cells.content), sheet(&cells) {}
-    std::string_view text;
-    const workbook::Sheet* sheet = nullptr;
-};
 // Sets `ambiguous` if the error is about unclear columns, which a mapping can resolve.
 base::Result<CsvTable> find_table(TableSource source, const Readings& readings = {}, bool* ambiguous = nullptr);
 Text with_mapping_hint(const Text& problem);

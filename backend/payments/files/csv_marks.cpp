@@ -143,6 +143,17 @@ bool marks_all_rows(std::string_view title) {
     return forbids(title) || (names_rows && (begins_with_mark(title) || lists_word(" draft entwurf ", words[0])));
 }
 
+bool marks_row(std::string_view column, std::string_view cell) {
+    const std::string word = mark_in(cell), name = mark_in(column);
+    if (lists_word(words_cancelled, word) || lists_word(words_not_to_pay, word) || lists_word(words_paid, word)) return true;
+    if (lists_word(" status paymentstatus zahlungsstatus ", name) && lists_word(" done completed executed transferred ausgefuhrt ", word))
+        return true;
+    if (begins_with_mark(cell) || forbids(cell)) return true;
+    // In a column such as "Cancelled", the mark can be "x", "yes" or a date.
+    const bool marked = cell.find_first_not_of(" 0.,-") != cell.npos && !lists_word(words_for_no, word);
+    return marked && (lists_word(words_cancelled, name) || lists_word(names_of_marks, name));
+}
+
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row) {
     for (const std::size_t i : header.done)
         if (marks_as_done(row.fields[i], header.written[i])) return i;
@@ -152,17 +163,8 @@ std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row)
         if (const std::string word = mark_in(row.fields[i]);
             lists_word(words_cancelled, word) || lists_word(words_paid, word) || forbids(row.fields[i]))
             return i;
-    for (const std::size_t i : header.unused) {
-        const std::string word = mark_in(row.fields[i]), name = mark_in(header.written[i]);
-        if (lists_word(words_cancelled, word) || lists_word(words_not_to_pay, word) || lists_word(words_paid, word)) return i;
-        if (lists_word(" status paymentstatus zahlungsstatus ", name) &&
-            lists_word(" done completed executed transferred ausgefuhrt ", word))
-            return i;
-        if (begins_with_mark(row.fields[i]) || forbids(row.fields[i])) return i;
-        // In a column such as "Cancelled", the mark can be "x", "yes" or a date.
-        const bool marked = row.fields[i].find_first_not_of(" 0.,-") != std::string::npos && !lists_word(words_for_no, word);
-        if (marked && (lists_word(words_cancelled, name) || lists_word(names_of_marks, name))) return i;
-    }
+    for (const std::size_t i : header.unused)
+        if (marks_row(header.written[i], row.fields[i])) return i;
     return std::nullopt;
 }
 

@@ -13,6 +13,8 @@ bool is_done_column(std::string_view name);
 
 bool marks_all_rows(std::string_view title);  // "Paid invoices", "Draft: do not pay"
 
+// Whether the cell of a column that is not imported marks its row.
+bool marks_row(std::string_view column, std::string_view cell);
 // The column that marks the row. Returns nothing if the row is to be paid.
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row);
 

@@ -53,8 +53,7 @@ base::Result<CsvRow> CsvRows::next() {
         }
         row.fields.push_back(std::move(field));
         if (done() || m_text[m_at] != m_separator) break;
-        if (row.fields.size() == fields_most)
-            return error_at(row.line, msg("has more than %1 fields, too many for a payment", fields_most));
+        if (row.fields.size() == fields_most) return error_at(row.line, msg("has more than %1 fields", fields_most));
         ++m_at;
     }
     take_line_end();

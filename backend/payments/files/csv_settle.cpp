@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/account_number.h"
+#include "payments/files/conventions.h"
 #include "payments/files/currency_words.h"
 #include "payments/files/text.h"
 
@@ -16,7 +17,6 @@ namespace {
 using base::Currency;
 using base::Ok;
 using base::Result;
-using Dates = Readings::Dates;
 using Decimal = Readings::Decimal;
 
 Result<events::Amount> amount_in_units(const std::string& decimal, Currency iso, bool minor_units) {
@@ -147,19 +147,16 @@ class Settling {
 
     // Unambiguous cells determine how the ambiguous ones are read.
     void count_votes() {
-        const auto decimal = [this](const AmountReadings& amount) {
-            m_points += amount.comma.empty() && !amount.point.empty();
-            m_commas += amount.point.empty() && !amount.comma.empty();
-        };
         for (const OpenCells& cells : m_rows.cells) {
-            decimal(cells.amount);
-            std::erase_if(m_orders, [&date = cells.date](Dates order) { return !date.either().empty() && date.in(order).empty(); });
+            m_marks.add(cells.amount, cells.line);
+            m_dates.add(cells.date);
             if (const Currency one = cells.amount.currency; !one.empty()) {
                 m_several_signs = m_several_signs || (!m_sign.empty() && m_sign != one);
                 m_sign = one;
             }
         }
-        for (const ClaimBelow& below : m_rows.claims) decimal(below.claim.number);
+        if (const Text conflict = m_marks.conflict(); !conflict.empty()) m_file.remarks.push_back(conflict);
+        for (const ClaimBelow& below : m_rows.claims) m_marks.add(below.claim.number, below.line);
     }
 
     Result<> settle_row(const OpenCells& cells, PaymentOrder& order) {
@@ -194,9 +191,10 @@ class Settling {
 
     Decimal decimal_mark(const OpenCells& cells, Currency iso) const {
         if (m_readings.decimal != Decimal::unsaid) return m_readings.decimal;
-        if ((m_points > 0) != (m_commas > 0)) return m_points > 0 ? Decimal::point : Decimal::comma;
+        if (m_marks.shown() != Decimal::unsaid) return m_marks.shown();
         // Under Indoubt's own column name, an amount is read as a plain decimal if possible, such as "812.450" KWD.
-        const bool plain = m_commas == 0 && m_header.name_of(amount) == own_name(amount) && cells.amount_written == cells.amount.point;
+        const bool plain =
+            !m_marks.has_comma() && m_header.name_of(amount) == own_name(amount) && cells.amount_written == cells.amount.point;
         return plain && base::parse_amount(cells.amount.point, iso).ok() ? Decimal::point : Decimal::unsaid;
     }
 
@@ -212,27 +210,13 @@ class Settling {
     // The date order comes from the import options, or else from the column name, or else from the order that fits all rows.
     Result<> settle_date(const OpenCells& cells, PaymentOrder& order) {
         if (cells.date_written.empty()) return Ok{};
-        order.execution_date = cells.date.either();
-        if (order.execution_date.empty()) return fail(cells.line, execution_date, not_a_date(cells.date_written), "DT01");
-        for (const Dates meant : {m_readings.dates, m_header.dates, m_orders.size() == 1 ? m_orders.front() : Dates::unsaid})
-            if (meant != Dates::unsaid && !cells.date.in(meant).empty()) {
-                order.execution_date = cells.date.in(meant);
-                return Ok{};
-            }
-        if (without_distant_year(cells.date, m_readings.today).is_open()) return ask_for_dates(cells, cells.date);
-        return Ok{};
-    }
-
-    base::Error ask_for_dates(const OpenCells& cells, const DateReadings& date) {
-        const auto order_of = [&date](const std::string& day) {
-            return day == date.day_first ? Dates::day_first : day == date.month_first ? Dates::month_first : Dates::year_first;
-        };
-        const Dates first = order_of(date.either()), second = order_of(date.other());
-        m_refusal.question = Question{
-            Question::About::dates, m_header.name_of(execution_date), cells.date_written, date.either(), date.other(), first, second};
+        if (cells.date.either().empty()) return fail(cells.line, execution_date, not_a_date(cells.date_written), "DT01");
+        order.execution_date = m_dates.day_of(cells.date, {m_readings.dates, m_header.dates}, m_readings.today);
+        if (!order.execution_date.empty()) return Ok{};
+        const Question& asked = m_refusal.question.emplace(date_question(m_header.name_of(execution_date), cells.date_written, cells.date));
         return fail(cells.line, execution_date,
-                    msg("\"%1\" is ambiguous (%2 or %3); specify --dates %4 or --dates %5", cells.date_written, date.either(), date.other(),
-                        word(first), word(second)),
+                    msg("\"%1\" is ambiguous (%2 or %3); specify --dates %4 or --dates %5", asked.written, asked.first, asked.second,
+                        word(asked.first_dates), word(asked.second_dates)),
                     "DT01");
     }
 
@@ -297,8 +281,8 @@ class Settling {
     const Readings& m_readings;
     PaymentFile& m_file;
     FileRefusal& m_refusal;
-    std::size_t m_points = 0, m_commas = 0;
-    std::vector<Dates> m_orders{Dates::day_first, Dates::month_first, Dates::year_first};  // the orders that fit every date
+    DecimalMarks m_marks;
+    DateOrders m_dates;
     Currency m_sign;  // the currency that is written beside the amounts
     bool m_several_signs = false;
     std::optional<Currency> m_common;

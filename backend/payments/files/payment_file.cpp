@@ -2,33 +2,18 @@
 #include "payments/files/payment_file.h"
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 
 #include "base/bounded_read.h"
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "payments/files/table_source.h"
 #include "payments/files/text.h"
 #include "payments/files/xlsx.h"
 
 namespace indoubt::workload {
 
 namespace {
-
-// What people give instead of an export: the file that their program works with.
-Text kind_of_program_file(std::string_view bytes) {
-    if (bytes.starts_with("\xd0\xcf\x11\xe0")) return msg("an Excel workbook (xls)");
-    // Saved as "XML spreadsheet", or as a web page.
-    if (bytes.substr(0, 1000).find("urn:schemas-microsoft-com:office:") != bytes.npos) return msg("an Excel workbook (xls)");
-    if (bytes.starts_with("%PDF")) return msg("a PDF document");
-    return bytes.starts_with("{\\rtf") ? msg("a text document (rtf)") : Text();
-}
-
-// Excel keeps an encrypted workbook in the container of the old format, as a stream whose name is in UTF-16.
-bool is_encrypted_workbook(std::string_view bytes) {
-    using namespace std::string_view_literals;
-    return bytes.starts_with("\xd0\xcf\x11\xe0") && bytes.find("E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e"sv) != bytes.npos;
-}
 
 // Behind a mark and blanks. In UTF-16 a letter of ASCII has a zero byte beside it, and half of a Chinese one may look like '<'.
 bool is_xml(std::string_view bytes) {
@@ -61,17 +46,13 @@ Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refu
     const std::string& bytes = *content;
     std::string name = std::filesystem::path(path).filename().string();
     if (!base::valid_utf8(name)) name = "payments";
-    if (bytes.find_first_not_of("\xef\xbb\xbf \t\r\n") == bytes.npos) return error_at(1, msg("the file is empty"));
-    if (is_encrypted_workbook(bytes)) return base::invalid_argument(msg("the workbook is encrypted; save a copy without a password"));
-    const bool zip = bytes.starts_with("PK\x03\x04");
-    if (const Text what = kind_of_program_file(bytes); !zip && !what.empty())
-        return error_at(1, msg("the file is %1; save the payments as an Excel workbook (.xlsx) or as CSV", what));
+    if (const auto readable = check_file_kind(bytes); !readable) return readable.error();
     if (is_xml(bytes) && (readings.maps_columns() || readings.minor_units || !readings.currency.empty() || !readings.answers.values.empty()))
         return base::invalid_argument(msg("a column mapping applies only to CSV files and workbooks, but this file is XML"));
     if (is_xml(bytes)) return with_payer(read_pain001(bytes, name, refusal), readings.from);
     Readings here = readings;
-    if (here.today.empty()) here.today = date_of_ns(std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count());
-    const auto read = zip ? read_xlsx : read_csv;
+    if (here.today.empty()) here.today = local_date();
+    const auto read = is_workbook(bytes) ? read_xlsx : read_csv;
     auto file = read(bytes, name, refusal, here);
     if (!file || (here.columns.empty() && !here.minor_units)) return file;
     here.columns.clear();

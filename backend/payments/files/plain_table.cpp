@@ -2,116 +2,321 @@
 #include "payments/files/plain_table.h"
 
 #include <algorithm>
-#include <set>
 
 #include "base/bounded_read.h"
 #include "base/decimal.h"
 #include "base/plain_text.h"
 #include "base/spelling.h"
-#include "base/written_amount.h"
-#include "payments/files/charset.h"
-#include "payments/files/csv_rows.h"
+#include "payments/files/execution_time.h"
+#include "payments/files/further_cells.h"
+#include "payments/files/row_widths.h"
+#include "payments/files/sheet_choice.h"
+#include "payments/files/table_numbers.h"
+#include "payments/files/table_source.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
 namespace {
 
-constexpr std::size_t plain_table_bytes_max = 16 << 20;
+using Need = TableColumn::Need;
 
-std::string column_list(const std::vector<std::string>& names) {
-    std::string list;
-    for (const std::string& name : names) list += (list.empty() ? "" : ", ") + name;
-    return list;
-}
-
-base::Result<std::vector<std::string>> table_columns(const CsvRow& header, const TableFormat& format) {
-    std::vector<std::string> columns;
+std::vector<std::string> column_keys(const CsvRow& header) {
+    std::vector<std::string> keys;
     for (const std::string& field : header.fields)
         std::ranges::replace_if(
-            columns.emplace_back(base::spelled(base::plain_text(field))), [](char c) { return c == ' ' || c == '-'; }, '_');
-    const auto count = [&](const std::string& name) { return std::ranges::count(columns, name); };
-    if (std::ranges::any_of(format.required, [&](const std::string& name) { return count(name) != 1; }))
-        return error_at(header.line, msg("the first row must name the columns %1, each once", column_list(format.required)));
-    for (const std::string& name : format.optional)
-        if (count(name) > 1) return error_at(header.line, msg("the first row must name the columns %1, each once", name));
-    return columns;
+            keys.emplace_back(base::spelled(base::plain_text(field))), [](char c) { return c == ' ' || c == '-'; }, '_');
+    return keys;
 }
 
-base::Result<TableRow> table_row(const CsvRow& row, const std::vector<std::string>& columns, const TableFormat& format) {
-    std::vector<std::string> known = format.required;
-    known.insert(known.end(), format.optional.begin(), format.optional.end());
-    TableRow read{row.line, {}};
-    for (const std::string& name : known) read.cells[name] = "";
-    for (std::size_t i = 0; i < row.fields.size(); ++i) {
-        const std::string value = base::plain_text(row.fields[i]);
-        const auto cell = i < columns.size() ? read.cells.find(columns[i]) : read.cells.end();
-        if (cell != read.cells.end())
-            cell->second = value;
-        else if (!value.empty())
-            return error_at(row.line, msg("the value \"%1\" in column %2 would be ignored; only these columns are read: %3",
-                                          fitted(value, 40), i + 1, column_list(known)));
+HeaderSearch search_format(TableSource source, const TableFormat& format) {
+    return search_header(source, [&format](const CsvRow& row) {
+        const auto keys = column_keys(row);
+        HeaderFit fit{true, 0};
+        for (const TableColumn& column : format.columns) {
+            const bool named = std::ranges::contains(keys, column.name);
+            fit.known += named ? 1 : 0;
+            fit.whole = fit.whole && (named || column.need == Need::none);
+        }
+        return fit;
+    });
+}
+
+// The position of each column of the format. For an absent one, it is the width of the header.
+Result<std::vector<std::size_t>> column_positions(const HeaderSearch& found, const TableFormat& format) {
+    if (!found.whole && found.broken) return *found.broken;
+    const CsvRow header = found.header.value_or(CsvRow{found.first ? found.first->line : 1, {}});
+    const auto keys = column_keys(header);
+    std::string required;
+    for (const TableColumn& column : format.columns)
+        if (column.need != Need::none) (required += required.empty() ? "" : ", ") += column.name;
+    std::vector<std::size_t> positions;
+    for (const TableColumn& column : format.columns) {
+        if (const auto count = std::ranges::count(keys, column.name); count > 1 || (count == 0 && column.need != Need::none))
+            return error_at(header.line, msg("the header must have one column \"%1\"; the required columns are %2", column.name, required));
+        positions.push_back(static_cast<std::size_t>(std::ranges::find(keys, column.name) - keys.begin()));
     }
-    // An unquoted 1,000 would otherwise spill into an optional column that is empty.
-    if (row.fields.size() > columns.size() && !format.numbers.empty())
-        return error_at(row.line, msg("the row has more fields than the header; a value that contains the separator must be quoted"));
-    for (const std::string& name : format.required)
-        if (read.cells[name].empty()) return error_at(row.line, msg("%1: the value is missing", name));
-    return read;
+    return positions;
 }
 
-// The decimal separator that the unambiguous numbers agree on, or 0.
-char table_decimal_mark(const std::vector<TableRow>& rows, const TableFormat& format) {
-    std::set<char> marks;
-    for (const TableRow& row : rows)
-        for (const std::string& name : format.numbers) {
-            const std::string_view cell = row.cells.at(name);
-            const auto [point, comma] = base::decimal_readings(cell.substr(cell.starts_with('-') ? 1 : 0));
-            if (point.empty() != comma.empty()) marks.insert(point.empty() ? ',' : '.');
+// It reads the rows twice, because the last one can show how the first is meant. Only one row is in memory at a time.
+class PlainTableReader final : public TableRow {
+  public:
+    PlainTableReader(TableFile& file, const TableFormat& format, const HeaderSearch& found, std::vector<std::size_t> positions)
+        : m_file(file), m_format(format), m_found(found), m_positions(std::move(positions)), m_numbers(file), m_further(format, file) {
+        for (const std::string& field : found.header->fields) m_names.push_back(base::plain_text(field));
+        m_named = m_names.size();
+        while (m_names[m_named - 1].empty()) --m_named;
+        m_roles.resize(m_names.size());
+        for (std::size_t i = 0; i < m_positions.size(); ++i)
+            if (is_present(i)) m_roles[m_positions[i]] = format.columns[i].role;
+        if (found.rows->sheet()) m_sheet_cells.emplace(*found.rows->sheet(), m_roles);
+    }
+
+    Result<> read(const TakeRow& take) {
+        if (auto checked = check_titles(); !checked) return checked;
+        if (auto surveyed = survey(); !surveyed) return surveyed;
+        return each_row([&](const CsvRow&, std::size_t) {
+            auto done = settle_dates();
+            if (done) done = take(*this);
+            return done ? done : error_at(m_line, done.error().message);
+        });
+    }
+
+    std::size_t line() const override { return m_line; }
+    bool has_column(std::string_view column) const override { return is_present(index_of(column)); }
+    const std::string& text(std::string_view column) const override { return cell(column).written; }
+    Result<std::string> quantity(std::string_view column, int decimals) override {
+        return in_column(column, m_numbers.quantity(cell(column), decimals));
+    }
+    Result<std::string> price(std::string_view column, base::Currency unit) override {
+        const auto agrees = m_further.check_currency(unit);
+        return agrees ? in_column(column, m_numbers.price(cell(column), unit)) : agrees.error();
+    }
+    Result<base::Amount> amount(std::string_view column, base::Currency unit) override {
+        const auto agrees = m_further.check_currency(unit);
+        return agrees ? in_column(column, m_numbers.amount(cell(column), unit)) : agrees.error();
+    }
+
+  private:
+    template <class T>
+    static Result<T> in_column(std::string_view column, Result<T> result) {
+        if (!result) return base::invalid_argument(msg("%1: %2", column, result.error().message));
+        return result;
+    }
+    std::size_t index_of(std::string_view column) const {
+        return static_cast<std::size_t>(std::ranges::find(m_format.columns, column, &TableColumn::name) - m_format.columns.begin());
+    }
+    const TableNumber& cell(std::string_view column) const { return m_cells.at(index_of(column)); }
+    bool is_present(std::size_t index) const { return m_positions.at(index) < m_names.size(); }
+
+    bool is_like_a_row(const CsvRow& title) const {
+        for (std::size_t i = 0; i < m_positions.size(); ++i) {
+            const TableColumn& column = m_format.columns[i];
+            if (column.need != Need::value) continue;
+            const std::string value = m_positions[i] < title.fields.size() ? base::plain_text(title.fields[m_positions[i]]) : "";
+            if (value.empty() || (is_numeric(column.role) && !read_table_number(value).size.fault.empty())) return false;
         }
-    return marks.size() == 1 ? *marks.begin() : '\0';
+        return true;
+    }
+
+    Result<> check_titles() {
+        if (m_sheet_cells)
+            if (auto checked = m_sheet_cells->check_titles(m_found.header->line); !checked) return checked;
+        for (const CsvRow& title : m_found.above)
+            if (!is_empty(title))
+                if (auto added = m_further.add_title(title, is_like_a_row(title)); !added) return added;
+        return base::Ok{};
+    }
+
+    Result<> prepare_sheet_row(CsvRow& row) const {
+        if (row.source->hidden) return error_at(row.line, msg("the row is hidden or filtered out; show it or delete it"));
+        if (const workbook::Cell* struck = m_sheet_cells->struck_through(row))
+            return error_at(row.line, msg("cell %1 is struck through; remove that format or delete the row",
+                                          workbook::cell_name(struck->column, row.line)));
+        for (const workbook::Cell& one : m_found.rows->sheet()->cells_of(*row.source))
+            if (auto prepared = m_sheet_cells->prepare_cell(one, row); !prepared) return prepared;
+        return m_sheet_cells->fill_merged(row);
+    }
+
+    TableNumber number_in(const CsvRow& row, std::size_t at) const {
+        TableNumber number = read_table_number(base::plain_text(row.fields[at]));
+        const workbook::Cell* stored = row.source ? m_found.rows->sheet()->find(*row.source, at) : nullptr;
+        if (!stored || stored->kind != workbook::Cell::Kind::number) return number;
+        number.size = m_sheet_cells->amount_of(*stored, false, true);
+        std::erase(number.size.point, '-');
+        // The sheet stores 99.5% as 0.995.
+        const auto fraction = base::parse_decimal(number.size.point);
+        number.percent = fraction && stored->style->format.kind == workbook::NumberFormat::Kind::percent;
+        if (number.percent) number.size.point = base::exact_text({fraction->digits * 100, fraction->scale});
+        number.size.comma = number.size.point;
+        return number;
+    }
+
+    // `visit` gets the row in the width of the header, and the number of fields that it had. Its cells are then in m_cells.
+    Result<> each_row(const std::function<Result<>(const CsvRow&, std::size_t)>& visit) {
+        for (CsvRows rows = *m_found.rows; !rows.done();) {
+            auto row = rows.next();
+            if (!row) return row.error();
+            if (is_empty(*row) || row->fields == m_found.header->fields) continue;
+            const std::size_t fields = row->fields.size();
+            m_line = row->line;
+            for (std::size_t at = m_names.size(); at < fields; ++at)
+                if (!collapse(row->fields[at]).empty())
+                    return error_at(m_line, msg("%1; quote a number that contains the separator, or remove the surplus cell",
+                                                field_counts(fields, m_names.size())));
+            row->fields.resize(m_names.size());
+            if (m_sheet_cells)
+                if (auto prepared = prepare_sheet_row(*row); !prepared) return prepared;
+            m_cells.assign(m_positions.size(), {});
+            for (std::size_t i = 0; i < m_positions.size(); ++i)
+                if (const std::size_t at = m_positions[i]; is_present(i))
+                    m_cells[i] = is_numeric(m_roles[at]) ? number_in(*row, at) : TableNumber{base::plain_text(row->fields[at])};
+            if (auto visited = visit(*row, fields); !visited) return visited;
+        }
+        return base::Ok{};
+    }
+
+    // A row may end before optional columns. If a cell is missing elsewhere, the following ones have moved to the left.
+    Result<> check_short_row(const CsvRow& row, std::size_t fields) {
+        m_writes_empty_cells = m_writes_empty_cells || (fields >= m_named && collapse(row.fields[m_named - 1]).empty());
+        if (fields < m_named) {
+            const auto is_optional = [&](std::size_t at) {
+                const auto found = std::ranges::find(m_positions, at);
+                return found != m_positions.end() &&
+                       m_format.columns[static_cast<std::size_t>(found - m_positions.begin())].need == Need::none;
+            };
+            const base::Error missing =
+                error_at(m_line, msg("%1; add the missing cell, even if it is empty", field_counts(fields, m_named)));
+            for (std::size_t at = 0; at < m_named; ++at)
+                if (m_roles[at] == CellRole::unused || (at >= fields && !is_optional(at))) return missing;
+            if (!m_shifted && is_optional(fields - 1) && !collapse(row.fields[fields - 1]).empty()) m_shifted = missing;
+        }
+        if (m_shifted && m_writes_empty_cells) return *m_shifted;
+        return base::Ok{};
+    }
+
+    Result<> survey_cells(const CsvRow& row, bool numbers_missing) {
+        for (std::size_t at = 0; at < m_names.size(); ++at)
+            if (m_roles[at] == CellRole::unused)
+                if (auto added =
+                        m_further.add_cell(at, {m_names[at], base::plain_text(row.fields[at]), false, numbers_missing}, at >= m_named);
+                    !added)
+                    return added;
+        for (std::size_t i = 0; i < m_cells.size(); ++i) {
+            const TableColumn& column = m_format.columns[i];
+            const std::string& written = m_cells[i].written;
+            if (written.empty() && column.need == Need::value) return base::invalid_argument(msg("%1: the value is missing", column.name));
+            if (is_numeric(column.role))
+                m_numbers.add(m_cells[i], m_line);
+            else if (column.role == CellRole::date)
+                m_dates.add(read_date(written));
+            else if (written == "0" && !m_format.zero_is_a_name)
+                m_zeros[column.name].add(m_line);
+        }
+        return base::Ok{};
+    }
+
+    Result<> survey() {
+        std::vector<std::size_t> numbers;
+        bool numbers_missing = false;
+        for (std::size_t i = 0; i < m_positions.size(); ++i) {
+            if (!is_numeric(m_format.columns[i].role)) continue;
+            if (is_present(i)) numbers.push_back(m_positions[i]);
+            numbers_missing = numbers_missing || !is_present(i);
+        }
+        RowWidths widths(m_names, numbers, m_found.rows->separator());
+        std::size_t count = 0;
+        auto done = each_row([&](const CsvRow& row, std::size_t fields) -> Result<> {
+            if (++count > m_format.rows_max) return base::invalid_argument(msg("a file can have at most %1 rows", m_format.rows_max));
+            if (auto aligned = check_short_row(row, fields); !aligned) return aligned;
+            if (auto aligned = widths.add(row, fields); !aligned) return aligned;
+            const auto surveyed = survey_cells(row, numbers_missing);
+            return surveyed ? surveyed : error_at(m_line, surveyed.error().message);
+        });
+        if (done && count == 0) return error_at(m_found.header->line, msg("the file has no rows below its header"));
+        if (done) done = widths.finish(m_file.warnings);
+        for (const auto& [column, lines] : m_zeros)
+            m_file.warnings.push_back(msg("%1: %2 is 0, which a spreadsheet may have written for an empty cell", lines.text(), column));
+        return done ? m_numbers.check_marks() : done;
+    }
+
+    Result<std::string> day_in(const std::string& written) {
+        const DateReadings date = read_date(written);
+        if (date.either().empty()) return base::invalid_argument(not_a_date(written));
+        if (!is_start_of_day(time_in(written)))
+            return base::invalid_argument(msg("\"%1\" has a time of day; give only the date", fitted(written, 60)));
+        if (std::string day = m_dates.day_of(date, {m_file.answers.dates}, m_today); !day.empty()) return day;
+        const Question asked = date_question({}, written, date);
+        for (const auto& [day, order] : {std::pair(asked.first, asked.first_dates), std::pair(asked.second, asked.second_dates)})
+            m_file.offer(msg("Read as %1", day), "--dates " + std::string(word(order))).dates = order;
+        return base::invalid_argument(msg("\"%1\" is ambiguous (%2 or %3)", written, asked.first, asked.second));
+    }
+
+    Result<> settle_dates() {
+        for (std::size_t i = 0; i < m_cells.size(); ++i) {
+            if (m_format.columns[i].role != CellRole::date || m_cells[i].written.empty()) continue;
+            const auto day = in_column(m_format.columns[i].name, day_in(m_cells[i].written));
+            if (!day) return day.error();
+            m_cells[i].written = *day;
+        }
+        return base::Ok{};
+    }
+
+    TableFile& m_file;
+    const TableFormat& m_format;
+    const HeaderSearch& m_found;
+    const std::vector<std::size_t> m_positions;  // by column of the format
+    const std::string m_today = local_date();
+    std::vector<std::string> m_names;  // by column of the file
+    std::size_t m_named = 0;           // the columns up to the last one with a name
+    std::vector<CellRole> m_roles;
+    std::optional<SheetCells> m_sheet_cells;
+    TableNumbers m_numbers;
+    DateOrders m_dates;
+    FurtherCells m_further;
+    std::map<std::string_view, LineList> m_zeros;
+    std::optional<base::Error> m_shifted;  // for the first short row that ends with an optional value
+    bool m_writes_empty_cells = false;     // A row ends with an empty cell, so short rows are not the habit of this file.
+    std::size_t m_line = 0;
+    std::vector<TableNumber> m_cells;  // of the current row, by column of the format
+};
+
+Result<> read_found_table(const HeaderSearch& found, TableFile& file, const TableFormat& format, const TakeRow& take) {
+    auto positions = column_positions(found, format);
+    return positions ? PlainTableReader(file, format, found, std::move(*positions)).read(take) : positions.error();
 }
 
-base::Result<std::vector<TableRow>> with_plain_numbers(std::vector<TableRow> rows, const TableFormat& format) {
-    const char mark = table_decimal_mark(rows, format);
-    for (TableRow& row : rows)
-        for (const std::string& name : format.numbers) {
-            std::string& cell = row.cells[name];
-            if (cell.empty()) continue;
-            const auto plain = base::plain_number(cell, mark);
-            const auto number = plain ? base::parse_decimal(*plain) : plain.error();
-            if (!number) return error_at(row.line, msg("%1: %2", name, number.error().message));
-            cell = *plain;
-        }
-    return rows;
+Result<> read_table_in_workbook(std::string_view bytes, TableFile& file, const TableFormat& format, const TakeRow& take) {
+    workbook::Workbook book;
+    if (auto opened = book.open(bytes); !opened) return opened;
+    // A sheet with a mistyped column counts too. Otherwise, a typing error in today's sheet would select yesterday's.
+    const auto required =
+        format.columns.size() - static_cast<std::size_t>(std::ranges::count(format.columns, Need::none, &TableColumn::need));
+    SheetChoice choice{file.answers.sheets,
+                       [&](const workbook::Sheet& sheet) { return search_format(sheet, format).known + 1 >= required; }};
+    const auto sheet = choose_sheet(book, choice);
+    for (const std::string& name : choice.candidates) file.offer(msg("Read \"%1\"", name), "--sheet \"" + name + "\"").sheets = {name};
+    if (!sheet) return sheet.error();
+    if (!choice.others.empty())
+        file.warnings.push_back(msg("read the sheet \"%1\"; not imported: %2", sheet->name, sheet_list(choice.others)));
+    const auto read = read_found_table(search_format(sheet->values, format), file, format, take);
+    return read ? read : in_sheet(sheet->name, read.error());
 }
 
 }  // namespace
 
-base::Result<std::vector<TableRow>> read_plain_table(const std::string& path, const TableFormat& format) {
-    const auto bytes = base::read_file(path, plain_table_bytes_max);
+Result<> read_plain_table(TableFile& file, const TableFormat& format, const TakeRow& take) {
+    file.warnings.clear();
+    file.choices.clear();
+    auto bytes = base::read_file(file.path, format.bytes_max);
     if (!bytes) return bytes.error();
-    const auto text = decode_guessed(*bytes);
+    if (auto readable = check_file_kind(*bytes); !readable) return readable;
+    if (is_workbook(*bytes)) return read_table_in_workbook(*bytes, file, format, take);
+    auto text = decode_table(std::exchange(*bytes, {}));
     if (!text) return text.error();
-    const std::size_t separator = text->utf8.find_first_of(",;\t|");
-    std::vector<std::string> columns;
-    std::vector<TableRow> table;
-    for (CsvRows rows(text->utf8, separator == std::string::npos ? ',' : text->utf8[separator]); !rows.done();) {
-        const auto row = rows.next();
-        if (!row) return row.error();
-        if (is_empty(*row) || (columns.empty() && row->fields.front() == "sep=")) continue;
-        if (columns.empty()) {
-            const auto named = table_columns(*row, format);
-            if (!named) return named.error();
-            columns = *named;
-            continue;
-        }
-        if (table.size() == format.rows_max) return base::invalid_argument(msg("a file can have at most %1 rows", format.rows_max));
-        auto read = table_row(*row, columns, format);
-        if (!read) return read.error();
-        table.push_back(std::move(*read));
-    }
-    if (table.empty()) return base::invalid_argument(msg("the file has no rows below its header"));
-    return with_plain_numbers(std::move(table), format);
+    if (!text->remark.empty()) file.warnings.push_back(text->remark);
+    if (!search_format(text->rows(), format).whole) text->utf8 = with_plain_separators(text->utf8);
+    return read_found_table(search_format(text->rows(), format), file, format, take);
 }
 
 }  // namespace indoubt::workload

@@ -1,26 +1,54 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads a CSV file whose first row names a fixed set of columns, in any order. No value is ignored.
+// Reads a table with a fixed set of columns, in any order, from a CSV file or a workbook. It shares its rules with payment files: what is
+// ambiguous is refused with its line, and nothing is ignored without a warning.
 #pragma once
-#include <map>
+#include <functional>
 #include <string>
 #include <vector>
 
-#include "base/result.h"
+#include "payments/files/sheet_cells.h"
+#include "payments/files/table_file.h"
 
 namespace indoubt::workload {
 
+struct TableColumn {
+    enum class Need : std::uint8_t { value, column, none };  // a value in every row; the column, whose cells may be empty; neither
+    std::string_view name;
+    CellRole role = CellRole::text;
+    Need need = Need::value;
+};
+
+// A title, or a cell of a column that the format does not have.
+struct FurtherCell {
+    std::string_view column, text;
+    bool is_title = false;
+    bool numbers_missing = false;  // The file lacks a column of numbers that the format has.
+};
+
 struct TableFormat {
-    std::vector<std::string> required, optional;
-    std::vector<std::string> numbers;  // The cells of these columns become plain decimals.
-    std::size_t rows_max = 0;
+    std::vector<TableColumn> columns;
+    std::size_t rows_max = 0, bytes_max = 16U << 20;
+    std::function<bool(const FurtherCell&)> changes_row = {};  // Without it, every value in a further column is assumed to.
+    bool zero_is_a_name = false;                               // Otherwise, a name or an ID of 0 is warned of.
 };
 
-struct TableRow {
-    std::size_t line = 0;
-    std::map<std::string, std::string> cells;  // It has every column of the format.
+// The columns are named as in the format. The cells of a column that the file lacks are empty.
+class TableRow {
+  public:
+    virtual std::size_t line() const = 0;
+    virtual bool has_column(std::string_view column) const = 0;
+    virtual const std::string& text(std::string_view column) const = 0;  // A date has the form YYYY-MM-DD.
+    // See TableNumbers.
+    virtual base::Result<std::string> quantity(std::string_view column, int decimals = 0) = 0;
+    virtual base::Result<std::string> price(std::string_view column, base::Currency unit) = 0;
+    virtual base::Result<base::Amount> amount(std::string_view column, base::Currency unit) = 0;
+
+  protected:
+    ~TableRow() = default;
 };
 
-// A file without rows is an error, and so is an empty cell in a required column.
-base::Result<std::vector<TableRow>> read_plain_table(const std::string& path, const TableFormat& format);
+// The whole file is checked before the first row is passed to `take`, whose errors get the line. A file without rows is an error.
+using TakeRow = std::function<base::Result<>(TableRow&)>;
+base::Result<> read_plain_table(TableFile& file, const TableFormat& format, const TakeRow& take);
 
 }  // namespace indoubt::workload

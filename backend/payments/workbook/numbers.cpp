@@ -13,7 +13,7 @@ namespace indoubt::workbook {
 // ECMA-376 part 1, 18.8.30. The formats from 27 to 36 and from 50 on depend on the language.
 NumberFormat built_in_format(unsigned id) {
     const auto within = [id](unsigned first, unsigned last) { return id >= first && id <= last; };
-    if (within(9, 10)) return {NumberFormat::Kind::scaled};
+    if (within(9, 10)) return {NumberFormat::Kind::percent};
     if (within(14, 22) || within(27, 36) || within(45, 47) || within(50, 58) || within(71, 81)) return {NumberFormat::Kind::date};
     return {};
 }
@@ -68,8 +68,8 @@ NumberFormat parse_format(std::string_view code) {
         }
     }
     if (symbols.find_first_of("YyMmDdHhSs") < symbols.find_first_of("0#")) return {NumberFormat::Kind::date};
-    if (symbols.find('%') != symbols.npos || symbols.ends_with(',') || symbols.find(",.") != symbols.npos)
-        return {NumberFormat::Kind::scaled};
+    if (symbols.ends_with(',') || symbols.contains(",.")) return {NumberFormat::Kind::scaled};
+    if (symbols.contains('%')) return {NumberFormat::Kind::percent};
     format.unit = format.pattern;
     std::erase_if(format.unit, [](char c) { return c == '\0' || std::string_view(" ()+-/.,'").find(c) != std::string_view::npos; });
     if (symbols.size() < 2 || symbols.find_first_not_of('0') != symbols.npos) format.pattern.clear();

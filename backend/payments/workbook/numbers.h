@@ -9,7 +9,7 @@
 namespace indoubt::workbook {
 
 struct NumberFormat {
-    enum class Kind : std::uint8_t { plain, date, scaled };  // scaled: a percentage, or shown in thousands
+    enum class Kind : std::uint8_t { plain, date, percent, scaled };  // scaled: shown in thousands, or with a shifted decimal point
     Kind kind = Kind::plain;
     std::string unit = {};     // the text beside the number, such as "€"
     std::string pattern = {};  // for identifiers, such as 00-00-00: the shown text, with a NUL for each digit

@@ -8,6 +8,7 @@
 #include "service/accounts/client_legs.h"
 #include "service/actions/account_actions.h"
 #include "service/actions/loan_payoff.h"
+#include "service/actions/margin_debts.h"
 #include "service/actions/scheduled_actions.h"
 #include "service/host/barrier.h"
 #include "view/fold/accounts/account_identity.h"
@@ -187,7 +188,8 @@ Result<> has_no_obligations(Host& host, PaymentAdmission& admission, const view:
     if (row.unopened)
         return base::failed_precondition(msg("the opening balance of account %1 was lost; open the account again first", row.account));
     if (auto none = has_nothing_authorised(host, row, admission.types().started_ns()); !none) return none;
-    return owes_no_loan(host, row);
+    if (auto none = owes_no_loan(host, row); !none) return none;
+    return owes_no_margin(host, row);
 }
 
 Result<> cancel_closing_transfers(Host& host, const std::string& actor, const view::AccountRow& row) {

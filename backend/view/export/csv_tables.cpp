@@ -16,48 +16,19 @@ namespace indoubt::view {
 
 namespace {
 
-bool is_plain_number(std::string_view text) {  // "-120.00 EUR", "+5.2 ms"
-    if (text.size() < 2 || (text[0] != '-' && text[0] != '+') || text[1] < '0' || text[1] > '9') return false;
-    const auto end = text.find_first_not_of("0123456789.,: ", 1);
-    if (end == text.npos) return true;
-    const std::string_view unit = text.substr(end);
-    const auto is_of_unit = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '%'; };
-    return unit == "\u00b5s" || (unit.size() <= 3 && std::all_of(unit.begin(), unit.end(), is_of_unit));
-}
-
-// Looks for a formula sign, including the full-width forms, after any number of apostrophes. A sign alone is not a formula.
-bool may_be_formula(std::string_view text) {
-    const auto begin = text.find_first_not_of('\'');
-    if (begin == text.npos) return false;
-    const std::string_view rest = text.substr(begin);
-    for (const std::string_view sign : {"=", "+", "-", "@", "\t", "\r", "\n", "\uff1d", "\uff0b", "\uff0d", "\uff20"})
-        if (rest.starts_with(sign) && rest.size() > sign.size()) return !is_plain_number(text);
-    return false;
-}
-
-std::string csv_cell(const std::string& typed) {
-    std::string text = may_be_formula(typed) ? "'" + typed : typed;
-    if (text.find_first_of("\",;\t\r\n") == text.npos) return text;
-    std::string quoted = "\"";
-    for (const char c : text) quoted += c == '"' ? "\"\"" : std::string(1, c);
-    return quoted + '"';
-}
+using base::csv_count;
+using base::csv_time;
+using base::CsvCell;
 
 std::string spoken(const CsvLook& look, const Text& text) { return look.say ? look.say(text) : text.english(); }
 
 std::string shown(const CsvLook& look, const std::string& account) { return look.masked ? events::mask_account(account) : account; }
 
-std::string decimal(std::int64_t minor, Currency currency) { return base::decimal_text(minor, currency.minor_digits()); }
+CsvCell decimal(std::int64_t minor, Currency currency) { return base::csv_number(base::decimal_text(minor, currency.minor_digits())); }
 
-std::string day_of(const std::string& time) { return time.substr(0, time.find('T')); }
+CsvCell day_of(const std::string& time) { return csv_time(time.substr(0, time.find('T'))); }
 
 }  // namespace
-
-std::string csv_row(const CsvCells& cells) {
-    std::string row;
-    for (std::size_t i = 0; i < cells.size(); ++i) row += (i == 0 ? "" : ",") + csv_cell(cells[i]);
-    return row;
-}
 
 std::string iso_time(std::int64_t utc_ns, Zone zone) {
     if (utc_ns == 0) return {};
@@ -75,7 +46,7 @@ std::string iso_time(std::int64_t utc_ns, Zone zone) {
 CsvCells payment_heads() {
     CsvCells heads{"date",          "started",          "ended",   "state", "amount", "currency", "xid",   "debtor_name", "debtor_account",
                    "creditor_name", "creditor_account", "on_hold", "due",   "damage", "forced",   "reason"};
-    for (const auto& kind : events::reference_kinds) heads.emplace_back(kind.id);
+    for (const auto& kind : events::reference_kinds) heads.emplace_back(std::string(kind.id));
     for (const char* head : {"idempotency_key", "remark", "protocol", "claimed_by", "ordered_by"}) heads.emplace_back(head);
     return heads;
 }
@@ -86,8 +57,8 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
     const auto amount = [&](std::int64_t minor) { return payment.payment ? decimal(minor, ordered.amount.currency) : std::string(); };
     const std::string started = iso_time(payment.begun_hlc, look.zone);
     CsvCells cells{day_of(started),
-                   started,
-                   iso_time(payment.ended_hlc, look.zone),
+                   csv_time(started),
+                   csv_time(iso_time(payment.ended_hlc, look.zone)),
                    std::string(state_word(payment)),
                    amount(ordered.amount.minor),
                    payment.payment ? ordered.amount.currency.code() : std::string(),
@@ -97,14 +68,14 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
                    ordered.creditor.name,
                    shown(look, ordered.creditor.account),
                    amount(payment.held_minor()),
-                   iso_time(ordered.due_at_ns, look.zone),
+                   csv_time(iso_time(ordered.due_at_ns, look.zone)),
                    payment.damage ? amount(payment.damage_minor) : std::string(),
                    payment.heuristic == Heuristic::none ? std::string() : std::string(events::word(payment.heuristic)),
                    spoken(look, payment.reason.empty() ? Text() : why_aborted(payment))};
-    for (const auto& kind : events::reference_kinds) cells.push_back(ordered.refs.*kind.text);
+    for (const auto& kind : events::reference_kinds) cells.emplace_back(ordered.refs.*kind.text);
     for (const std::string* text :
          {&ordered.idempotency_key, &ordered.remark.english(), &payment.protocol.name, &payment.claimed_by, &ordered.by})
-        cells.push_back(*text);
+        cells.emplace_back(*text);
     return cells;
 }
 
@@ -116,10 +87,10 @@ CsvCells whole_payment_heads() {
 
 CsvCells whole_payment_cells(const Transaction& row, std::int64_t now_hlc, const CsvLook& look) {
     CsvCells cells = payment_cells(row, look);
-    cells.insert(cells.end(), {std::string(word(status_of(row, now_hlc))), std::to_string(attempts_of(row)),
-                               row.payment ? row.payment->execution_date : std::string()});
-    cells.emplace_back(row.payment ? types::type_of(*row.payment) : std::string_view());
-    std::string& others = cells.emplace_back();
+    cells.insert(cells.end(), {std::string(word(status_of(row, now_hlc))), csv_count(attempts_of(row)),
+                               csv_time(row.payment ? row.payment->execution_date : std::string())});
+    cells.emplace_back(std::string(row.payment ? types::type_of(*row.payment) : std::string_view()));
+    std::string& others = cells.emplace_back().text;
     if (row.payment)
         for (const events::Amount& other : events::other_amounts(*row.payment)) others += (others.empty() ? "" : " / ") + base::text(other);
     return cells;
@@ -139,7 +110,7 @@ CsvCells account_cells(const AccountRow& account, const CsvLook& look) {
             decimal(account.posted_minor, account.currency),
             decimal(account.held_minor, account.currency),
             events::has_floor(account.kind) ? decimal(account.available_minor(), account.currency) : std::string(),
-            iso_time(account.changed_hlc, look.zone),
+            csv_time(iso_time(account.changed_hlc, look.zone)),
             std::string(events::word(account.kind)),
             std::string(events::word(account.state)),
             decimal(account.floor_minor, account.currency),
@@ -155,13 +126,13 @@ CsvCells event_heads() {
 CsvCells event_cells(const events::Event& event, const PaymentPtr& payment, const CsvLook& look) {
     const std::string time = iso_time(event.hlc, look.zone);
     return {day_of(time),
-            time,
+            csv_time(time),
             event.node.name(),
-            std::to_string(event.incarnation),
-            std::to_string(event.seq),
+            csv_count(event.incarnation),
+            csv_count(event.seq),
             std::string(events::word(event.kind)),
             spoken(look, events::title(event)),
-            event.lsn == 0 ? std::string() : std::to_string(event.lsn),
+            event.lsn == 0 ? std::string() : csv_count(event.lsn),
             event.xid.empty() ? std::string() : event.xid.text(),
             payment ? events::best_reference(*payment) : std::string(),
             payment ? decimal(payment->amount.minor, payment->amount.currency) : std::string(),

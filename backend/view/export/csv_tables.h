@@ -5,17 +5,14 @@
 #include <string>
 #include <vector>
 
+#include "base/csv_writer.h"
 #include "events/event.h"
 #include "view/fold/rows.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::view {
 
-using CsvCells = std::vector<std::string>;
-
-// Cells are quoted where needed, and text that a spreadsheet would read as a formula is prefixed with an apostrophe, as in
-// app/console/ui/widgets/typed_text.h. The row has no trailing line break.
-std::string csv_row(const CsvCells& cells);
+using base::CsvCells;
 
 struct CsvLook {
     Zone zone = nullptr;                             // of its times; null: UTC

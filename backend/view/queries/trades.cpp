@@ -40,8 +40,7 @@ base::Result<> check_trade_sides(const TradeSide& buyer, const TradeSide& seller
     return base::Ok{};
 }
 
-base::Result<base::Decimal> positive_term(const std::string& plain) {
-    auto number = base::parse_decimal(plain);
+base::Result<base::Decimal> positive_term(base::Result<base::Decimal> number) {
     if (number && number->digits <= 0) return base::invalid_argument(msg("the quantity and the price must be greater than zero"));
     return number;
 }
@@ -55,7 +54,7 @@ base::Result<base::Amount> trade_cash(const events::Payment& request, base::Deci
         if (given.minor <= 0) return base::invalid_argument(msg("a trade needs a price or an amount that is greater than zero"));
         return given;
     }
-    const auto price = positive_term(request.trade->price);
+    const auto price = positive_term(base::parse_price(request.trade->price));
     const auto product = price ? base::product_of(quantity, *price) : price;
     if (!product) return product.error();
     const auto cash = base::exact_amount(*product, account.currency);
@@ -87,7 +86,7 @@ base::Result<events::Payment> expand_trade(events::Payment request, const FindAc
     const auto seller = trade_side(find, request.creditor, terms.seller_securities, code);
     if (!buyer || !seller) return buyer ? seller.error() : buyer.error();
     if (const auto valid = check_trade_sides(*buyer, *seller); !valid) return valid.error();
-    const auto number = positive_term(terms.quantity);
+    const auto number = positive_term(base::parse_decimal(terms.quantity));
     const auto quantity = number ? base::exact_amount(*number, seller->securities.currency) : number.error();
     const auto cash = quantity ? trade_cash(request, *number, buyer->cash) : quantity;
     if (!cash) return cash.error();

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Instruments, a trade that blocks and is resolved, and a margin run, in the real window.
+#include <QComboBox>
+
 #include "base/instrument.h"
 #include "client/api/named_account.h"
 #include "console/places/imports/pay_files.h"
 #include "console/support/desktop.h"
 #include "feed/text/wording.h"
 #include "places/desk/case_facts.h"
+#include "places/money/accounts_model.h"
 #include "places/timeline/timeline_canvas.h"
 #include "support/test_main.h"
 
@@ -104,6 +107,39 @@ class SecuritiesTest : public QObject {
             QCOMPARE(balance("BEN"), (price - 100) * 2000);
             m_console->find<QWidget>("margin")->close();
         }
+    }
+
+    void questions_about_the_files_are_answered_in_the_dialog() {
+        tests::PaymentFiles files;
+        QVERIFY(open("C", "CCP", "Clearing house", "EUR", 0) && open("C", "EVA", "Eva", "EUR", 100'000));
+        const QString positions = files.write("positions.csv", "member;contract;quantity;desk\nIDA;ZN;-1;North\nEVA;ZN;-1;\nBEN;ZN;2;\n");
+        const QString prices =
+            files.write("prices.csv", "date,contract,currency,multiplier,previous_price,price\n03/02/2026,ZN,EUR,1000,0.5,0.765625");
+        const auto answers = [this](const char* question, const char* button) {
+            return QTest::qWaitFor([&] { return tests::resultOf(*m_console).contains(question); }, tests::wait_limit_ms) &&
+                   m_console->press(button);
+        };
+        QVERIFY(fill("margin.run", "margin", {{"house", "CCP"}, {"positions", positions}, {"prices", prices}}));
+        QVERIFY(answers("2026-02-03 or 2026-03-02", "margin.choice2") && answers("\"North\"", "margin.choice1"));
+        QTRY_VERIFY(tests::resultOf(*m_console).contains("nothing is rounded"));
+        m_console->find<QComboBox>("margin.rounding")->setCurrentText("Half up");
+        QVERIFY(tests::confirm(*m_console, "margin"));
+        QTRY_COMPARE(m_console->row("margin.rows", "Ida"), QString("Ida | −265.63 EUR | −265.63 EUR | to collect"));
+        for (const char* shown : {"Margin of 2026-03-02", "more than 20 percent", "ignored column", "keeps 0.01 EUR"})
+            QVERIFY2(tests::resultOf(*m_console).contains(shown), shown);
+        QVERIFY(tests::confirm(*m_console, "margin"));
+        QTRY_VERIFY(balance("BEN") == 53'125 && balance("CCP") == 1);
+    }
+
+    void an_exported_list_keeps_its_account_numbers() {
+        QVERIFY(open("C", "0001", "007", "EUR", 150));
+        QTRY_VERIFY(m_console->feed().view().account(base::NodeId::of("C"), "0001"));
+        const QTemporaryDir directory;
+        QFile saved(directory.filePath("accounts.csv"));
+        const console::money::AccountsModel accounts(m_console->context(), nullptr);
+        console::feed::saveCsv(m_console->context(), m_console->find<QWidget>({}), saved.fileName(), accounts.asTable());
+        QTRY_VERIFY(saved.exists());
+        QVERIFY(saved.open(QIODevice::ReadOnly) && saved.readAll().contains(R"(C,"=""0001""",,"=""007""",EUR,1.50,)"));
     }
 };
 

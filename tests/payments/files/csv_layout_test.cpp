@@ -76,9 +76,11 @@ class CsvLayoutTest : public QObject {
     void each_way_of_saving_gives_the_same_payments() {
         QFETCH(QByteArray, bytes);
         std::string expected = both_payments;
-        if (QTest::currentDataTag() == QByteArray("short rows")) expected = with(expected, " 2026-12-18", "");
+        const bool is_short = QTest::currentDataTag() == QByteArray("short rows");
+        if (is_short) expected = with(expected, " 2026-12-18", "");
         QCOMPARE(said(bytes.toStdString()), expected);
-        QCOMPARE(remarks_of(bytes.toStdString()), std::string());
+        const std::string remarks = remarks_of(bytes.toStdString());
+        QVERIFY2(is_short ? remarks.starts_with("line 2: there are fewer fields") : remarks.empty(), remarks.c_str());
     }
 
     // A comma-separated file that a German Excel read as one column: lines that contain quotes are saved as one quoted cell.

@@ -64,7 +64,7 @@ def bad_input_names_the_cause(backtest):
                          (f"block {IBAN}", "missing"), (f"block {IBAN}, X", "expected a name"), ("block a X Y", "commas"), (f"block a {IBAN[:-1]}9", "check digits"),
                          (f"block a {IBAN} {IBAN}", IBAN), ("".join(f"rule r{i} 1 *\n" for i in range(101)), "at most 100"), ("#" * 300_000, "limit")):
         matches(cause, error(rules, SMALL))
-    for rows, cause in (("", "no payments"), ("1,A,B,1", "line 2.*4 columns"), ("1,A,B,1,50,1", "6 columns"), ("09:15,A,B,1,1", "time"), ("1,,B,1,1", "payer"),
+    for rows, cause in (("", "no rows"), ("1,A,B,1", "line 2.*4 fields"), ("1,A,B,1,50,1", "6 fields"), ("09:15,A,B,1,1", "time"), ("1,,B,1,1", "payer"),
                         ("1700000000000,A,B,1,1", "time"), ("1,A,6.2E+18,1,1", "payee"), ("1,A,B,-1,1", "amount"), ("1,A,B,1.250,1", "amount"), ("1,A,B,1,maybe", "fraud")):
         matches(cause, error(TEXT, HEADER + rows))
     def at(times):

@@ -3,7 +3,7 @@
 import random
 import sys
 from collections import Counter
-from decimal import Decimal
+from decimal import ROUND_DOWN, ROUND_HALF_EVEN, ROUND_HALF_UP, Decimal
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
@@ -13,6 +13,7 @@ from support.checks import equal, eventually, matches, wait_for
 from support.failures import DECISION_PENDING, TRANSIENT
 
 RUN = ("margin", "run", "--house", "CCP", "--positions", "positions.csv", "--prices", "prices.csv", "--yes")
+OIL_RUN = (*RUN, "--allow-zero-price")  # The price of OIL is near zero.
 UNFINISHED = [TRANSIENT, '"settled": false']
 CONTRACTS = {"FESX": (10, Decimal("0.5")), "FGBL": (1000, Decimal("0.01")), "OIL": (Decimal("2.5"), Decimal("0.0040"))}  # multiplier and tick
 
@@ -47,10 +48,10 @@ def states(reply):
 def kill_halfway(bank, day, with_daemon):
     """Bank B is paused, so the run cannot finish before it is killed."""
     bank("node", "pause", "B")
-    process = bank.spawn("margin", [bank.ctl_program, *RUN])
+    process = bank.spawn("margin", [bank.ctl_program, *OIL_RUN])
     wait_for("a payment", lambda: bank("tx", "list", "--filter", f"ref:{day} state:committed")["transactions"])
     process.kill()
-    assert not bank(*RUN, "--dry-run")["settled"]
+    assert not bank(*OIL_RUN, "--dry-run")["settled"]
     bank.restart() if with_daemon else bank("node", "resume", "B")
 
 
@@ -74,12 +75,12 @@ def several_days(bank):
         write(bank, rows, [f"{day},{name},EUR,{CONTRACTS[name][0]},{previous[name]},{price}" for name, price in prices.items()])
         if trouble in ("client", "daemon"):
             kill_halfway(bank, day, trouble == "daemon")
-        rivals = [bank.begin([bank.ctl_program, *RUN]) for _ in range(3 if trouble == "concurrent" else 0)]
-        eventually(lambda: bank(*RUN), retrying=UNFINISHED)
+        rivals = [bank.begin([bank.ctl_program, *OIL_RUN]) for _ in range(3 if trouble == "concurrent" else 0)]
+        eventually(lambda: bank(*OIL_RUN), retrying=UNFINISHED)
         for rival in rivals:
             rival.communicate()
             assert rival.returncode in (0, 1), rival.returncode
-        bank(*RUN)
+        bank(*OIL_RUN)
         value = {member: sum(held[member, name] * price * CONTRACTS[name][0] for name, price in prices.items()) for member in members}
         expect_euros(bank, CCP=0, **{member: opening + value[member] - cost[member] for member in members})
 
@@ -181,15 +182,97 @@ def a_spent_key_does_not_stop_the_day(bank):
         expect_euros(bank, CCP=0, X=800, Y=200)
 
 
+def implausible_figures_are_named_and_paid(bank):
+    open_members(bank, {"X": 1000, "Y": 0})
+
+    def warnings(day, previous, price, *options, traded=""):
+        write(bank, [f"X,F,-1,{traded}", f"Y,F,1,{traded}"], [f"2056-01-{day},F,EUR,1,{previous},{price}"])
+        return "\n".join(bank(*RUN, *options)["warnings"])
+    for previous, price, expected in (100, 120, False), (100, "120.01", True), (100, 80, False), (100, "79.99", True), (-10, -12, False), (0, 1, True), (0, 0, False):
+        equal((previous, price, "prices.csv: line 2: F moves" in warnings(20, previous, price, "--dry-run")), (previous, price, expected))
+    matches("positions.csv: lines 2, 3: .*20 percent", warnings(20, 100, 101, "--allow-zero-price", traded=0))
+    expect_euros(bank, X=899, Y=101)
+    equal(warnings(21, 101, 103), "")
+    matches("equals that of 2056-01-21", warnings(24, 101, 103))
+    matches("warning: every amount equals", bank.run(*RUN).messages)
+    equal(warnings(25, 103, 104), "")
+    equal(warnings(26, 104, 106), "")  # Only the previous run counts.
+    expect_euros(bank, X=892, Y=108)
+
+
+def rounding_agrees_with_decimal_arithmetic(bank):
+    report(f"seed {NEW_SEED}")
+    chance, members = random.Random(NEW_SEED), [f"M{number}" for number in range(40)]
+    open_members(bank, dict.fromkeys(members, 0))
+    for rule, mode in ("half-up", ROUND_HALF_UP), ("half-even", ROUND_HALF_EVEN), ("down", ROUND_DOWN):
+        for tick in Decimal(1) / 64, Decimal(1) / 256, Decimal("0.0000001"):
+            sizes = [chance.randint(-99, 99) for _ in members[1:]]
+            held = dict(zip(members, [-sum(sizes), *sizes]))
+            write(bank, [f"{member},ZN,{size}," for member, size in held.items()], [f"2056-01-30,ZN,EUR,100000,110.5%,{Decimal('110.5') + tick}%"])
+            due = {member: int((size * tick * 100_000).quantize(1, mode)) for member, size in held.items()}
+            reply = bank(*RUN, "--dry-run", "--round", rule)
+            equal(({line["account"]: line["due_minor"] for line in reply["members"]}, reply["remainder_minor"]), (due, -sum(due.values())))
+
+
+def the_clearing_house_bears_the_remainder(bank):
+    open_members(bank, {"X": 100, "Y": 100, "Z": 100})
+
+    def tick(day, *sizes):
+        write(bank, [f"{member},ZN,{size}," for member, size in zip("XYZ", sizes)], [f"2056-01-{day},ZN,EUR,1000,110.5,110.515625"])
+    tick(20, -1, -1, 2)
+    matches("15.625 has more decimals.*--round", bank.error(*RUN))
+    for _ in range(2):
+        matches("keeps 0.01 EUR from rounding", bank.ctl(*RUN, "--round", "half-up"))
+        bank.expect_balances({"X": 8437, "Y": 8437, "Z": 13125, "CCP": 1})
+    matches("other figures", bank.error(*RUN, "--round", "half-even"))
+    tick(21, 1, 1, -2)  # The cent of the day before is the house's own, and covers this day.
+    matches("pays 0.01 EUR for rounding", bank.ctl(*RUN, "--round", "half-up"))
+    bank.expect_balances({"X": 10000, "Y": 10000, "Z": 10000, "CCP": 0})
+    tick(22, 1, 1, -2)
+    equal(bank(*RUN, "--round", "half-up", codes=(1,))["lacking_minor"], 1)
+    deposit(bank, "CCP", "0.01")
+    bank(*RUN, "--round", "half-up")
+    bank.expect_balances({"X": 11563, "Y": 11563, "Z": 6875, "CCP": 0})
+
+
+def a_member_who_owes_margin_cannot_close(bank):
+    open_members(bank, {"LATE": 3, "CLEARED": 0, "BARRED": 50, "X": 100, "Y": 0})
+
+    def close(account):
+        return "account", "close", account, "--to", "PAYEE", "--reason", "test"
+    bank.load_rules("block listed BARRED")
+    one_contract(bank, {"LATE": -20, "CLEARED": -5, "BARRED": -2, "X": -1, "Y": 28})
+    bank(*RUN, codes=(1,))
+    bank.load_rules("rule huge 60 amount>=9000")
+    matches("still owes 2.00 EUR", bank.error(*close("BARRED")))  # No bank has seen this collection.
+    bank(*RUN, codes=(1,))
+    for today in None, "2056-06-01":  # By then, the schedule has forgotten the failures.
+        bank.restart(today)
+        for account, amount in ("LATE", 20), ("CLEARED", 5):
+            eventually(lambda: matches(f"still owes {amount}.00 EUR of variation margin for 2056-01-30", bank.error(*close(account))))
+    bank(*close("BARRED"))
+    one_contract(bank, {"LATE": -20, "BARRED": -2, "X": -6, "Y": 28})
+    bank(*RUN, "--correct", codes=(1,))
+    bank(*close("CLEARED"))
+    matches("still owes 20.00 EUR", bank.error(*close("LATE")))
+    deposit(bank, "LATE", 18)
+    bank(*RUN)
+    bank(*close("LATE"))
+    expect_euros(bank, LATE=0, CCP=0, Y=28, PAYEE=49)
+
+
 def wrong_files_pay_nothing(bank):
     open_members(bank, {"X": 1000, "Y": 1000})
     pair, price = ["X,F,-1,", "Y,F,1,"], "2056-01-30,F,EUR,1,100,101"
     for positions, prices, cause in [
             (pair[:1], [price], "sum to -1 EUR"), (pair * 2, [price], "line 4: X has two positions"), (pair + ["X,G,0,"], [price], "G has no price"),
-            (pair + ["NONE,F,0,"], [price], "NONE"), (pair + ["CCP,F,0,"], [price], "own member"), (["X,F,-1,000,", "Y,F,1,000,"], [price], "more fields"),
+            (pair + ["NONE,F,0,"], [price], "NONE"), (pair + ["CCP,F,0,"], [price], "own member"), (["X,F,-1,000,", "Y,F,1,000,"], [price], "line 2: the number -1,000 contains a comma"),
             (["X,F,-0.5,", "Y,F,0.5,"], [price], "whole number"), (pair, [price] * 2, "listed twice"), (pair, [price + ".0001"], "nothing is rounded"),
             (pair, [price + ".250"], "ambiguous"), (pair, [price.replace("EUR", "USD")], "not USD"), (pair, [price.replace("01-30", "02-01")], "future"),
-            (pair, [price, "2056-01-29,G,EUR,1,1,1"], "both"), (pair, [price[:-3]], "price: the value is missing")]:
+            (pair, [price, "2056-01-29,G,EUR,1,1,1"], "both"), (pair, [price[:-3]], "price: the value is missing"),
+            (["X,F,-1,000", "Y,F,1,000"], [price], "line 2: the number -1,000"), (["X,F,-1,250,", "Y,F,1,250,"], [price], "line 2: has 5 fields"),
+            (["X,F,-1,0", "Y,F,1,0"], [price], "line 2: the trade_price is zero.*--allow-zero-price"), (pair, [price + "%"], "only one of the prices"),
+            (pair, ["2056-01-30,F,EUR,1000,110'160,110'165"], "32nds"), (pair, ["01/02/2056,F,EUR,1,100,101"], "line 2: .*--dates day-first")]:
         write(bank, positions, prices)
         matches(cause, bank.error(*RUN))
     equal(bank("payment", "list")["payments"], [])
@@ -197,4 +280,5 @@ def wrong_files_pay_nothing(bank):
 
 if __name__ == "__main__":
     run(__doc__, [several_days, a_default_stops_all_payouts, a_correction_pays_only_differences, a_run_is_killed_between_its_payouts,
-                  a_defaulter_receives_no_later_gain, a_spent_key_does_not_stop_the_day, wrong_files_pay_nothing])
+                  a_defaulter_receives_no_later_gain, a_spent_key_does_not_stop_the_day, implausible_figures_are_named_and_paid,
+                  rounding_agrees_with_decimal_arithmetic, the_clearing_house_bears_the_remainder, a_member_who_owes_margin_cannot_close, wrong_files_pay_nothing])

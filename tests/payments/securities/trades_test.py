@@ -8,6 +8,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from outbox.consumer import VALIDATOR
 from payments.series.bank import run
+from payments.workbook.writers import by_openpyxl
 from support.api import grpc
 from support.checks import equal, eventually, matches
 
@@ -140,6 +141,39 @@ def a_list_settles_once(bank):
         bank.expect_balances(SETTLED)
 
 
+def the_preview_warns(bank):
+    prepare(bank)
+
+    def warning(name, **terms):
+        return bank(*command(name, **terms), "--dry-run")["trades"][0]["detail"]
+    equal(warning("T-1"), "")
+    matches("2056-01-30 is in the past", warning("T-1", date="2056-01-30"))
+    settle(bank)
+    settle(bank, "LATER", date="2056-02-02")
+    bank.pay("trade/OTHER", 1)
+    for name, terms, cause in [("T-1", {}, "will not settle again"), ("T-1", {"quantity": 5}, "other terms"), ("LATER", {}, "will not settle again"),
+                               ("LATER", {"date": "2056-02-03"}, "another date"), ("OTHER", {}, "not a trade")]:
+        matches(cause, warning(name, **terms))
+    equal(settle(bank, price="12.0500")["state"], "already settled")
+    bank("scheduled", "cancel", "trade/LATER", "--reason", "test")
+    equal(warning("LATER"), "")
+    bank("account", "close", "PAYEE", "--to", "PAYER", "--reason", "test")
+    matches('PAYEE is marked "closed"', warning("T-2"))
+
+
+def a_bond_is_priced_in_percent(bank):
+    prepare(bank)
+    header = ["id", "date", "instrument", "quantity", "price", *(name.replace("-", "_") for name in ACCOUNTS)]
+    for price, formats in ("99,875 %", {}), (0.99875, {"E": "0.000%"}):
+        (bank.directory / "trades.xlsx").write_bytes(by_openpyxl([header, ["B-1", "31.01.2056", SAP, 80, price, *ACCOUNTS.values()]], formats))
+        equal(bank("trade", "import", "trades.xlsx", "--dry-run")["trades"][0]["amount_minor"], 7990)
+    matches("nothing is rounded", bank.error(*command(price="99.875%")))
+    equal(settle(bank, quantity=80, price="99.875%")["state"], "settled")
+    bank.expect_balances({"PAYEE": 7990, "IN": 80})
+    (bank.directory / "trades.csv").write_text(f"Prices in percent\n{','.join(header)}\nB-2,2056-01-31,{SAP},8,99.5,{','.join(ACCOUNTS.values())}")
+    matches("line 1: the title", bank.error("trade", "import", "trades.csv", "--yes"))
+
+
 def refusal_of(bank, method, **fields):
     try:
         return f"accepted: {bank.client.call(method, **fields)}"
@@ -193,4 +227,5 @@ def an_exchange_shows_both_currencies(bank):
 
 if __name__ == "__main__":
     run(__doc__, [the_register, unclear_terms_move_nothing, a_short_trade_is_retried_on_its_date, quantities_are_not_money,
-                  controls_apply_to_all_four_accounts, both_legs_are_shown, a_list_settles_once, the_api_and_the_feed, an_exchange_shows_both_currencies])
+                  controls_apply_to_all_four_accounts, both_legs_are_shown, a_list_settles_once, the_preview_warns, a_bond_is_priced_in_percent,
+                  the_api_and_the_feed, an_exchange_shows_both_currencies])

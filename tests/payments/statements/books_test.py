@@ -73,6 +73,35 @@ def texts_stay_texts(bank):
     equal([(row["account"], row["credit"], row["reference"]) for row in rows], [(f'="{CARD}"', "1234,50", cell) for cell in written.values()])
 
 
+def every_export_is_protected_on_request(bank):
+    bank.open(CARD, "C", 0)
+    bank.pay("0001", "1234.50", "--wait", "applied", payee=CARD)
+    bank("tx", "note", "0001", "007")
+    exports = {"tx list --csv": ("0001", CARD, "1234.50"), "payment list --csv": ("0001", CARD, "1234.50"), "account list --csv": (CARD, "1234.50"),
+               "events --csv": ("0001", "1234.50"), "audit --csv": ("0001", "007"), "report day --csv": ("1234.50",),
+               "account statement PAYER --format csv": ("0001", CARD, "-1234.50")}
+
+    def cells(command, *options, delimiter=","):
+        text = bank.ctl(*command.split(), *options)
+        equal((command, text.startswith("\ufeff")), (command, bool(options)))
+        return {cell for row in csv.reader(text.splitlines(), delimiter=delimiter) for cell in row}
+    for command, values in exports.items():
+        protected = {value if "." in value else f'="{value}"' for value in values}
+        eventually(lambda: equal(set(values) - cells(command), set()))
+        equal(protected - cells(command, "--spreadsheet"), set())
+        equal({value.replace(".", ",") for value in protected} - cells(command, "--spreadsheet", "--decimal", "comma", delimiter=";"), set())
+        assert not any(cell.startswith('="2056-') for cell in cells(command, "--spreadsheet")), command  # Dates stay dates.
+    matches("not camt", bank.error("account", "statement", "PAYER", "--spreadsheet", "--format", "camt.053.001.08"))
+
+
+def a_protected_export_pays_nothing_twice(bank):
+    (bank.directory / "list.csv").write_text("debtor_account,creditor_account,amount,currency,end_to_end_id\nPAYER,PAYEE,5,EUR,0001\n")
+    bank("import", "list.csv")
+    eventually(lambda: matches('=""0001""', bank.ctl("tx", "list", "--spreadsheet")))
+    (bank.directory / "export.csv").write_text(bank.ctl("tx", "list", "--spreadsheet"))
+    equal([(row["id"], row["fate"]) for row in bank("import", "export.csv", "--ignore", "on_hold", "--dry-run")["rows"]], [("0001", "paid_before")])
+
+
 def funding_is_not_value_paid(bank):
     bank("settle", "agent", "C")
     bank("settle", "fund", "A", 50000)
@@ -86,4 +115,5 @@ def funding_is_not_value_paid(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [days_are_those_of_the_cluster, a_payment_that_straddles_midnight_is_named, texts_stay_texts, funding_is_not_value_paid], "--time-zone", "America/Los_Angeles")
+    run(__doc__, [days_are_those_of_the_cluster, a_payment_that_straddles_midnight_is_named, texts_stay_texts, every_export_is_protected_on_request,
+                  a_protected_export_pays_nothing_twice, funding_is_not_value_paid], "--time-zone", "America/Los_Angeles")

@@ -39,15 +39,11 @@ Saved writeCsv(const QString& path, const CsvTable& table, client::OperatorClien
     const auto opened = base::OutputFile::open(path.toStdString(), {.interactive = true});
     if (!opened) return unwritten(opened.error());
     base::OutputFile& file = **opened;
-    bool written = true;
-    const auto line = [&](const view::CsvCells& cells) {
-        written = file.append(view::csv_row(cells) + "\r\n");
-        if (!written) saving.stop.request_stop();
-    };
-    file.append("\xEF\xBB\xBF");  // without a byte order mark, Excel assumes a legacy encoding
-    line(table.heads);
+    const base::CsvStyle style = widgets::csvStyle();
+    bool written = file.append(style.header(table.heads));
     const auto missing = table.rows(client, saving.stop.get_token(), [&](const view::CsvCells& cells) {
-        line(cells);
+        written = file.append(style.line(cells));
+        if (!written) saving.stop.request_stop();
         ++saving.rows;
     });
     if (!written) return unwritten(file.commit().error());

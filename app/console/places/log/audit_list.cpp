@@ -210,16 +210,16 @@ AuditColumns auditColumns() {
 
 view::CsvCells auditHeads() {
     view::CsvCells cells;
-    for (const auto& column : auditColumns()) cells.push_back(column.title.toStdString());
+    for (const auto& column : auditColumns()) cells.emplace_back(column.title.toStdString());
     cells.at(1) = Audit::tr("person").toStdString();  // the name that earlier versions export
     cells.emplace_back("xid");
     return cells;
 }
 
 view::CsvCells auditCells(const AuditColumns& columns, const view::GivenOrder& order, const AuditLook& look) {
-    view::CsvCells cells{view::utc_text(order.hlc)};  // UTC, because a file is read on another day and in another zone
-    for (qsizetype i = 1; i < columns.size(); ++i) cells.push_back(widgets::withoutIsolates(columns[i].text(order, look)).toStdString());
-    cells.push_back(order.xid.empty() ? std::string() : order.xid.text());
+    view::CsvCells cells{base::csv_time(view::utc_text(order.hlc))};  // UTC, because a file is read on another day and in another zone
+    for (qsizetype i = 1; i < columns.size(); ++i) cells.emplace_back(widgets::withoutIsolates(columns[i].text(order, look)).toStdString());
+    cells.emplace_back(order.xid.empty() ? std::string() : order.xid.text());
     return cells;
 }
 

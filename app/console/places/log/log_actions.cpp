@@ -181,10 +181,11 @@ void LogActions::copyListed() {
     constexpr int most = 10000;
     const int count = m_model->rowCount();
     const view::CsvLook look = feed::csvLook(m_context);
-    std::string text = view::csv_row(view::event_heads()) + '\n';
+    const base::CsvStyle style = widgets::csvStyle();
+    std::string text = style.row(view::event_heads()) + '\n';
     for (int row = 0; row < std::min(most, count); ++row) {
         const events::Event event = m_model->eventAt(row);
-        text += view::csv_row(view::event_cells(event, m_model->paymentOf(event.xid), look)) + '\n';
+        text += style.row(view::event_cells(event, m_model->paymentOf(event.xid), look)) + '\n';
     }
     widgets::copyText(feed::exact(text));
     m_context.navigator->say(

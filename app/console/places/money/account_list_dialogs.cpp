@@ -2,14 +2,12 @@
 #include "places/money/account_list_dialogs.h"
 
 #include <QComboBox>
-#include <QFormLayout>
 #include <QLineEdit>
 
 #include "base/account_number.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/labels.h"
 
 namespace indoubt::console::money {
 
@@ -67,33 +65,33 @@ void FirstAccountsDialog::openAccounts() {
 }
 
 ImportAccountsDialog::ImportAccountsDialog(const feed::Context& context, QWidget* parent)
-    : JobDialog(context, "importAccounts", tr("Import accounts"), Scope::OpenCluster, parent),
-      m_file(addPath("file", tr("CSV file"), Path::File)) {
-    auto* columns = widgets::wrappedLabel("importAccounts.columns", theme::TextRole::Small, widgets::Ink::Muted, this);
-    columns->setText(tr("The first row names the columns account, holder, bank, currency and optionally balance."));
-    form()->addRow(QString(), columns);
-    setPlan({});
-    connect(m_file, &QLineEdit::textChanged, this, [this] {
-        setPlan({});
-        showResult({});
+    : PreviewedDialog(context, "importAccounts", tr("Import accounts"), Scope::OpenCluster, parent) {
+    addFile("file", tr("File"), QStringLiteral("account, holder, bank, currency, balance"));
+    addPreview(new widgets::CellsModel({{"account", tr("new account"), 260, Qt::AlignLeft, widgets::Tone::Reference},
+                                        {"holder", tr("holder"), -1},
+                                        {"bank", tr("bank"), 60},
+                                        {"balance", tr("opening balance"), 180, Qt::AlignRight}},
+                                       this),
+               8, &view::Person::accounts);
+    setHint(tr("The file needs the columns account, holder, bank, currency and optionally balance."));
+}
+
+void ImportAccountsDialog::preview() {
+    const auto plan = [](client::OperatorClient& client, Files& read) { return workload::plan_account_file(client, read.front()); };
+    startPreview(nullptr, plan, [this](const workload::AccountPlan& planned) {
+        m_plan = planned;
+        QList<widgets::CellRow> rows;
+        for (const auto& [node, line] : planned.to_open)
+            rows << widgets::CellRow{{{feed::qs(line.name())},
+                                      {feed::qs(line.holder)},
+                                      {feed::qs(node.name())},
+                                      {feed::amountText(line.posted_minor, line.currency)}}};
+        showRows(rows, rows.isEmpty() ? QString() : tr("Open the accounts"));
+        showOutcome(files().front().warnings, {}, feed::localized(workload::plan_text(planned)));
     });
-    connect(this, &DialogFrame::acted, this, &ImportAccountsDialog::proceed);
 }
 
-void ImportAccountsDialog::setPlan(workload::AccountPlan plan) {
-    m_plan = std::move(plan);
-    setActButton(m_plan.to_open.empty() ? tr("Check the file") : tr("Open the accounts"), !m_plan.to_open.empty());
-}
-
-void ImportAccountsDialog::proceed() {
-    if (typed(m_file).empty()) return showResult(tr("Choose a file."), true, m_file);
-    if (m_plan.to_open.empty()) {
-        const auto check = [path = typedPath(m_file)](client::OperatorClient& client) { return workload::plan_account_file(client, path); };
-        return call(tr("Checking..."), check, [this](const workload::AccountPlan& plan) {
-            setPlan(plan);
-            showResult(feed::localized(workload::plan_text(plan)));
-        });
-    }
+void ImportAccountsDialog::carryOut() {
     const auto work = [plan = m_plan, actor = context().session->actor()](client::OperatorClient& client) {
         return workload::open_planned(client, plan, actor);
     };

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "client/import/account_list.h"
-#include "feed/actions/job_dialog.h"
+#include "places/money/previewed_dialog.h"
 
 class QComboBox;
 
@@ -28,17 +28,15 @@ class FirstAccountsDialog : public feed::JobDialog {
     QLineEdit* m_currency = nullptr;
 };
 
-// Checks a CSV file, shows its totals, and opens its accounts after a second confirmation.
-class ImportAccountsDialog : public feed::JobDialog {
+class ImportAccountsDialog : public PreviewedDialog {
     Q_OBJECT
   public:
     ImportAccountsDialog(const feed::Context& context, QWidget* parent);
 
   private:
-    void setPlan(workload::AccountPlan plan);
-    void proceed();
+    void preview() override;
+    void carryOut() override;
 
-    QLineEdit* m_file;
     workload::AccountPlan m_plan;
 };
 

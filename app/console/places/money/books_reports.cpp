@@ -18,11 +18,6 @@
 namespace indoubt::console::money {
 namespace {
 
-// A spreadsheet follows the settings of the desktop, whatever the language of the console.
-books::DecimalMark desktopDecimalMark() {
-    return QLocale::system().decimalPoint() == u',' ? books::DecimalMark::comma : books::DecimalMark::point;
-}
-
 QString booksRemarks(const books::TrialBalance& trial) {
     QStringList sentences;
     for (const Text& remark : trial.remarks()) sentences << feed::localized(remark);
@@ -114,7 +109,7 @@ void TrialBalancePane::showBalance(const books::TrialBalance& trial) {
         rows << widgets::CellRow{{{}, {}, {tr("Total")}, amount(total.debit + total.opening, currency), amount(total.credit, currency)},
                                  trial.balances() ? widgets::RowTint::Sum : widgets::RowTint::Blocked};
     m_rows->setRows(rows);
-    m_csv = books::trial_balance_csv(trial, desktopDecimalMark());
+    m_csv = books::trial_balance_csv(trial, widgets::csvStyle());
     feed::allow(m_save, {});
     m_result->setText(booksRemarks(trial));
 }
@@ -131,7 +126,7 @@ JournalDialog::JournalDialog(const feed::Context& context, client::Connection cl
 }
 
 void JournalDialog::write(const QString& path) {
-    const auto work = [cluster = m_cluster, period = m_period->period(), mark = desktopDecimalMark(),
+    const auto work = [cluster = m_cluster, period = m_period->period(), mark = widgets::csvStyle(),
                        path](feed::Job& job) -> base::Result<books::Journal> {
         auto journal = job.withClient(cluster, [&](client::OperatorClient& client) { return books::journal(client, period, mark); });
         if (!journal) return journal;

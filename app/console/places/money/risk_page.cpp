@@ -202,7 +202,8 @@ void RiskPage::runBacktest(const QString& csvFile) {
     const auto work = [text, path = csvFile.toStdString()]() -> base::Result<risk::Backtest> {
         const auto rules = risk::read_rules(text);
         if (!rules) return rules.error();
-        auto payments = workload::read_labelled_csv(path, csv_label_delay_days * risk::day_ns);
+        workload::TableFile file{path};
+        auto payments = workload::read_labelled_csv(file, csv_label_delay_days * risk::day_ns);
         if (!payments) return payments.error();
         return risk::backtest(*rules, std::move(payments).value(), 0);
     };

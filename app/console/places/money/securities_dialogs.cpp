@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/securities_dialogs.h"
 
-#include <QFormLayout>
-#include <QGridLayout>
+#include <QComboBox>
 #include <QSpinBox>
-#include <memory>
 
 #include "base/instrument.h"
 #include "client/api/instrument_calls.h"
-#include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_field.h"
-#include "ui/theme/metrics.h"
-#include "ui/widgets/data_table.h"
 
 namespace indoubt::console::money {
 
@@ -32,49 +27,12 @@ InstrumentDialog::InstrumentDialog(const feed::Context& context, QWidget* parent
     });
 }
 
-AccountField* PreviewedDialog::addAccount(const char* name, const QString& label) {
-    auto* field = addRow(name, label, new AccountField(context()));
-    field->clear();
-    return field;
-}
-
-void PreviewedDialog::addPreview(widgets::CellsModel* rows, int height) {
-    m_rows = rows;
-    setMinimumWidth(960);
-    auto* pairs = new QGridLayout;  // Two fields to a row leave room for the preview.
-    for (int i = 0; form()->rowCount() > 0; ++i) {
-        const std::unique_ptr<QLayoutItem> field(form()->takeRow(0).fieldItem);
-        pairs->addWidget(field->widget(), i / 2, i % 2);
-        pairs->setColumnStretch(i % 2, 1);
-    }
-    form()->addRow(pairs);
-    for (QLineEdit* field : findChildren<QLineEdit*>()) connect(field, &QLineEdit::textChanged, this, [this] { showRows({}, {}); });
-    auto* table = new widgets::DataTable(qPrintable(objectName() + QStringLiteral(".rows")), windowTitle(), rows, this);
-    table->setFixedHeight(theme::grid::tableHead + height * theme::grid::row + 1);
-    form()->addRow(table);
-    setSafeButton(tr("Close"));
-    showRows({}, {});
-    connect(this, &DialogFrame::acted, this, [this] {
-        if (!m_previewed) return preview();
-        const QString why = feed::whyNotNow(context(), &view::Person::submit);
-        if (!why.isEmpty()) return showResult(why, true);
-        showRows({}, {});  // After an error or a cancellation, a part may be done, so the preview is no longer true.
-        carryOut();
-    });
-}
-
-void PreviewedDialog::showRows(const QList<widgets::CellRow>& rows, const QString& action) {
-    m_rows->setRows(rows);
-    m_previewed = !action.isEmpty();
-    setActButton(m_previewed ? action : tr("Preview"), m_previewed);
-    showResult({});
-}
-
 TradesDialog::TradesDialog(const feed::Context& context, client::Connection cluster, bool fromFile, QWidget* parent)
     : PreviewedDialog(context, "trades", fromFile ? tr("Import trades") : tr("Settle a trade"), Scope::OpenCluster, parent),
       m_cluster(std::move(cluster)) {
     if (fromFile)
-        m_file = addPath("file", tr("CSV file"), Path::File);
+        addFile("file", tr("File"),
+                QStringLiteral("id, date, instrument, quantity, price, amount, buyer, buyer_securities, seller, seller_securities"));
     else
         addTerms();
     addPreview(new widgets::CellsModel({{"id", tr("trade"), 100, Qt::AlignLeft, widgets::Tone::Reference},
@@ -92,7 +50,7 @@ void TradesDialog::addTerms() {
     auto* date = addLine("date", tr("Settlement date"), tr("YYYY-MM-DD; empty for today"));
     auto* instrument = addLine("instrument", tr("ISIN or code"));
     auto* quantity = addLine("quantity", tr("Quantity"));
-    auto* price = addLine("price", tr("Price"), tr("of one unit"));
+    auto* price = addLine("price", tr("Price"), tr("of one unit, or a percentage such as 99.875%"));
     auto* amount = addLine("amount", tr("Amount"), tr("instead of the price"));
     auto* buyer = addAccount("buyer", tr("Buyer's cash"));
     auto* receiving = addAccount("buyerSecurities", tr("Buyer's securities"));
@@ -106,16 +64,12 @@ void TradesDialog::addTerms() {
 }
 
 void TradesDialog::preview() {
-    const std::string path = m_file ? typedPath(m_file) : "";
-    if (m_file && path.empty()) return showResult(tr("Choose a file."), true, m_file);
-    const auto plan = [path, order = m_file ? securities::TradeOrder{} : m_order()](client::OperatorClient& client) {
-        return path.empty() ? securities::plan_trade(client, order) : securities::plan_trade_file(client, path);
+    const auto plan = [order = m_order ? m_order() : securities::TradeOrder{}](client::OperatorClient& client, Files& read) {
+        return read.empty() ? securities::plan_trade(client, order) : securities::plan_trade_file(client, read.front());
     };
-    start(
-        tr("Checking..."), [cluster = m_cluster, plan](feed::Job& job) { return job.withClient(cluster, plan); },
-        [this](const securities::Trades& trades) {
-            showTrades(trades, feed::counted(trades.size(), tr("Settle the trade"), tr("Settle %1 trades")));
-        });
+    startPreview(&m_cluster, plan, [this](const securities::Trades& trades) {
+        showTrades(trades, feed::counted(trades.size(), tr("Settle the trade"), tr("Settle %1 trades")));
+    });
 }
 
 void TradesDialog::carryOut() {
@@ -125,11 +79,6 @@ void TradesDialog::carryOut() {
     start(
         tr("Settling..."), [cluster = m_cluster, settle](feed::Job& job) { return job.withClient(cluster, settle); },
         [this](const securities::Trades& trades) { showTrades(trades, {}); });
-}
-
-static QStringList firstProblems(const QStringList& problems) {
-    constexpr int shown = 5;
-    return problems.size() <= shown ? problems : problems.first(shown) << TradesDialog::tr("and %1 more").arg(problems.size() - shown);
 }
 
 void TradesDialog::showTrades(const securities::Trades& trades, const QString& action) {
@@ -149,15 +98,19 @@ void TradesDialog::showTrades(const securities::Trades& trades, const QString& a
         if (trade.needs_attention()) problems << tr("%1: %2").arg(id, trade.detail.empty() ? state : feed::localized(trade.detail));
     }
     showRows(rows, action);
-    showResult(firstProblems(problems).join(u'\n'), true);
+    showOutcome(files().empty() || action.isEmpty() ? std::vector<Text>() : files().front().warnings, problems, {});
 }
 
 MarginDialog::MarginDialog(const feed::Context& context, client::Connection cluster, QWidget* parent)
     : PreviewedDialog(context, "margin", tr("Variation margin"), Scope::OpenCluster, parent),
       m_cluster(std::move(cluster)),
-      m_house(addAccount("house", tr("Clearing house"))),
-      m_positions(addPath("positions", tr("Futures positions"), Path::File)),
-      m_prices(addPath("prices", tr("Settlement prices"), Path::File)) {
+      m_house(addAccount("house", tr("Clearing house"))) {
+    m_rounding = addRow("rounding", tr("Rounding of each member's amount"), new QComboBox);
+    m_rounding->addItems(
+        {tr("None: reject amounts that are not exact"), tr("Half up"), tr("Half to even"), tr("Down, towards zero")});  // as base::Rounding
+    m_rounding->setToolTip(tr("The clearing house bears the remainder."));
+    addFile("positions", tr("Futures positions"), QStringLiteral("member, contract, quantity, trade_price"));
+    addFile("prices", tr("Settlement prices"), QStringLiteral("date, contract, currency, multiplier, previous_price, price"));
     addPreview(new widgets::CellsModel({{"member", tr("member"), 170},
                                         {"due", tr("margin"), 135, Qt::AlignRight},
                                         {"open", tr("unsettled"), 135, Qt::AlignRight},
@@ -167,13 +120,11 @@ MarginDialog::MarginDialog(const feed::Context& context, client::Connection clus
 }
 
 void MarginDialog::preview() {
-    if (typed(m_positions).empty() || typed(m_prices).empty())
-        return showResult(tr("Choose a file."), true, typed(m_positions).empty() ? m_positions : m_prices);
-    const auto plan = [house = m_house->choice().account, positions = typedPath(m_positions), prices = typedPath(m_prices)](
-                          client::OperatorClient& client) { return securities::plan_margin(client, house, positions, prices); };
-    start(
-        tr("Checking..."), [cluster = m_cluster, plan](feed::Job& job) { return job.withClient(cluster, plan); },
-        [this](const securities::MarginRun& run) { showRun(run, true); });
+    const auto plan = [house = m_house->choice().account, rounding = static_cast<base::Rounding>(m_rounding->currentIndex())](
+                          client::OperatorClient& client, Files& read) {
+        return securities::plan_margin(client, house, read[0], read[1], rounding);
+    };
+    startPreview(&m_cluster, plan, [this](const securities::MarginRun& run) { showRun(run, true); });
 }
 
 void MarginDialog::carryOut() {
@@ -199,8 +150,8 @@ void MarginDialog::showRun(const securities::MarginRun& run, bool isPreview) {
                                  line.detail.empty() ? widgets::RowTint::None : widgets::RowTint::Blocked};
     }
     showRows(rows, !isPreview || run.is_settled() ? QString() : run.corrects ? tr("Pay the correction") : tr("Collect and pay"));
-    const bool needsAttention = !problems.isEmpty() || run.corrects || (!isPreview && !run.is_settled());
-    showResult((firstProblems(problems) << feed::localized(run.summary())).join(u'\n'), needsAttention);
+    showOutcome(isPreview ? run.warnings() : std::vector<Text>(), problems, feed::localized(run.summary()),
+                run.corrects || (!isPreview && !run.is_settled()));
 }
 
 }  // namespace indoubt::console::money

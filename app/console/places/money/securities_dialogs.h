@@ -3,34 +3,16 @@
 #pragma once
 #include "client/securities/margin_run.h"
 #include "client/securities/trades.h"
-#include "feed/actions/job_dialog.h"
-#include "ui/widgets/cells_model.h"
+#include "places/money/previewed_dialog.h"
+
+class QComboBox;
 
 namespace indoubt::console::money {
-
-class AccountField;
 
 class InstrumentDialog : public feed::JobDialog {
     Q_OBJECT
   public:
     InstrumentDialog(const feed::Context& context, QWidget* parent);
-};
-
-// Its button first shows a preview, and then carries it out. Any edit of the form discards the preview.
-class PreviewedDialog : public feed::JobDialog {
-    Q_OBJECT
-  protected:
-    using JobDialog::JobDialog;
-    AccountField* addAccount(const char* name, const QString& label);
-    void addPreview(widgets::CellsModel* rows, int height);  // after the fields
-    // `action` is the label of the button that carries these rows out; if it is empty, they are a result.
-    void showRows(const QList<widgets::CellRow>& rows, const QString& action);
-    virtual void preview() = 0;
-    virtual void carryOut() = 0;
-
-  private:
-    widgets::CellsModel* m_rows = nullptr;
-    bool m_previewed = false;
 };
 
 class TradesDialog : public PreviewedDialog {
@@ -45,7 +27,6 @@ class TradesDialog : public PreviewedDialog {
     void showTrades(const securities::Trades& trades, const QString& action);
 
     const client::Connection m_cluster;
-    QLineEdit* m_file = nullptr;                      // null for a single trade
     std::function<securities::TradeOrder()> m_order;  // reads the form of a single trade
     securities::Trades m_trades;
 };
@@ -62,7 +43,7 @@ class MarginDialog : public PreviewedDialog {
 
     const client::Connection m_cluster;
     AccountField* m_house;
-    QLineEdit *m_positions, *m_prices;
+    QComboBox* m_rounding = nullptr;
     securities::MarginRun m_run;
 };
 

@@ -58,7 +58,7 @@ void StatementDialog::write(const QString& path) {
         if (!statement) return statement;
         constexpr int version = 8;
         const auto content = path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive)
-                                 ? camt::statement_csv(*statement)
+                                 ? camt::statement_csv(*statement, widgets::csvStyle())
                                  : camt::statement_xml(*statement, version, QDateTime::currentMSecsSinceEpoch() * 1'000'000);
         if (!content) return content.error();
         if (const auto written = base::write_output(path.toStdString(), *content, {.interactive = true}); !written)
@@ -161,11 +161,13 @@ void ReconcileDialog::showRun(const books::Reconciled& run, bool recorded) {
     }
     for (const statements::ProbableMatch& match : run.probable) {
         const statements::Entry& entry = statement.entries[match.statement];
-        rows << widgets::CellRow{{{tr("probable match"), widgets::Tone::Muted},
+        rows << widgets::CellRow{{{match.other_account ? tr("other account") : tr("probable match"),
+                                   match.other_account ? widgets::Tone::Text : widgets::Tone::Muted},
                                   {qs(entry.day)},
                                   {entryText(entry)},
                                   {amount(entry.minor)},
-                                  {amount(entry.minor)}}};
+                                  {amount(entry.minor)}},
+                                 match.other_account ? widgets::RowTint::Blocked : widgets::RowTint::None};
     }
     m_rows->setRows(rows);
     setRowVisible(m_table, !rows.isEmpty());
@@ -180,7 +182,10 @@ void ReconcileDialog::showRun(const books::Reconciled& run, bool recorded) {
                       : tr("Differences: %1. Nothing is recorded yet.").arg(feed::countText(run.open.rows.size())));
     if (!run.recorded.gap_after.empty()) text << tr("A statement may be missing after %1.").arg(qs(run.recorded.gap_after));
     if (!run.open.incomplete.empty()) text << feed::localized(run.open.incomplete);
-    showResult(text.join(u' '), !run.open.rows.empty());
+    const std::vector<Text> warnings = books::other_account_warnings(run);
+    if (!warnings.empty()) text << feed::localized(warnings.front());
+    if (warnings.size() > 1) text << tr("Entries with another account: %1.").arg(feed::countText(warnings.size()));
+    showResult(text.join(u' '), !run.open.rows.empty() || !warnings.empty());
     m_stage = recorded ? Stage::Recorded : Stage::Previewed;
     setSafeButton(tr("Close"));
     setActButton(recorded ? tr("Show the differences on the Desk") : tr("Record the result"), !recorded);

@@ -190,15 +190,18 @@ QVariant EventsModel::headerData(int section, Qt::Orientation orientation, int r
     return spoken ? tr("node") : ColumnsModel::headerData(section, orientation, role);
 }
 
-QString EventsModel::asCsv() const {
-    QStringList lines{QStringLiteral("number,node,time_utc,since_first_us,event,detail,bytes,caused_by,xid")};
+std::string EventsModel::asCsv(bool asFile) const {
+    const base::CsvStyle style = widgets::csvStyle();
+    const base::CsvCells heads{"number", "node", "time_utc", "since_first_us", "event", "detail", "bytes", "caused_by", "xid"};
+    std::string csv = asFile ? style.header(heads) : style.line(heads);
     for (int row = 0; row < rowCount(); ++row) {
         const events::Event& e = at(row);
-        const auto text = [&](Column column) { return m_columns[column].text(row); };
+        const auto text = [&](Column column) { return widgets::withoutIsolates(m_columns[column].text(row)).toStdString(); };
         const QString time = QDateTime::fromMSecsSinceEpoch(e.hlc / 1'000'000, Qt::UTC).toString(QStringLiteral("yyyy-MM-ddTHH:mm:ss")) + QStringLiteral(".%1Z").arg(e.hlc / 1000 % 1'000'000, 6, 10, QLatin1Char('0'));
-        lines << widgets::csvRow({QString::number(row + 1), qs(e.node.name()), time, QString::number((e.hlc - m_model->begin_hlc) / 1000), text(Title), text(OnDisk), text(Bytes), text(CausedBy), qs(e.xid.text())});
+        csv += style.line({base::csv_count(row + 1), e.node.name(), base::csv_time(time.toStdString()), base::csv_count((e.hlc - m_model->begin_hlc) / 1000),
+                           text(Title), text(OnDisk), base::csv_number(text(Bytes)), text(CausedBy), e.xid.text()});
     }
-    return lines.join(u'\n') + u'\n';
+    return csv;
 }
 
 }  // namespace indoubt::console::timeline

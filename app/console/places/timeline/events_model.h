@@ -21,7 +21,7 @@ class EventsModel : public widgets::ColumnsModel<widgets::TextColumn<int>> {  //
     // The longest there is to read in a column of numbers (Number, Since, CausedBy).
     QString widest(Column column) const;
     // Every column named, the time of each event whole, and how far it is from the first one as a number of microseconds.
-    QString asCsv() const;
+    std::string asCsv(bool asFile) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;

@@ -200,7 +200,7 @@ void TimelinePanel::openMenu(QWidget* below) {
     menu->addSeparator();
     menu->addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
     menu->addAction(tr("Copy image"), this, &TimelinePanel::copyPicture);
-    menu->addAction(tr("Copy events as CSV"), this, [this] { widgets::copyText(m_events->asCsv()); });
+    menu->addAction(tr("Copy events as CSV"), this, [this] { widgets::copyText(feed::exact(m_events->asCsv(false))); });
     for (QAction* action : menu->actions()) action->setEnabled(!xid().empty());
     menu->popup(below->mapToGlobal(QPoint(0, below->height())));
 }
@@ -306,7 +306,7 @@ void TimelinePanel::paintPicture(QPainter& painter, const theme::Tokens& tokens)
 void TimelinePanel::exportTo(const QString& path) {
     const auto paint = [this](QPainter& painter, const theme::Tokens& tokens) { paintPicture(painter, tokens); };
     const bool csv = path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive);
-    const auto result = csv ? widgets::exportText(path, m_events->asCsv()) : widgets::exportByName(path, pictureSize(), exportName(), paint);
+    const auto result = csv ? widgets::exportText(path, m_events->asCsv(true)) : widgets::exportByName(path, pictureSize(), exportName(), paint);
     m_context.navigator->say(result.ok ? tr("Saved %1").arg(QDir::toNativeSeparators(path)) : result.message, !result.ok);
 }
 

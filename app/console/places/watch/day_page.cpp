@@ -21,16 +21,18 @@
 #include "places/watch/day_tile.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/paper.h"
+#include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::watch {
 
 namespace {
 
 widgets::ExportResult exportDay(const report::DayReport& day, const QString& path) {
-    if (path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive)) return widgets::exportText(path, feed::exact(report::day_csv(day)));
+    if (path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive))
+        return widgets::exportText(path, report::day_csv(day, widgets::csvStyle()));
     report::Report document = report::day_document(day);
     feed::sayReport(document);
-    if (!path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)) return widgets::exportText(path, feed::exact(report::html(document)));
+    if (!path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)) return widgets::exportText(path, report::html(document));
     widgets::Paper paper;
     paper.setPage(feed::exact(report::html(document, report::Pictures::named)), feed::picturesOf(document));
     return paper.saveAsPdf(path, feed::exact(report::heading(document)));

@@ -401,11 +401,12 @@ void PaymentsPane::exportAll() { feed::askToExportPayments(m_context, this, [thi
 
 void PaymentsPane::copyListed() {
     const view::CsvLook look = feed::csvLook(m_context);
-    std::string text = view::csv_row(view::whole_payment_heads()) + '\n';
+    const base::CsvStyle style = widgets::csvStyle();
+    std::string text = style.row(view::whole_payment_heads()) + '\n';
     int copied = 0;
     for (int row = 0; row < m_model->rowCount(); ++row)
         if (const auto payment = m_model->transactionAt(row)) {
-            text += view::csv_row(view::whole_payment_cells(*payment, m_context.feed->nowHlc(), look)) + '\n';
+            text += style.row(view::whole_payment_cells(*payment, m_context.feed->nowHlc(), look)) + '\n';
             ++copied;
         }
     widgets::copyText(QString::fromStdString(text));

@@ -157,7 +157,7 @@ void ReportView::saveAs(const QString& path) {
     if (!m_report) return;
     const auto result = path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)
                             ? m_page->saveAsPdf(path, feed::exact(report::heading(*m_report)))
-                            : widgets::exportText(path, feed::exact(report::html(*m_report)));
+                            : widgets::exportText(path, report::html(*m_report));
     m_notice->say(result.ok ? tr("Saved %1").arg(QDir::toNativeSeparators(path)) : result.message,
                   result.ok ? theme::Glyph::Check : theme::Glyph::Undetermined);
 }

@@ -31,7 +31,7 @@ FirstSteps::FirstSteps(const feed::Context& context, QWidget* parent)
     const auto importAccounts = [this] { (new money::ImportAccountsDialog(m_context, window()))->open(); };
     context.commands->add(this, {QStringLiteral("accounts.import"),
                                  tr("Import accounts..."),
-                                 tr("from a CSV file"),
+                                 tr("from a CSV file or a workbook"),
                                  {},
                                  theme::Glyph::None,
                                  importAccounts,

@@ -87,7 +87,7 @@ void DatabaseReports::save(const report::Report& report) {
             paper.setPage(feed::exact(report::html(report, report::Pictures::named)), feed::picturesOf(report));
             result = paper.saveAsPdf(path, heading);
         } else {
-            result = widgets::exportText(path, feed::exact(report::html(report)));
+            result = widgets::exportText(path, report::html(report));
         }
         m_pages->notice()->say(result.ok ? tr("Saved %1").arg(QDir::toNativeSeparators(path)) : result.message,
                                result.ok ? theme::Glyph::Check : theme::Glyph::Undetermined);

@@ -96,7 +96,7 @@ ExportResult exportPages(const QString& path, const QString& title, const std::f
     return savePdf(path, title, QPageSize(QPageSize::A4), print);
 }
 
-ExportResult exportText(const QString& path, const QString& text) { return save(path, text.toUtf8()); }
+ExportResult exportText(const QString& path, std::string_view text) { return save(path, QByteArrayView(text).toByteArray()); }
 
 ExportResult exportByName(const QString& path, QSize size, const QString& title, const PaintFunction& paint) {
     if (path.endsWith(QLatin1String(".png"), Qt::CaseInsensitive)) return exportPng(path, size, paint);

@@ -25,7 +25,7 @@ ExportResult exportSvg(const QString& path, QSize size, const QString& title, co
 ExportResult exportPdf(const QString& path, QSize size, const QString& title, const PaintFunction& paint);
 // As PDF on A4: `print` draws the pages.
 ExportResult exportPages(const QString& path, const QString& title, const std::function<void(QPagedPaintDevice&)>& print);
-ExportResult exportText(const QString& path, const QString& text);  // UTF-8; whole or not at all, as the pictures
+ExportResult exportText(const QString& path, std::string_view text);  // UTF-8; whole or not at all, as the pictures
 // By suffix: .svg, .png or .pdf.
 ExportResult exportByName(const QString& path, QSize size, const QString& title, const PaintFunction& paint);
 

@@ -3,6 +3,7 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QLocale>
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
 
@@ -12,15 +13,7 @@ namespace {
 
 constexpr QChar first_strong_isolate(0x2068), pop_isolate(0x2069);
 
-// Guards against the characters that start a formula in Excel, LibreOffice or Google Sheets, including their full-width forms and after any
-// number of apostrophes. A single character is not a formula, and neither is "-120.00 EUR" or "+5.2 ms".
-QString guarded(const QString& shown) {
-    static const QRegularExpression formula(QStringLiteral("^'*[=+\\-@\\t\\r\\n\\x{ff1d}\\x{ff0b}\\x{ff0d}\\x{ff20}]."),
-                                            QRegularExpression::DotMatchesEverythingOption),
-        number(QStringLiteral("^[+-][0-9][0-9.,: ]*[A-Za-zµ%]{0,3}$"));
-    const QString typed = withoutIsolates(shown);
-    return formula.match(typed).hasMatch() && !number.match(typed).hasMatch() ? u'\'' + typed : typed;
-}
+QString guarded(const QString& shown) { return QString::fromStdString(base::formula_guarded(withoutIsolates(shown).toStdString())); }
 
 QString quoted(const QString& text) { return u'"' + QString(text).replace(u'"', QStringLiteral("\"\"")) + u'"'; }
 
@@ -75,16 +68,7 @@ void copyText(const QString& shown) { QGuiApplication::clipboard()->setText(with
 
 QString withoutIsolates(const QString& shown) { return QString(shown).remove(first_strong_isolate).remove(pop_isolate); }
 
-QString csvRow(const QStringList& cells) {
-    QStringList written;
-    for (const QString& cell : cells) {
-        const QString text = guarded(cell);
-        // Semicolons and tabs are quoted too, because some programs use them as separators.
-        static const QRegularExpression parts(QStringLiteral("[\",;\\t\\r\\n]"));
-        written << (text.contains(parts) ? quoted(text) : text);
-    }
-    return written.join(u',');
-}
+base::CsvStyle csvStyle() { return {.spreadsheet = true, .decimal_comma = QLocale::system().decimalPoint() == u','}; }
 
 QString clipboardRow(const QStringList& cells) {
     QStringList written;

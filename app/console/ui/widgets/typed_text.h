@@ -7,6 +7,8 @@
 #include <QString>
 #include <QStringList>
 
+#include "base/csv_writer.h"
+
 namespace indoubt::console::widgets {
 
 // Rich text for `TextLabel::setMarkup`, which is the only way to show rich text. The markup comes from the console, and arguments are
@@ -53,9 +55,9 @@ QString xmlText(const QString& typed);
 QString withoutIsolates(const QString& shown);
 void copyText(const QString& shown);  // to the clipboard
 
-// Rows for spreadsheets. Text that would be read as a formula is prefixed with an apostrophe, which the importer removes again
-// (workload::typed_in_cell). Numbers and amounts are unchanged.
-QString csvRow(const QStringList& cells);        // commas, and quotes where they are needed; no line break at its end
-QString clipboardRow(const QStringList& cells);  // tab-separated, for pasting into cells
+// The style of every CSV that the console writes. A spreadsheet follows the desktop's settings, whatever the language of the console.
+base::CsvStyle csvStyle();
+// A tab-separated row for pasting into cells. Text that would be read as a formula is prefixed with an apostrophe.
+QString clipboardRow(const QStringList& cells);
 
 }  // namespace indoubt::console::widgets

@@ -26,8 +26,8 @@ class LogExportTest : public QObject {
             std::string all;
             // The list is still loading from the logs.
             const bool asks = pane.counting();
-            const auto missing =
-                pane.asTable().rows(&fed.cluster().client(), {}, [&](const view::CsvCells& cells) { all += view::csv_row(cells) + "\n"; });
+            const auto missing = pane.asTable().rows(&fed.cluster().client(), {},
+                                                     [&](const view::CsvCells& cells) { all += base::CsvStyle().row(cells) + "\n"; });
             return asks && missing.ok() ? QString::fromStdString(all) : QStringLiteral("the logs were not read");
         };
         const QString past = saved();

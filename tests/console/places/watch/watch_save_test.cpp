@@ -61,7 +61,8 @@ class WatchSaveTest : public QObject {
         const auto table = console::feed::paymentsTable(m_parts->context, QStringLiteral("ref:NEW"), {}, {view.at(4).xid, view.at(9).xid});
         QStringList rows;
         QVERIFY(
-            table.rows(m_cluster.get(), {}, [&](const view::CsvCells& row) { rows << QString::fromStdString(view::csv_row(row)); }).ok());
+            table.rows(m_cluster.get(), {}, [&](const view::CsvCells& row) { rows << QString::fromStdString(base::CsvStyle().row(row)); })
+                .ok());
         QCOMPARE(rows.size(), 40);
         QVERIFY(rows[0].contains(u",NEW-305,") && rows[1].contains(u",NEW-310,") && rows[2].contains(u",NEW-340,"));
     }

@@ -31,6 +31,12 @@ QLabel* tipShown() {
     return nullptr;
 }
 
+QString csvRowOf(const QStringList& texts) {
+    base::CsvCells cells;
+    for (const QString& text : texts) cells.emplace_back(text.toStdString());
+    return QString::fromStdString(widgets::csvStyle().row(cells));
+}
+
 }  // namespace
 
 class WidgetsTypedTextTest : public QObject {
@@ -81,9 +87,9 @@ class WidgetsTypedTextTest : public QObject {
                                QStringLiteral("+49 30 123456"), QStringLiteral("-"),         QStringLiteral("+01:00"),
                                QStringLiteral("'t Hoen"),       QStringLiteral("a=1")};
         QCOMPARE(widgets::clipboardRow(safe), safe.join(u'\t'));
-        for (const char* formula : {"=1+1", "+1+cmd", "-2+3", "@SUM(A1)", "\t=1", "＝1+1", "'=1"})
-            QVERIFY2(widgets::csvRow({QString::fromUtf8(formula)}).remove(u'"').startsWith(u'\''), formula);
-        QCOMPARE(widgets::csvRow({QStringLiteral("=HYPERLINK(\"x\",\"y\")"), QStringLiteral("a;b"), QStringLiteral("c")}),
+        for (const char* formula : {"=1+1", "+1+cmd", "-2+A1", "@SUM(A1)", "\t=1", "＝1+1", "'=1"})
+            QVERIFY2(csvRowOf({QString::fromUtf8(formula)}).remove(u'"').startsWith(u'\''), formula);
+        QCOMPARE(csvRowOf({QStringLiteral("=HYPERLINK(\"x\",\"y\")"), QStringLiteral("a;b"), QStringLiteral("c")}),
                  QStringLiteral("\"'=HYPERLINK(\"\"x\"\",\"\"y\"\")\",\"a;b\",c"));
         QCOMPARE(widgets::clipboardRow({QStringLiteral("=1+1"), QStringLiteral("a\tb\nc")}), QStringLiteral("'=1+1\ta b c"));
         QCOMPARE(widgets::clipboardRow({QStringLiteral("\"Ana\" & Co"), QStringLiteral("b")}), QStringLiteral("\"\"\"Ana\"\" & Co\"\tb"));
@@ -99,11 +105,18 @@ class WidgetsTypedTextTest : public QObject {
                                 QStringLiteral("+Plus; \"GmbH\""),
                                 QStringLiteral("-2+3"),
                                 QStringLiteral("@home"),
+                                QStringLiteral("007"),
                                 QStringLiteral("王小明")};
-        QString text = QStringLiteral("debtor_account,creditor_account,amount,currency,creditor_name,reference\n");
+        QString text = QStringLiteral("debtor_account,creditor_account,amount,currency,creditor_name,reference,xid,idempotency_key\n");
         for (int i = 0; i < names.size(); ++i)
-            text += widgets::csvRow({QStringLiteral("DE24900000010000990001"), QStringLiteral("LU479990000000990002"),
-                                     QStringLiteral("%1.00").arg(i + 1), QStringLiteral("EUR"), names[i], names[names.size() - 1 - i]}) +
+            text += csvRowOf({QStringLiteral("DE24900000010000990001"),
+                              QStringLiteral("LU479990000000990002"),
+                              QStringLiteral("%1.00").arg(i + 1),
+                              QStringLiteral("EUR"),
+                              names[i],
+                              names[names.size() - 1 - i],
+                              {},
+                              {}}) +
                     u'\n';
         const auto file = workload::read_csv(text.toStdString(), "table.csv");
         QVERIFY2(file.ok(), file.ok() ? "" : file.error().message.c_str());

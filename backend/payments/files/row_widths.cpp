@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/row_widths.h"
+
+#include <algorithm>
+
+#include "base/written_amount.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+namespace {
+
+base::DecimalReadings unsigned_readings(std::string_view cell) {
+    return base::decimal_readings(cell.substr(cell.starts_with('-') ? 1 : 0));
+}
+
+}  // namespace
+
+void LineList::add(std::size_t line) {
+    constexpr std::size_t shown = 20;
+    if (++m_size <= shown + 1) m_text += (m_size == 1 ? "" : ", ") + (m_size <= shown ? std::to_string(line) : "...");
+}
+
+Text LineList::text() const { return m_size == 1 ? msg("line %1", m_text) : msg("lines %1", m_text); }
+
+Text field_counts(std::size_t fields, std::size_t header) {
+    return fields == 1 ? msg("has %1 field, the header has %2", fields, header) : msg("has %1 fields, the header has %2", fields, header);
+}
+
+RowWidths::RowWidths(const std::vector<std::string>& header, std::vector<std::size_t> numbers, char separator)
+    : m_width(header.size()), m_named(header.size()), m_numbers(std::move(numbers)), m_separator(separator) {
+    while (m_named > 0 && header[m_named - 1].empty()) --m_named;
+}
+
+base::Result<> RowWidths::add(const CsvRow& row, std::size_t fields) {
+    if (fields < m_named) {
+        m_short.add(row.line);
+        return base::Ok{};
+    }
+    if (fields <= m_width)  // Under the unnamed end of the header, as in a sheet, only cells with a value count.
+        while (fields > m_named && collapse(row.fields[fields - 1]).empty()) --fields;
+    Rows& rows = m_rows[fields];
+    rows.lines.add(row.line);
+    bool split = false, grouped = false;
+    for (const std::size_t at : m_numbers) {
+        if (at + 1 == m_width) continue;
+        const std::string next = collapse(row.fields[at + 1]);
+        if (const auto [point, comma] = unsigned_readings(next); point.empty() && comma.empty()) continue;
+        if (rows.displaced_line == 0) rows.displaced_line = row.line;
+        if (m_separator != ',' || collapse(row.fields[at]).empty()) continue;
+        const std::string joined = collapse(row.fields[at]) + "," + next;
+        const auto [as_thousands, as_decimals] = unsigned_readings(joined);
+        if (!as_thousands.empty() && next.starts_with('0') && std::ranges::contains(m_numbers, at + 1))
+            return error_at(row.line, msg("the number %1 contains a comma and must be quoted", joined));
+        grouped = grouped || !as_thousands.empty();
+        split = split || grouped || (!as_decimals.empty() && next.size() <= 3);
+    }
+    rows.splits += split ? 1 : 0;
+    if (grouped) m_grouped.add(row.line);
+    return base::Ok{};
+}
+
+base::Result<> RowWidths::finish(std::vector<Text>& warnings) const {
+    // Some programs end every row with a separator, so the most common width counts, and not that of the header.
+    const auto usual = std::ranges::max_element(m_rows, {}, [](const auto& entry) { return entry.second.lines.size(); });
+    for (const auto& [fields, rows] : m_rows) {
+        const bool irregular = fields != usual->first;
+        if (fields > m_width && rows.displaced_line != 0 && (irregular || rows.splits == rows.lines.size()))
+            return error_at(rows.displaced_line, msg("%1; quote a number that contains the separator, or remove the surplus cell",
+                                                     field_counts(fields, m_width)));
+        if (irregular)
+            warnings.push_back(msg("%1: the number of fields is %2, but other rows have %3; check that no cell is shifted",
+                                   rows.lines.text(), fields, usual->first));
+    }
+    if (m_short.size() == 0) return base::Ok{};
+    warnings.push_back(msg("%1: there are fewer fields than in the header, so the last columns are read as empty", m_short.text()));
+    if (m_grouped.size() != 0)
+        warnings.push_back(msg("%1: two cells look like one number with a thousands separator; if they are, quote it", m_grouped.text()));
+    return base::Ok{};
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds the rows of a CSV file whose cells may be in the wrong columns, because a separator was added or left out.
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
+
+#include "payments/files/csv_rows.h"
+
+namespace indoubt::workload {
+
+// Line numbers for a message. Only the first ones are kept.
+class LineList {
+  public:
+    void add(std::size_t line);
+    std::size_t size() const { return m_size; }
+    Text text() const;  // "line 3" or "lines 3, 5"
+
+  private:
+    std::string m_text;
+    std::size_t m_size = 0;
+};
+
+Text field_counts(std::size_t fields, std::size_t header);
+
+class RowWidths {
+  public:
+    // `numbers` are the columns that contain numbers.
+    RowWidths(const std::vector<std::string>& header, std::vector<std::size_t> numbers, char separator);
+
+    // The row was resized to the width of the header from `fields` fields, which removed only empty ones.
+    base::Result<> add(const CsvRow& row, std::size_t fields);
+    // Fails if a row has a surplus field that may have displaced a number. Other irregular rows are named in a warning.
+    base::Result<> finish(std::vector<Text>& warnings) const;
+
+  private:
+    struct Rows {
+        LineList lines;
+        std::size_t splits = 0;          // the rows in which two cells could be one number
+        std::size_t displaced_line = 0;  // the first row in which a number follows a column of numbers
+    };
+
+    std::size_t m_width, m_named;  // The latter ends with the last name of the header.
+    std::vector<std::size_t> m_numbers;
+    char m_separator;
+    std::map<std::size_t, Rows> m_rows;  // by their number of fields
+    LineList m_short, m_grouped;
+};
+
+}  // namespace indoubt::workload

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps a member of a clearing house from closing its account while it owes variation margin.
+#pragma once
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+// It fails with UNAVAILABLE while the history cannot tell. Call it on a worker.
+Result<> owes_no_margin(Host& host, const view::AccountRow& account);
+
+}  // namespace indoubt::operators

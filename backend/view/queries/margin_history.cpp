@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/queries/margin_history.h"
+
+#include <cstdio>
+#include <cstdlib>
+
+#include "base/hash.h"
+#include "events/clearing_leg.h"
+#include "events/likeness.h"
+#include "view/fold/outcomes/result.h"
+
+namespace indoubt::view {
+namespace {
+
+MarginPayment margin_standing(const Transaction& attempt) {
+    using enum MarginPayment::Standing;
+    const std::string name = attempt.xid.short_text();
+    switch (result_of(attempt)) {
+        case PaymentResult::paid:
+            return {paid, {}, attempt.begun_hlc};
+        case PaymentResult::unpaid:
+            if (was_kept(attempt)) return {spent, msg("%1 was closed as unpaid", name), attempt.begun_hlc};
+            return {failed, {}, attempt.begun_hlc};
+        case PaymentResult::dismissed:
+            return {paid, msg("the damage of %1 was dismissed, so it counts as settled by hand; check the accounts", name),
+                    attempt.begun_hlc};
+        case PaymentResult::undecided:
+        case PaymentResult::pending:
+            break;
+    }
+    return {pending, msg("%1 is not resolved", name), attempt.begun_hlc};
+}
+
+}  // namespace
+
+std::string margin_date(const events::Payment& payment) {
+    for (const auto& [key, value] : payment.metadata)
+        if (key == margin_date_entry && events::day_of(value)) return value;
+    return {};
+}
+
+std::string margin_key_prefix(const std::string& date, const AccountId& house, const AccountId& member) {
+    const unsigned long long accounts =
+        base::Hasher().add(house.node.packed()).add(house.name).add(member.node.packed()).add(member.name).value();
+    char digits[20];
+    std::snprintf(digits, sizeof digits, "/%016llx-", accounts);
+    return std::string(events::margin_key_prefix) + date + digits;
+}
+
+void MarginHistory::add(const events::Payment& payment, MarginPayment entry) {
+    using enum MarginPayment::Standing;
+    for (const auto* legs : {&payment.legs, &payment.elsewhere})
+        for (const events::Leg& leg : *legs) {
+            if (identity_of(leg) == m_house || events::keeps_position(leg)) continue;
+            entry.member = identity_of(leg);
+            entry.minor = leg.signed_minor();
+        }
+    for (const auto& [key, value] : payment.metadata) {
+        if (key == margin_figures_entry) entry.figures = value;
+        if (key == margin_remainder_entry) entry.remainder_minor = std::strtoll(value.c_str(), nullptr, 10);
+    }
+    entry.date = margin_date(payment);
+    if (!payment.idempotency_key.starts_with(margin_key_prefix(entry.date, m_house, entry.member))) return;
+    MarginPayment& known = m_payments[payment.idempotency_key];
+    const bool both_failed = entry.standing == failed && known.standing == failed;
+    if (both_failed ? known.detail.empty() && entry.at_ns > known.at_ns : entry.standing >= known.standing) known = std::move(entry);
+}
+
+void MarginHistory::add(const Transaction& attempt) { add(*attempt.payment, margin_standing(attempt)); }
+
+std::map<std::string, const MarginPayment*> MarginHistory::last_by_date() const {
+    std::map<std::string, const MarginPayment*> last;
+    for (const auto& [key, payment] : m_payments)
+        if (const MarginPayment*& known = last[payment.date]; !known || payment.at_ns > known->at_ns) known = &payment;
+    return last;
+}
+
+std::map<AccountId, std::vector<const MarginPayment*>> MarginHistory::debts() const {
+    const auto last_of_day = last_by_date();
+    std::map<std::pair<AccountId, std::string>, const MarginPayment*> last_of_member;
+    for (const auto& [key, payment] : m_payments)
+        if (const MarginPayment*& known = last_of_member[{payment.member, payment.date}]; !known || payment.at_ns > known->at_ns)
+            known = &payment;
+    std::map<AccountId, std::vector<const MarginPayment*>> debts;
+    for (const auto& [member_and_date, last] : last_of_member)
+        if (last->minor < 0 && last->standing != MarginPayment::Standing::paid && last->figures == last_of_day.at(last->date)->figures)
+            debts[last->member].push_back(last);
+    return debts;
+}
+
+}  // namespace indoubt::view

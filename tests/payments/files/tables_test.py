@@ -1,0 +1,220 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every kind of table, in every convention and with one damaged cell. The expected results follow from the values, not from a file."""
+import datetime
+import json
+import random
+import re
+import sys
+from collections import Counter
+from decimal import Decimal
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from payments.files.table_writer import CLEAN, CONVENTIONS, answers, any_convention, write_table
+from payments.series.bank import run
+from payments.workbook.writers import by_openpyxl, openpyxl
+from support.cases import NEW_SEED, report
+from support.checks import equal, matches
+
+MEMBERS = ["IDA", "BEN", "EVA"]
+MARGIN = "margin run --house CCP --positions positions --prices prices --dry-run"
+
+
+def prepare(bank):
+    bank("instrument", "add", "SAP", "--name", "SAP SE")
+    rows = [f"{name},{name},A,EUR,9000000\n{name}-SAP,{name},C,SAP,90000\n" for name in [*MEMBERS, "CCP"]]
+    (bank.directory / "accounts").write_text("account,holder,bank,currency,balance\n" + "".join(rows))
+    bank("account", "import", "accounts", "--yes")
+
+
+def cents(chance):
+    return Decimal(chance.choice([chance.randint(100, 99_999), chance.randint(100_000, 900_000)])).scaleb(-2)
+
+
+def size(chance):
+    return Decimal(chance.choice([chance.randint(1, 999), 1000 * chance.randint(1, 9), chance.randint(1001, 9999)]))
+
+
+def tables(chance, rules):
+    """For each file: its header, its rows, the command, a function of the command's reply, and the value that this must have."""
+    def day(month):
+        return datetime.date(2056, month, chance.randint(1, 28))
+
+    accounts = [[f"N-{n}", holder, chance.choice("ABC"), "EUR", chance.choice([cents(chance), size(chance)]) if n else None]
+                for n, holder in enumerate(["Jörg Müller", "Berg, Anna", "Zoë Größe"])]
+    yield ("accounts", ["account", "holder", "bank", "currency", "balance"], accounts, "account import accounts --dry-run",
+           lambda reply: [(one["account"], one["holder"], one["node"], one["posted_minor"]) for one in reply["accounts"]],
+           [(number, holder, node, 100 * (balance or 0)) for number, holder, node, _, balance in accounts])
+
+    trades = [[f"交易-{n}", day(2), "SAP", size(chance), *((cents(chance), None) if n % 2 else (None, cents(chance))), buyer, f"{buyer}-SAP", seller, f"{seller}-SAP"]
+              for n, (buyer, seller) in enumerate(chance.sample(MEMBERS, 2) for _ in range(3))]
+    yield ("trades", ["id", "date", "instrument", "quantity", "price", "amount", "buyer", "buyer_securities", "seller", "seller_securities"], trades,
+           "trade import trades --dry-run",
+           lambda reply: [tuple(one[key] for key in ("id", "date", "quantity_minor", "amount_minor", "buyer", "seller")) for one in reply["trades"]],
+           [(row[0], str(row[1]), row[3], 100 * (row[5] or row[3] * row[4]), row[6], row[8]) for row in trades])
+
+    date, positions, due = day(1), [], Counter()
+    prices = [[date, name, "EUR", Decimal(multiplier), previous, previous + Decimal(chance.randint(1, 900)).scaleb(-2)]
+              for name, multiplier, previous in [("FESX", 10, 4000 + cents(chance)), ("FGBL", 1000, Decimal(chance.randint(12000, 14000)).scaleb(-2))]]
+    for (_, name, _, multiplier, previous, price), traded in zip([*prices, prices[0], prices[1]], [False, False, True, True]):
+        quantity, start = size(chance), previous + Decimal("-1.25") * traded
+        for member, sign in zip(chance.sample(MEMBERS, 2), (1, -1)):
+            positions.append([member, name, sign * quantity, start if traded else None])
+            due[member] += 100 * sign * quantity * multiplier * (price - start)
+    margin = MARGIN, lambda reply: (reply["date"], {one["account"]: one["due_minor"] for one in reply["members"]}), (str(date), dict(due))
+    yield "positions", ["member", "contract", "quantity", "trade_price"], positions, *margin
+    yield "prices", ["date", "contract", "currency", "multiplier", "previous_price", "price"], prices, *margin
+
+    payments = [[member, day(2), chance.choice([cents(chance), size(chance)]), "EUR", f"Invoice {member}"] for member in MEMBERS]
+    yield ("payments", ["creditor_account", "execution_date", "amount", "currency", "reference"], payments, "import payments --from CCP --dry-run",
+           lambda reply: [(one["creditor_account"], one["paid_on"], one["amount_minor"]) for one in reply["rows"]],
+           [(account, str(date), 100 * amount) for account, date, amount, *_ in payments])
+
+    labelled = [[f"2026-01-0{n}T09:00:00Z", "1", "P", f"SHOP{n}", chance.choice([cents(chance), size(chance)])] for n in (1, 2, 3)]
+    rules.write_text("".join(f"rule r{n} 1 payee:{payee} amount:{amount}\n" for n, (*_, payee, amount) in enumerate(labelled)))
+    yield ("labelled", ["time", "fraud", "payer", "payee", "amount"], labelled, "risk try rules --csv labelled",
+           lambda reply: [rule["fraud"] for rule in reply["rules"]], [1, 1, 1])
+
+
+def outcome(bank, command, convention):
+    """Returns the reply and all messages. The convention is revealed only in answer to a question."""
+    arguments = command.split()
+    while True:
+        done = bank.run("--json", *arguments, codes=(0, 2))
+        reply = done.json
+        error = reply.get("error", {}).get("message", "")
+        asked = [option for option, word in answers(convention).items() if f"{option} {word}" in error and option not in arguments]
+        if not asked:
+            return reply, "\n".join([error, *reply.get("warnings", []), *reply.get("remarks", []), done.messages])
+        arguments += [asked[0], answers(convention)[asked[0]]]
+
+
+def readable(content):
+    return "a workbook" if content.startswith(b"PK") else content
+
+
+def named_lines(messages):
+    lists = re.findall(r"(?:\blines? |\bcell [A-Z]+)(\d+(?:, \d+)*)", messages)
+    return {int(number) for numbers in lists for number in numbers.split(", ")}
+
+
+def each_table(bank, chance):
+    """Yields each kind, while the files of the others are clean."""
+    prepare(bank)
+    kinds = list(tables(chance, bank.directory / "rules"))
+    for kind in kinds:
+        for name, header, rows, *_ in kinds:
+            (bank.directory / name).write_bytes(write_table(header, rows, CLEAN, chance)[0])
+        yield kind
+
+
+def every_convention_gives_the_same_result(bank):
+    report(f"INDOUBT_ROTATION={NEW_SEED}")
+    chance = random.Random(NEW_SEED)
+    for name, header, rows, command, result, expected in each_table(bank, chance):
+        alone = [CLEAN | {aspect: value} for aspect, values in CONVENTIONS.items() for value in values[1:]]
+        for convention in [CLEAN, *alone, *(any_convention(chance) for _ in range(10))]:
+            content, _ = write_table(header, rows, convention, chance)
+            (bank.directory / name).write_bytes(content)
+            reply, messages = outcome(bank, command, convention)
+            assert "error" not in reply and result(reply) == expected, (name, convention, readable(content), messages, reply, expected)
+
+
+def a_damaged_cell_is_harmless_or_named(bank):
+    report(f"INDOUBT_ROTATION={NEW_SEED}")
+    chance, verdicts = random.Random(NEW_SEED), Counter()
+    for name, header, rows, command, result, expected in each_table(bank, chance):
+        strays = [None, Decimal(7), Decimal(250), "x"]
+        edits = [lambda cells, at, stray=stray: [*cells[:at], stray, *cells[at:]] for stray in strays] + [lambda cells, at: [*cells[:at], *cells[at + 1:]]]
+        if name != "labelled":  # There, 0 is an ordinary time, label, identifier and amount.
+            edits.append(lambda cells, at: [*cells[:at], Decimal(0), *cells[at + 1:]])
+        for column in range(len(header)):
+            for edit in edits:
+                for container in "csv", chance.choice(CONVENTIONS["container"]):
+                    convention, row = any_convention(chance, order="given", container=container), chance.randrange(len(rows))
+                    keeps_empty_ends = container == "csv" and convention["row end"] != "trimmed"
+                    if name == "accounts" and not keeps_empty_ends and edit(rows[row], column)[column:] in ([7, None], [250, None]):
+                        continue  # The result is a clean file in which this account has a balance.
+                    content, first = write_table(header, rows, convention, chance, lambda index, cells: edit(cells, column) if index == row else cells)
+                    (bank.directory / name).write_bytes(content)
+                    reply, messages = outcome(bank, command, convention)
+                    verdict = "refused" if "error" in reply else "equal" if result(reply) == expected else "flagged"
+                    rejected = "rows" in reply and reply["rows"][row]["fate"] == "refused"  # A payment file can also reject a single row.
+                    named = rejected or first + row in named_lines(messages)
+                    assert verdict == "equal" or named, (name, first + row, edit(rows[row], column), convention, readable(content), messages, reply)
+                    verdicts[verdict] += 1
+    report(str(dict(verdicts)))
+    equal(set(verdicts), {"equal", "refused", "flagged"})
+
+
+def accounts_of(bank, content, *options):
+    (bank.directory / "list").write_bytes(content if isinstance(content, bytes) else content.encode())
+    reply = bank("account", "import", "list", "--dry-run", *options, codes=(0, 2))
+    return reply["error"]["message"] if "error" in reply else [one["posted_minor"] for one in reply["accounts"]]
+
+
+def one_file_has_one_decimal_mark(bank):
+    def balances(*cells, options=()):
+        return accounts_of(bank, "account;holder;bank;currency;balance\n" + "".join(f"N{n};N;A;{cell}\n" for n, cell in enumerate(cells)), *options)
+
+    equal(balances("EUR;1.250", "EUR;0,50"), [125000, 50])
+    equal(balances("EUR;1.250", options=("--decimal", "comma")), [125000])
+    equal(balances("EUR;1.000", "EUR;5000.000"), [100, 500000])
+    equal(balances("KWD;812.450", "JPY;120,000", "EUR;12 EUR"), [812450, 120000, 1200])
+    matches("line 2 has a decimal point, but line 3 has a decimal comma", balances("EUR;1.50", "EUR;2,50"))
+    matches(r"line 2: .*\(1.25 or 1250\).*--decimal point or --decimal comma", balances("EUR;1.250"))
+    matches("line 2: .*ambiguous", balances("EUR;1.000", "EUR;0.50"))
+    matches("line 2: .*ambiguous", balances("KWD;812.450", "EUR;0,50"))
+    matches("line 2: .*ambiguous", balances("EUR;1.250", "EUR;0,50", options=("--decimal", "point")))
+    matches("line 2: .*is in USD, not EUR", balances("EUR;5 USD"))
+    matches("line 2: .*only a price", balances("EUR;5%"))
+
+
+def further_columns_and_titles_never_change_an_account(bank):
+    header = "account,holder,bank,currency,balance"
+    for column, value in ("Email", "ida@example.org"), ("Status", "active"), ("Frozen", "no"), ("Opened on", "2020-01-05"), ("Customer no", "4711"):
+        equal(accounts_of(bank, f"Opening balances 2056\n{header},{column}\nN,Ida,A,EUR,5,{value}\n"), [500])
+    matches('skipped the title on line 1.*ignored column: \\\\"Customer no', json.dumps(bank("account", "import", "list", "--dry-run")["warnings"]))
+    matches("line 1: the title", bank.error("account", "import", "list", "--dry-run", "--strict"))
+    for column, value in [("Status", "pending review"), ("Remark", "frozen since May"), ("Frozen", "yes"), ("Overdraft limit", "500"), ("Unit", "cents"),
+                          ("D/C", "D"), ("IBAN", "DE89370400440532013000"), ("Amount", "7"), ("", "250")]:
+        content = f"{header},{column}\nN,Ida,A,EUR,5,{value}\n"
+        matches(f'line 2: .*"{value}" may change.*--ignore', accounts_of(bank, content))
+        equal(accounts_of(bank, content, "--ignore", column or "#6"), [500])
+    matches('line 2: .*"Start"', accounts_of(bank, "account,holder,bank,currency,Start\nN,Ida,A,EUR,5\n"))
+    matches("line 3: has 5 fields", accounts_of(bank, f"{header},Team\nN,Ida,A,EUR,5,1\nM,Ben,A,EUR,2\n"))
+    for title in "Balances in cents", "In thousands", "Closed accounts", "Balances in USD", "M,Ben,A,EUR,9":
+        content = f"{title}\n{header}\nN,Ida,A,EUR,5\n"
+        matches("--ignore", accounts_of(bank, content))
+        equal(accounts_of(bank, content, "--ignore", title), [500])
+
+
+def workbooks_hide_nothing(bank):
+    rows = [["account", "holder", "bank", "currency", "balance"], ["N", "Ida", "A", "EUR", 5], ["M", "Ben", "A", "EUR", 6]]
+
+    def hide(sheet):
+        sheet.row_dimensions[3].hidden = True
+
+    def strike(sheet):
+        sheet["A3"].font = openpyxl.styles.Font(strike=True)
+
+    def copy(sheet):
+        sheet.parent.copy_worksheet(sheet)["E2"] = 9
+
+    for edit, cause in (hide, "line 3: the row is hidden"), (strike, "A3 is struck"), (lambda sheet: sheet.merge_cells("E2:E3"), "E3: is merged"), (copy, '--sheet "Sheet Copy"'):
+        matches(cause, accounts_of(bank, by_openpyxl(rows, edit=edit)))
+    equal(accounts_of(bank, by_openpyxl(rows, edit=copy), "--sheet", "Sheet Copy"), [900, 600])
+    equal(accounts_of(bank, by_openpyxl(rows, edit=lambda sheet: sheet.merge_cells("C2:C3"))), [500, 600])
+    matches("E2: .*percentage", accounts_of(bank, by_openpyxl(rows, {"E": "0%"})))
+    matches("A2: .*15 digits", accounts_of(bank, by_openpyxl([rows[0], [62220202001122334455, *rows[1][1:]]])))
+
+
+def an_unquoted_thousand_shifts_no_payment(bank):
+    prepare(bank)
+    (bank.directory / "list").write_text("creditor_account,amount,reference\nIDA,5,\nBEN,1,250,\nEVA,6,\n")
+    matches("line 3: has 4 fields", bank.error("import", "list", "--from", "CCP", "--currency", "EUR"))
+
+
+if __name__ == "__main__":
+    run(__doc__, [every_convention_gives_the_same_result, a_damaged_cell_is_harmless_or_named, one_file_has_one_decimal_mark,
+                  further_columns_and_titles_never_change_an_account, workbooks_hide_nothing, an_unquoted_thousand_shifts_no_payment])
