@@ -4204,6 +4204,10 @@
         <translation>%1清算所再收到 %2 后才会开始支付。</translation>
     </message>
     <message>
+        <source>%1 Even after the collections, the clearing house lacks %2 for the payouts.</source>
+        <translation>%1即使全部收齐，清算所仍缺 %2 才能支付。</translation>
+    </message>
+    <message>
         <source>%1 Of its balance, %2 is owed for other days.</source>
         <translation>%1其余额中有 %2 是其他日期的应付款。</translation>
     </message>
@@ -4236,10 +4240,6 @@
         <translation>“%1”不是 YYYY-MM-DD 格式的日期</translation>
     </message>
     <message>
-        <source>it is unknown whether this ID was used: %1</source>
-        <translation>无法确定此编号是否已被使用：%1</translation>
-    </message>
-    <message>
         <source>this ID is already settled or scheduled, and will not settle again</source>
         <translation>此编号已交收或已预约，不会再次交收</translation>
     </message>
@@ -4250,6 +4250,18 @@
     <message>
         <source>account %1 is marked "%2"</source>
         <translation>账户 %1 的状态为“%2”</translation>
+    </message>
+    <message>
+        <source>it is unknown whether this ID was used: %1</source>
+        <translation>无法确定此编号是否已被使用：%1</translation>
+    </message>
+    <message>
+        <source>only some prices of %1 are percentages</source>
+        <translation>%1 的价格只有一部分是百分比</translation>
+    </message>
+    <message>
+        <source>%1: the price is far from 100 percent of the face value</source>
+        <translation>%1：价格与面值的 100％ 相差很大</translation>
     </message>
     <message>
         <source>the seller lacks %1</source>
@@ -11208,12 +11220,20 @@
         <translation>标题“%1”可能改变各行的含义</translation>
     </message>
     <message>
-        <source>Ignore the column</source>
-        <translation>忽略此列</translation>
-    </message>
-    <message>
         <source>the column "%1" is not read, but its value "%2" may change the meaning of the row</source>
         <translation>列“%1”不会被读取，但其值“%2”可能改变该行的含义</translation>
+    </message>
+    <message>
+        <source>%1; if it belongs to the number before it, quote that number</source>
+        <translation>%1；如果它属于前一个数字，请给该数字加引号</translation>
+    </message>
+    <message>
+        <source>%1; if this is the column %2, rename it</source>
+        <translation>%1；如果这就是 %2 列，请将其改名</translation>
+    </message>
+    <message>
+        <source>Ignore the column</source>
+        <translation>忽略此列</translation>
     </message>
     <message>
         <source>the row is in %1, but the title "%2" names %3</source>
@@ -11352,12 +11372,20 @@
         <translation>单元格 %1 带有删除线；请去掉该格式或删除该行</translation>
     </message>
     <message>
+        <source>the header is repeated; delete this line, and check that no row is repeated too</source>
+        <translation>表头重复；请删除此行，并确认数据行没有重复</translation>
+    </message>
+    <message>
         <source>%1; quote a number that contains the separator, or remove the surplus cell</source>
         <translation>%1；请给包含分隔符的数字加引号，或删除多余的单元格</translation>
     </message>
     <message>
         <source>%1; add the missing cell, even if it is empty</source>
         <translation>%1；请补上缺少的单元格，即使它为空</translation>
+    </message>
+    <message>
+        <source>"%1" looks like a total or a note; delete this line</source>
+        <translation>“%1”像是合计或备注；请删除此行</translation>
     </message>
     <message>
         <source>%1: the value is missing</source>
@@ -11486,6 +11514,10 @@
     <message>
         <source>%1; use one decimal separator in the whole file</source>
         <translation>%1；整个文件只能使用一种小数点</translation>
+    </message>
+    <message>
+        <source>"%1" is ambiguous (%2 or %3); if thousands are meant, write %4</source>
+        <translation>“%1”有歧义（%2 或 %3）；如果是千位分隔符，请写成 %4</translation>
     </message>
     <message>
         <source>"%1" must not have a currency</source>

@@ -57,7 +57,7 @@ void fail_table(Context& context, base::Error error, std::initializer_list<const
         for (const Text& warning : file->warnings) tell("warning: {}: {}\n", file->path, warning);
         for (const workload::TableChoice& choice : file->choices) options += (options.empty() ? "" : " or ") + choice.option;
     }
-    if (!options.empty()) error.message = error.message.english() + "; to read the file as it is, specify " + options;
+    if (!options.empty()) error.message = error.message.english() + "; to read the file unchanged, specify " + options;
     context.fail(error);
 }
 

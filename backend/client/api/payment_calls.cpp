@@ -10,6 +10,7 @@ template <class V>
 constexpr void visit_fields(V& v, base::In<V, StoryQuery>& x) {
     v.part(1, "xid", x.xid);
     v.text(2, "text", x.text);
+    v.text(3, "idempotency_key", x.exact_key);
 }
 
 template <class V>

@@ -13,7 +13,7 @@ struct StoryQuery {
     static constexpr std::string_view method = "GetPayment";
     using Reply = view::PaymentStory;
     Xid xid = {};
-    std::string text = {};
+    std::string text = {}, exact_key = {};  // call() would fill in a member named idempotency_key.
 };
 Result<view::PaymentStory> story_of(OperatorClient& client, const StoryQuery& query);
 

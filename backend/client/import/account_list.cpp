@@ -29,16 +29,25 @@ bool changes_account(const FurtherCell& cell) {
         " frozen freeze closed closing dormant inactive locked blocked suspended loan loans overdrawn debit soll eingefroren geschlossen "
         "gesperrt 冻结 已冻结 销户 已销户 ";
     constexpr std::string_view settings =
-        " balance balances saldo kontostand solde posted available overdraft limit floor ceiling maximum minimum credit sign unit scale "
+        " balance balances saldo guthaben dispo kontostand solde posted available overdraft limit floor ceiling maximum minimum credit "
+        "sign unit scale "
         "factor alias aliases 余额 期初余额 额度 ";
     if (has_listed_word(cell.text, states)) return true;
     if (cell.is_title) return false;
     if (cell.column.empty()) return !cell.text.empty();
-    if (has_status_or_unit(cell)) return true;
+    if (cell.ends_number || has_status_or_unit(cell) || unit_in_title(cell.text) != IgnoredPart::Doubt::none) return true;
+    const std::string value = folded(cell.text);
+    for (int kind = 1; kind <= events::account_kinds; ++kind)
+        if (value == folded(events::word(static_cast<events::AccountKind>(kind))) && has_listed_word(cell.column, " kind type art "))
+            return true;
+    if (value == folded(events::word(events::AccountState::no_payments_out)) ||
+        (value == "dr" && has_listed_word(cell.column, " kind type side ")))
+        return true;
+    if (has_listed_word(cell.column, " enabled ")) return !means_pay(StatusKind::approval, cell.text);
     if (means_pay(StatusKind::objection, cell.text)) return false;  // It is empty, or says no.
     const CsvColumn known = column_named(cell.column).column;
     return has_listed_word(cell.column, states) || has_listed_word(cell.column, settings) || known == amount || known == currency ||
-           known == creditor_account || (cell.numbers_missing && read_table_number(std::string(cell.text)).size.fault.empty());
+           known == creditor_account || (!cell.absent.empty() && read_table_number(std::string(cell.text)).size.fault.empty());
 }
 
 base::Result<base::NodeId> listed_bank(const std::string& written, const events::ClusterShape& shape) {

@@ -95,15 +95,9 @@ std::string repeated_date(const MarginHistory& history, const MarginDay& day) {
     return later != last.begin() && std::prev(later)->second->figures == figures_digest(day) ? std::prev(later)->first : std::string();
 }
 
-// A day's amounts and its remainder sum to zero, so whatever was collected beyond its payouts and that remainder is still owed to
-// members. An overdraft is not the house's own money.
+// An overdraft is not the house's own money, and neither is what it owes for other days.
 Result<> check_cover(client::OperatorClient& client, const MarginHistory& history, MarginRun& run) {
-    std::map<std::string, base::WideSum> surpluses;
-    for (const auto& [key, payment] : history.by_key())
-        if (payment.standing == Standing::paid && payment.date != run.day.date) surpluses[payment.date] -= payment.minor;
-    const auto last = history.last_by_date();
-    for (const auto& [date, surplus] : surpluses)
-        run.reserved_minor += std::max<base::WideSum>(surplus - last.at(date)->remainder_minor, 0);
+    for (const auto& [date, minor] : history.owed_by_date()) run.reserved_minor += date == run.day.date ? 0 : minor;
     base::WideSum payouts = 0;
     for (const MarginLine& line : run.lines) payouts += std::max({line.open_minor(), line.pending_minor.value_or(0), std::int64_t{0}});
     const auto house = client::one_account(client, run.day.house.account, run.day.house.node);
@@ -127,6 +121,22 @@ Result<> withhold_during_cases(client::OperatorClient& client, MarginRun& run) {
         if (!pending || line.pending_minor || line.open_minor() <= 0) continue;
         line.is_withheld = true;
         line.detail = msg("an outcome of payment %1 was forced; close that case first", pending->xid.short_text());
+    }
+    return base::Ok{};
+}
+
+// Only a payment records a day's new figures. A correction that needs none would leave an unpaid collection of the old ones as a debt.
+Result<> plan_release(client::OperatorClient& client, const MarginHistory& history, MarginRun& run) {
+    if (!run.is_settled()) return base::Ok{};
+    for (const auto& [member, debts] : history.debts()) {
+        const auto debt = std::ranges::find(debts, run.day.date, &MarginPayment::date);
+        if (debt == debts.end()) continue;
+        const auto account = client::one_account(client, member.name, member.node);
+        if (!account) return account.error();
+        run.corrects = true;
+        run.release = {*account, view::margin_release_prefix + view::margin_key_prefix(run.day.date, id_of(run.day.house), member) +
+                                     std::to_string((*debt)->at_ns)};
+        break;
     }
     return base::Ok{};
 }
@@ -156,14 +166,15 @@ Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day)
     withhold_from_defaulters(*history, run);
     run.repeated_date = repeated_date(*history, day);
     run.corrects = last && last->figures != figures && !run.is_settled();
+    if (const auto planned = plan_release(client, *history, run); !planned) return planned.error();
     if (const auto checked = check_cover(client, *history, run); !checked) return checked.error();
     if (const auto checked = withhold_during_cases(client, run); !checked) return checked.error();
     return run;
 }
 
 events::Payment margin_payment(const MarginDay& day, const MarginLine& line, const std::string& figures, const std::string& actor) {
-    INDOUBT_CHECK(!line.pending_minor && line.open_minor() != 0, "a member has at most one margin payment under way");
-    const bool collects = line.open_minor() < 0;
+    INDOUBT_CHECK(!line.pending_minor, "a member has at most one margin payment under way");
+    const bool collects = line.open_minor() <= 0;
     const view::AccountRow &payer = collects ? line.member : day.house, &payee = collects ? day.house : line.member;
     events::Payment payment;
     payment.idempotency_key = margin_key(day, line);
@@ -194,6 +205,13 @@ Result<MarginRun> run_phase(client::OperatorClient& client, const MarginRun& run
                             std::map<std::string, Text>& errors) {
     INDOUBT_CHECK(collects || run.lacking_minor == 0, "payouts start only if all of them are covered");
     const std::string figures = figures_digest(run.day);
+    if (run.release && collects) {
+        events::Payment nothing = margin_payment(run.day, {{run.release->member}}, figures, actor);
+        nothing.idempotency_key = run.release->key;
+        for (events::Leg& leg : nothing.legs) leg.kind = events::LegKind::fee;  // Only a fee can be zero.
+        const auto reply = client.submit(nothing, std::nullopt, client::Wait::applied);
+        if (!reply) return reply.error();
+    }
     for (const MarginLine& line : run.lines) {
         if (line.pending_minor || line.is_withheld || line.open_minor() == 0 || (line.open_minor() < 0) != collects) continue;
         const events::Payment payment = margin_payment(run.day, line, figures, actor);
@@ -222,7 +240,7 @@ MarginState MarginLine::state() const {
 }
 
 bool MarginRun::is_settled() const {
-    return std::ranges::all_of(lines, [](const MarginLine& line) { return line.state() == MarginState::settled; });
+    return !release && std::ranges::all_of(lines, [](const MarginLine& line) { return line.state() == MarginState::settled; });
 }
 
 std::vector<Text> MarginRun::warnings() const {
@@ -249,7 +267,10 @@ Text MarginRun::amounts_summary() const {
     for (const MarginLine& line : lines) (line.open_minor() < 0 ? to_collect : to_pay) += std::abs(line.open_minor());
     const auto money = [this](base::WideSum minor) { return base::wide_sum_text(minor, day.house.currency); };
     Text text = msg("Margin of %1: %2 to collect, %3 to pay out.", day.date, money(to_collect), money(to_pay));
-    if (lacking_minor > expected) text = msg("%1 Payouts wait until the clearing house has %2 more.", text, money(lacking_minor));
+    if (lacking_minor > expected)
+        text = expected == 0 ? msg("%1 Payouts wait until the clearing house has %2 more.", text, money(lacking_minor))
+                             : msg("%1 Even after the collections, the clearing house lacks %2 for the payouts.", text,
+                                   money(lacking_minor - expected));
     if (lacking_minor > expected && reserved_minor > 0)
         text = msg("%1 Of its balance, %2 is owed for other days.", text, money(reserved_minor));
     return corrects ? msg("%1 This day was run with other figures, so this is a correction that pays only the differences.", text) : text;

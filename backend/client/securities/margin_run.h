@@ -25,6 +25,12 @@ struct MarginLine : MarginCall {
     MarginState state() const;
 };
 
+// A payment of zero, which records that a correction has cancelled the debt of this member.
+struct MarginRelease {
+    view::AccountRow member;
+    std::string key;
+};
+
 struct MarginRun {
     MarginDay day;
     std::vector<MarginLine> lines = {};
@@ -34,6 +40,7 @@ struct MarginRun {
     std::string repeated_date = {};    // of the previous one, if all its amounts were the same
     base::WideSum reserved_minor = 0;  // collected for other days, and not paid out yet
     base::WideSum lacking_minor = 0;   // what the clearing house lacks to make every payout
+    std::optional<MarginRelease> release = {};
 
     bool is_settled() const;
     std::vector<Text> warnings() const;  // about figures that are possible, but implausible

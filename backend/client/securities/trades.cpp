@@ -2,9 +2,11 @@
 #include "client/securities/trades.h"
 
 #include <array>
+#include <cctype>
 #include <set>
 
 #include "base/decimal.h"
+#include "base/instrument.h"
 #include "base/limits.h"
 #include "base/plain_text.h"
 #include "base/reason_code.h"
@@ -13,6 +15,7 @@
 #include "client/securities/stored_payments.h"
 #include "events/likeness.h"
 #include "payments/files/plain_table.h"
+#include "payments/files/row_widths.h"
 #include "payments/files/text.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/outcomes/result.h"
@@ -24,10 +27,10 @@ std::string trade_key(const TradeOrder& order) { return "trade/" + order.id; }
 
 // The payment or stored request with the key of this trade, or null.
 Result<view::TransactionPtr> earlier_with_key(client::OperatorClient& client, const std::string& key) {
-    const auto story = client::story_of(client, {.text = key});
+    const auto story = client::story_of(client, {.exact_key = key});
     if (!story && story.error().code != base::ErrorCode::not_found) return story.error();
     const view::TransactionPtr found = story ? story->payment : nullptr;
-    return found && found->payment && found->payment->idempotency_key == key ? found : nullptr;
+    return found && found->payment ? found : nullptr;
 }
 
 // The date is one of the terms, so a command without one keeps that of its first run. If that cannot be read, the key still guards the
@@ -82,13 +85,11 @@ bool has_same_terms(const events::Payment& earlier, const events::Payment& trade
            std::ranges::all_of(trade.legs, [&](const events::Leg& leg) { return std::ranges::contains(earlier.legs, leg); });
 }
 
-// Warns of what will keep the trade from settling. The cluster checks all of it again.
-void forecast_trade(client::OperatorClient& client, const view::FindAccount& find, const std::string& today, Trade& trade) {
+// Warns of what will keep the trade from settling. `earlier` has used its key, or is null.
+void forecast_trade(const events::Payment* earlier, const view::FindAccount& find, const std::string& today, Trade& trade) {
     events::Payment& payment = trade.payment;
-    const auto earlier = earlier_with_key(client, payment.idempotency_key);
-    if (!earlier) client::add_clause(trade.detail, msg("it is unknown whether this ID was used: %1", earlier.error().message));
-    if (earlier && *earlier && view::may_have_paid(**earlier)) {
-        const events::Payment& used = *(*earlier)->payment;
+    if (earlier) {
+        const events::Payment& used = *earlier;
         if (!has_same_terms(used, payment)) return client::add_clause(trade.detail, why_id_is_used(&used));
         payment.trade = used.trade;  // A workbook has 12.05 for 12.050, but the cluster compares the texts.
         return client::add_clause(trade.detail, msg("this ID is already settled or scheduled, and will not settle again"));
@@ -102,6 +103,52 @@ void forecast_trade(client::OperatorClient& client, const view::FindAccount& fin
             client::add_clause(trade.detail, msg("account %1 is marked \"%2\"", account->account, base::term(events::word(state))));
     }
 }
+
+// One search finds all earlier payments, because their keys begin alike. The cluster checks everything again.
+void forecast_trades(client::OperatorClient& client, const view::FindAccount& find, const std::string& today, Trades& trades) {
+    std::map<std::string, events::PaymentPtr> earlier;
+    std::string prefix = trades.front().payment.idempotency_key;
+    for (const Trade& trade : trades) {
+        earlier[trade.payment.idempotency_key];
+        prefix.erase(std::ranges::mismatch(prefix, trade.payment.idempotency_key).in1, prefix.end());
+    }
+    prefix.erase(std::ranges::find_if(prefix, [](unsigned char c) { return std::isalnum(c) == 0 && c != '/' && c != '-'; }), prefix.end());
+    const auto read = client.export_payments({.filter = "ref:" + prefix + "*", .scope = view::Scope::payments}, [&](const auto& rows) {
+        for (const view::TransactionPtr& row : rows)
+            if (row->payment && earlier.contains(row->payment->idempotency_key) && view::may_have_paid(*row))
+                earlier[row->payment->idempotency_key] = row->payment;
+        return true;
+    });
+    const Text unknown = !read ? read.error().message : read->complete_until.exact() ? Text() : view::cause_text(read->complete_until);
+    for (Trade& trade : trades) {
+        const events::PaymentPtr& used = earlier[trade.payment.idempotency_key];
+        if (!used && !unknown.empty()) client::add_clause(trade.detail, msg("it is unknown whether this ID was used: %1", unknown));
+        forecast_trade(used.get(), find, today, trade);
+    }
+}
+
+// A bond's price without its percent sign, or a percentage of a percentage, is wrong by a factor of 100.
+class PercentPrices {
+  public:
+    Result<> add(const events::TradeTerms& terms, std::size_t line) {
+        constexpr int least = 5, most = 500;
+        const bool percent = terms.price.ends_with('%');
+        if (terms.price.empty()) return base::Ok{};
+        if (m_in_percent.try_emplace(base::normal_code(terms.instrument), percent).first->second != percent)
+            return base::invalid_argument(msg("only some prices of %1 are percentages", terms.instrument));
+        if (const long whole = std::strtol(terms.price.c_str(), nullptr, 10); percent && (whole < least || whole >= most))
+            m_implausible.add(line);
+        return base::Ok{};
+    }
+    void warn(workload::TableFile& file) const {
+        if (m_implausible.size() != 0)
+            file.warnings.push_back(msg("%1: the price is far from 100 percent of the face value", m_implausible.text()));
+    }
+
+  private:
+    std::map<std::string, bool> m_in_percent;  // by instrument
+    workload::LineList m_implausible;
+};
 
 Result<TradeOrder> trade_in_row(workload::TableRow& row, const view::FindAccount& find) {
     TradeOrder order{row.text("id"),
@@ -234,8 +281,9 @@ Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order) {
     const view::FindAccount find = account_finder(client);
     auto trade = planned_trade(order, find);
     if (!trade) return trade.error();
-    forecast_trade(client, find, calendar->today, *trade);
-    return Trades{*trade};
+    Trades trades{*trade};
+    forecast_trades(client, find, calendar->today, trades);
+    return trades;
 }
 
 Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFile& file) {
@@ -254,6 +302,7 @@ Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFi
                                        listed_trades_max};
     const view::FindAccount find = account_finder(client);
     std::set<std::string> ids;
+    PercentPrices prices;
     Trades trades;
     const auto read = workload::read_plain_table(file, format, [&](workload::TableRow& row) -> Result<> {
         if (!ids.insert(row.text("id")).second) return base::invalid_argument(msg("%1 is listed twice", row.text("id")));
@@ -261,11 +310,12 @@ Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFi
         auto trade = order ? planned_trade(*order, find) : order.error();
         if (!trade) return trade.error();
         trades.push_back(std::move(*trade));
-        return base::Ok{};
+        return prices.add(order->terms, row.line());
     });
     const auto calendar = read ? client.scheduled("", 1) : read.error();
     if (!calendar) return calendar.error();
-    for (Trade& trade : trades) forecast_trade(client, find, calendar->today, trade);
+    prices.warn(file);
+    forecast_trades(client, find, calendar->today, trades);
     return trades;
 }
 

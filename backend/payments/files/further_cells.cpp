@@ -20,6 +20,15 @@ bool names_price_notation(const std::string& title) {
            std::ranges::any_of(words_of(text), [&](std::string_view word) { return lists_word(notations, word); });
 }
 
+// A title has few words, so any of them counts.
+bool names_status_or_lots(const std::string& title) {
+    constexpr std::string_view others = " settled unsettled failed pending lot lots ";
+    const std::string text = folded(title);
+    return std::ranges::any_of(words_of(text), [&](std::string_view word) {
+        return lists_word(others, word) || word.starts_with("storn") || word.starts_with("gekundig") || has_status_or_unit({{}, word});
+    });
+}
+
 }  // namespace
 
 bool has_status_or_unit(const FurtherCell& cell) {
@@ -41,9 +50,11 @@ base::Result<> FurtherCells::add_title(const CsvRow& title, bool like_a_row) {
     if (is_ignored(text)) return base::Ok{};
     std::string whole;
     for (const std::string& field : title.fields) (whole += field) += ' ';
-    if (const base::Currency named = currency_in_heading(whole, false); !named.empty()) m_currencies.emplace(named, text);
+    if (const base::Currency named = currency_in_heading(whole, false); !named.empty() && !m_format.is_history)
+        m_currencies.emplace(named, text);
     const bool has_prices = std::ranges::contains(m_format.columns, CellRole::price, &TableColumn::role);
-    const bool matters = m_file.answers.strict || unit_in_title(whole) != IgnoredPart::Doubt::none || marks_all_rows(whole) ||
+    const bool matters = m_file.answers.strict || unit_in_title(whole) != IgnoredPart::Doubt::none ||
+                         (!m_format.is_history && (marks_all_rows(whole) || names_status_or_lots(whole))) ||
                          (has_prices && names_price_notation(whole)) || (m_format.changes_row && m_format.changes_row({{}, whole, true}));
     if (!like_a_row && !matters) return base::Ok{};
     return refuse(text, msg("Ignore the title"),
@@ -59,9 +70,13 @@ base::Result<> FurtherCells::add_cell(std::size_t at, const FurtherCell& cell, b
     }
     const bool matters = m_format.changes_row && !m_file.answers.strict && !is_surplus ? m_format.changes_row(cell) : !cell.text.empty();
     if (!matters || (m_ignored.contains(at) ? m_ignored[at] : is_ignored(name()))) return base::Ok{};
-    return refuse(name(), msg("Ignore the column"),
-                  msg("the column \"%1\" is not read, but its value \"%2\" may change the meaning of the row", fitted(name(), 60),
-                      fitted(cell.text, 40)));
+    Text problem = msg("the column \"%1\" is not read, but its value \"%2\" may change the meaning of the row", fitted(name(), 60),
+                       fitted(cell.text, 40));
+    if (cell.ends_number)
+        problem = msg("%1; if it belongs to the number before it, quote that number", problem);
+    else if (!cell.absent.empty())
+        problem = msg("%1; if this is the column %2, rename it", problem, cell.absent);
+    return refuse(name(), msg("Ignore the column"), problem);
 }
 
 base::Result<> FurtherCells::check_currency(base::Currency unit) {

@@ -7,6 +7,7 @@
 #include "base/decimal.h"
 #include "base/plain_text.h"
 #include "base/spelling.h"
+#include "payments/files/csv_footers.h"
 #include "payments/files/execution_time.h"
 #include "payments/files/further_cells.h"
 #include "payments/files/row_widths.h"
@@ -142,6 +143,11 @@ class PlainTableReader final : public TableRow {
         TableNumber number = read_table_number(base::plain_text(row.fields[at]));
         const workbook::Cell* stored = row.source ? m_found.rows->sheet()->find(*row.source, at) : nullptr;
         if (!stored || stored->kind != workbook::Cell::Kind::number) return number;
+        // The format 0.000"%" only adds the sign.
+        if (base::plain_text(stored->style->format.unit) == "%") {
+            const std::string size = number.written.substr(number.negative ? 1 : 0);
+            return {number.written + '%', {size, size, {}, {}}, number.negative, true};
+        }
         number.size = m_sheet_cells->amount_of(*stored, false, true);
         std::erase(number.size.point, '-');
         // The sheet stores 99.5% as 0.995.
@@ -157,7 +163,9 @@ class PlainTableReader final : public TableRow {
         for (CsvRows rows = *m_found.rows; !rows.done();) {
             auto row = rows.next();
             if (!row) return row.error();
-            if (is_empty(*row) || row->fields == m_found.header->fields) continue;
+            if (is_empty(*row)) continue;
+            if (row->fields == m_found.header->fields)
+                return error_at(row->line, msg("the header is repeated; delete this line, and check that no row is repeated too"));
             const std::size_t fields = row->fields.size();
             m_line = row->line;
             for (std::size_t at = m_names.size(); at < fields; ++at)
@@ -195,13 +203,33 @@ class PlainTableReader final : public TableRow {
         return base::Ok{};
     }
 
-    Result<> survey_cells(const CsvRow& row, bool numbers_missing) {
-        for (std::size_t at = 0; at < m_names.size(); ++at)
-            if (m_roles[at] == CellRole::unused)
-                if (auto added =
-                        m_further.add_cell(at, {m_names[at], base::plain_text(row.fields[at]), false, numbers_missing}, at >= m_named);
-                    !added)
-                    return added;
+    bool ends_number(const CsvRow& row, std::size_t at) const {
+        if (at == 0 || m_found.rows->separator() != ',' || !is_numeric(m_roles[at - 1])) return false;
+        const std::string before = collapse(row.fields[at - 1]), rest = collapse(row.fields[at]);
+        const AmountReadings joined = read_table_number(before + "," + rest).size;
+        return !before.empty() && !rest.empty() && (!joined.point.empty() || (!joined.comma.empty() && rest.size() <= 2));
+    }
+
+    bool lacks_a_value() const {
+        for (std::size_t i = 0; i < m_cells.size(); ++i)
+            if (m_cells[i].written.empty() && m_format.columns[i].need == Need::value) return true;
+        return false;
+    }
+
+    // A total or a note has no place in these tables, but the message should name it.
+    Result<> check_not_a_footer(const CsvRow& row) const {
+        const auto first = std::ranges::find_if(row.fields, [](const std::string& field) { return !collapse(field).empty(); });
+        if (first == row.fields.end() || !lacks_a_value() || !is_footer_text(*first)) return base::Ok{};
+        return error_at(m_line, msg("\"%1\" looks like a total or a note; delete this line", fitted(collapse(*first), 60)));
+    }
+
+    Result<> survey_cells(const CsvRow& row, std::string_view absent) {
+        for (std::size_t at = 0; at < m_names.size(); ++at) {
+            if (m_roles[at] != CellRole::unused) continue;
+            const std::string value = base::plain_text(row.fields[at]);
+            if (auto added = m_further.add_cell(at, {m_names[at], value, false, absent, ends_number(row, at)}, at >= m_named); !added)
+                return added;
+        }
         for (std::size_t i = 0; i < m_cells.size(); ++i) {
             const TableColumn& column = m_format.columns[i];
             const std::string& written = m_cells[i].written;
@@ -210,7 +238,7 @@ class PlainTableReader final : public TableRow {
                 m_numbers.add(m_cells[i], m_line);
             else if (column.role == CellRole::date)
                 m_dates.add(read_date(written));
-            else if (written == "0" && !m_format.zero_is_a_name)
+            else if (written == "0" && !m_format.is_history)
                 m_zeros[column.name].add(m_line);
         }
         return base::Ok{};
@@ -218,19 +246,20 @@ class PlainTableReader final : public TableRow {
 
     Result<> survey() {
         std::vector<std::size_t> numbers;
-        bool numbers_missing = false;
+        std::string_view absent;
         for (std::size_t i = 0; i < m_positions.size(); ++i) {
             if (!is_numeric(m_format.columns[i].role)) continue;
             if (is_present(i)) numbers.push_back(m_positions[i]);
-            numbers_missing = numbers_missing || !is_present(i);
+            if (!is_present(i) && absent.empty()) absent = m_format.columns[i].name;
         }
         RowWidths widths(m_names, numbers, m_found.rows->separator());
         std::size_t count = 0;
         auto done = each_row([&](const CsvRow& row, std::size_t fields) -> Result<> {
             if (++count > m_format.rows_max) return base::invalid_argument(msg("a file can have at most %1 rows", m_format.rows_max));
+            if (auto ordinary = check_not_a_footer(row); !ordinary) return ordinary;
             if (auto aligned = check_short_row(row, fields); !aligned) return aligned;
             if (auto aligned = widths.add(row, fields); !aligned) return aligned;
-            const auto surveyed = survey_cells(row, numbers_missing);
+            const auto surveyed = survey_cells(row, absent);
             return surveyed ? surveyed : error_at(m_line, surveyed.error().message);
         });
         if (done && count == 0) return error_at(m_found.header->line, msg("the file has no rows below its header"));

@@ -22,14 +22,15 @@ struct TableColumn {
 struct FurtherCell {
     std::string_view column, text;
     bool is_title = false;
-    bool numbers_missing = false;  // The file lacks a column of numbers that the format has.
+    std::string_view absent = {};  // a column of numbers that the format has and the file lacks
+    bool ends_number = false;      // After a comma, it could be the rest of the number before it.
 };
 
 struct TableFormat {
     std::vector<TableColumn> columns;
     std::size_t rows_max = 0, bytes_max = 16U << 20;
     std::function<bool(const FurtherCell&)> changes_row = {};  // Without it, every value in a further column is assumed to.
-    bool zero_is_a_name = false;                               // Otherwise, a name or an ID of 0 is warned of.
+    bool is_history = false;  // Its rows move no money, so a title's status or currency and an ID of 0 are ordinary.
 };
 
 // The columns are named as in the format. The cells of a column that the file lacks are empty.

@@ -40,22 +40,29 @@ base::Result<> RowWidths::add(const CsvRow& row, std::size_t fields) {
         while (fields > m_named && collapse(row.fields[fields - 1]).empty()) --fields;
     Rows& rows = m_rows[fields];
     rows.lines.add(row.line);
-    bool split = false, grouped = false;
+    bool split = false;
     for (const std::size_t at : m_numbers) {
         if (at + 1 == m_width) continue;
-        const std::string next = collapse(row.fields[at + 1]);
-        if (const auto [point, comma] = unsigned_readings(next); point.empty() && comma.empty()) continue;
+        const std::string cell = collapse(row.fields[at]), next = collapse(row.fields[at + 1]);
+        const bool is_read = std::ranges::contains(m_numbers, at + 1);
+        if (const auto [point, comma] = unsigned_readings(next); point.empty() && comma.empty()) {
+            m_text_follows = m_text_follows || !is_read;
+            continue;
+        }
+        const auto [as_thousands, as_decimals] = unsigned_readings(m_separator == ',' && !cell.empty() ? cell + "," + next : "");
+        const auto unquoted = [&] {
+            return error_at(row.line, msg("the number %1 contains a comma and must be quoted", cell + "," + next));
+        };
+        if (!as_thousands.empty()) {
+            if (is_read && next.starts_with('0')) return unquoted();
+            if (!is_read && !m_unquoted && (next.starts_with("000") || next.contains('.'))) m_unquoted = unquoted();
+            m_grouped.add(row.line);
+        }
+        split = split || !as_thousands.empty() || (is_read && !as_decimals.empty() && next.size() <= 3);
         if (rows.displaced_line == 0) rows.displaced_line = row.line;
-        if (m_separator != ',' || collapse(row.fields[at]).empty()) continue;
-        const std::string joined = collapse(row.fields[at]) + "," + next;
-        const auto [as_thousands, as_decimals] = unsigned_readings(joined);
-        if (!as_thousands.empty() && next.starts_with('0') && std::ranges::contains(m_numbers, at + 1))
-            return error_at(row.line, msg("the number %1 contains a comma and must be quoted", joined));
-        grouped = grouped || !as_thousands.empty();
-        split = split || grouped || (!as_decimals.empty() && next.size() <= 3);
+        rows.between_numbers = rows.between_numbers || is_read;
     }
     rows.splits += split ? 1 : 0;
-    if (grouped) m_grouped.add(row.line);
     return base::Ok{};
 }
 
@@ -64,16 +71,19 @@ base::Result<> RowWidths::finish(std::vector<Text>& warnings) const {
     const auto usual = std::ranges::max_element(m_rows, {}, [](const auto& entry) { return entry.second.lines.size(); });
     for (const auto& [fields, rows] : m_rows) {
         const bool irregular = fields != usual->first;
-        if (fields > m_width && rows.displaced_line != 0 && (irregular || rows.splits == rows.lines.size()))
+        // A number after an amount is no evidence if every row has one there, such as an invoice number.
+        const bool displaced = irregular ? rows.splits != 0 || rows.between_numbers || m_text_follows : rows.splits == rows.lines.size();
+        if (fields > m_width && rows.displaced_line != 0 && displaced)
             return error_at(rows.displaced_line, msg("%1; quote a number that contains the separator, or remove the surplus cell",
                                                      field_counts(fields, m_width)));
         if (irregular)
             warnings.push_back(msg("%1: the number of fields is %2, but other rows have %3; check that no cell is shifted",
                                    rows.lines.text(), fields, usual->first));
     }
-    if (m_short.size() == 0) return base::Ok{};
-    warnings.push_back(msg("%1: there are fewer fields than in the header, so the last columns are read as empty", m_short.text()));
-    if (m_grouped.size() != 0)
+    if (m_unquoted && m_text_follows) return *m_unquoted;
+    if (m_short.size() != 0)
+        warnings.push_back(msg("%1: there are fewer fields than in the header, so the last columns are read as empty", m_short.text()));
+    if (m_grouped.size() != 0 && (m_short.size() != 0 || m_text_follows))
         warnings.push_back(msg("%1: two cells look like one number with a thousands separator; if they are, quote it", m_grouped.text()));
     return base::Ok{};
 }

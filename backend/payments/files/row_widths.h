@@ -2,6 +2,7 @@
 // Finds the rows of a CSV file whose cells may be in the wrong columns, because a separator was added or left out.
 #pragma once
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,7 @@ class RowWidths {
         LineList lines;
         std::size_t splits = 0;          // the rows in which two cells could be one number
         std::size_t displaced_line = 0;  // the first row in which a number follows a column of numbers
+        bool between_numbers = false;    // That number is in a column of numbers too.
     };
 
     std::size_t m_width, m_named;  // The latter ends with the last name of the header.
@@ -45,6 +47,8 @@ class RowWidths {
     char m_separator;
     std::map<std::size_t, Rows> m_rows;  // by their number of fields
     LineList m_short, m_grouped;
+    bool m_text_follows = false;            // In some row, the other column that follows a number has none.
+    std::optional<base::Error> m_unquoted;  // for the first 1,000 or 1,250.00 that ends in such a column
 };
 
 }  // namespace indoubt::workload

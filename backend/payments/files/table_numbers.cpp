@@ -36,7 +36,8 @@ TableNumber read_table_number(std::string written) {
     };
     number.percent = strip("", "%");
     const bool has_no_cents = text.ends_with(",-") || text.ends_with(".-") || text.ends_with("--");
-    number.negative = strip("-", "") || strip("\u2212", "") || strip("(", ")") || (!has_no_cents && strip("", "-"));
+    number.negative = strip("-", "") || strip("\u2212", "") || strip("(", ")") ||
+                      (!has_no_cents && text.find_first_of("0123456789") != text.npos && strip("", "-"));
     number.size = read_amount(text, false);
     // Nobody quotes thousands of percent.
     if (number.percent && number.size.is_open()) (number.size.point.contains('.') ? number.size.comma : number.size.point).clear();
@@ -64,7 +65,8 @@ base::Error TableNumbers::ask(const TableNumber& number) {
         m_file.offer(msg("Read as %1", first), "--decimal point").decimal = Readings::Decimal::point;
     if (m_marks.shown() != Readings::Decimal::point)
         m_file.offer(msg("Read as %1", second), "--decimal comma").decimal = Readings::Decimal::comma;
-    return base::invalid_argument(msg("\"%1\" is ambiguous (%2 or %3)", fitted(number.written, 40), first, second));
+    return base::invalid_argument(msg("\"%1\" is ambiguous (%2 or %3); if thousands are meant, write %4", fitted(number.written, 40), first,
+                                      second, number.size.point.contains('.') ? second : first));
 }
 
 base::Result<std::string> TableNumbers::plain(const TableNumber& number, base::Currency unit, int decimals) {

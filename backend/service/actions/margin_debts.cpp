@@ -30,7 +30,7 @@ Result<> add_margin_attempts(Host& host, const view::AccountId& account, const s
     if (!filter) return filter.error();
     const auto until = host.clock().now() + patience;
     const auto take = [&](view::TransactionPtr attempt) {
-        if (attempt->payment && events::is_margin(*attempt->payment)) records.attempts.push_back(std::move(attempt));
+        if (attempt->payment) records.attempts.push_back(std::move(attempt));
         return true;
     };
     return search_history(host, view::with_account(base::parts_of(account.name).number).with(*filter),
@@ -60,16 +60,18 @@ Result<> owes_no_margin(Host& host, const view::AccountRow& account) {
     for (const view::ScheduledRow& row : host.hub().snapshot().scheduled())
         if (events::is_margin(*row.payment())) records.stored.push_back(row);
     if (auto read = add_margin_attempts(host, member, {}, records); !read) return read;
+    const auto refusal = [&account](base::WideSum minor, const std::string& date) {
+        return base::failed_precondition(msg("account %1 still owes %2 of variation margin for %3; repeat that margin run first",
+                                             view::full_name(account), base::wide_sum_text(minor, account.currency), date));
+    };
+    if (const auto owed = records.of_house(member).owed_by_date(); !owed.empty()) return refusal(owed.begin()->second, owed.begin()->first);
     for (const view::AccountId& house : houses_of(records, member)) {
         // Only the payments of the other members show whether a day was corrected.
         const view::MarginHistory own = records.of_house(house);
         for (const view::MarginPayment* debt : own.debts()[member])
             if (auto read = add_margin_attempts(host, house, "Margin " + debt->date, records); !read) return read;
         const view::MarginHistory all = records.of_house(house);
-        if (const auto debts = all.debts()[member]; !debts.empty())
-            return base::failed_precondition(msg("account %1 still owes %2 of variation margin for %3; repeat that margin run first",
-                                                 view::full_name(account), base::text({-debts.front()->minor, account.currency}, true),
-                                                 debts.front()->date));
+        if (const auto debts = all.debts()[member]; !debts.empty()) return refusal(-debts.front()->minor, debts.front()->date);
     }
     return base::Ok{};
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps a member of a clearing house from closing its account while it owes variation margin.
+// Keeps a clearing house and its members from closing their accounts while they owe variation margin.
 #pragma once
 #include "service/host/host.h"
 

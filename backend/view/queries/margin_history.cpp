@@ -60,7 +60,8 @@ void MarginHistory::add(const events::Payment& payment, MarginPayment entry) {
         if (key == margin_remainder_entry) entry.remainder_minor = std::strtoll(value.c_str(), nullptr, 10);
     }
     entry.date = margin_date(payment);
-    if (!payment.idempotency_key.starts_with(margin_key_prefix(entry.date, m_house, entry.member))) return;
+    const std::string prefix = (entry.minor == 0 ? margin_release_prefix : "") + margin_key_prefix(entry.date, m_house, entry.member);
+    if (!payment.idempotency_key.starts_with(prefix)) return;
     MarginPayment& known = m_payments[payment.idempotency_key];
     const bool both_failed = entry.standing == failed && known.standing == failed;
     if (both_failed ? known.detail.empty() && entry.at_ns > known.at_ns : entry.standing >= known.standing) known = std::move(entry);
@@ -86,6 +87,16 @@ std::map<AccountId, std::vector<const MarginPayment*>> MarginHistory::debts() co
         if (last->minor < 0 && last->standing != MarginPayment::Standing::paid && last->figures == last_of_day.at(last->date)->figures)
             debts[last->member].push_back(last);
     return debts;
+}
+
+std::map<std::string, base::WideSum> MarginHistory::owed_by_date() const {
+    std::map<std::string, base::WideSum> owed;
+    for (const auto& [key, payment] : m_payments)
+        if (payment.standing == MarginPayment::Standing::paid) owed[payment.date] -= payment.minor;
+    const auto last = last_by_date();
+    for (auto& [date, minor] : owed) minor -= last.at(date)->remainder_minor;
+    std::erase_if(owed, [](const auto& day) { return day.second <= 0; });
+    return owed;
 }
 
 }  // namespace indoubt::view

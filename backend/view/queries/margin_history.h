@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/wide_sum.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/rows.h"
 
@@ -19,6 +20,8 @@ inline constexpr const char *margin_date_entry = "margin_date", *margin_figures_
 std::string margin_date(const events::Payment& payment);  // empty unless its metadata has a valid one
 // The idempotency keys of a member's payments on one day are this prefix and a number.
 std::string margin_key_prefix(const std::string& date, const AccountId& house, const AccountId& member);
+// It precedes that prefix in a payment of zero, which only records figures. Such a payment posts nothing, so it must not be scheduled.
+inline constexpr const char* margin_release_prefix = "release/";
 
 // What has become of one idempotency key. Of several attempts, the highest result counts.
 struct MarginPayment {
@@ -44,6 +47,9 @@ class MarginHistory {
     std::map<std::string, const MarginPayment*> last_by_date() const;                  // It has the day's newest figures.
     // For each member, by date: its last payment of a day, if that is an unpaid collection that no correction has replaced.
     std::map<AccountId, std::vector<const MarginPayment*>> debts() const;
+    // A day's amounts and its remainder sum to zero, so the house still owes whatever it has collected beyond its payouts and that
+    // remainder.
+    std::map<std::string, base::WideSum> owed_by_date() const;
 
   private:
     AccountId m_house;

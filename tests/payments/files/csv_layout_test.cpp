@@ -80,7 +80,7 @@ class CsvLayoutTest : public QObject {
         if (is_short) expected = with(expected, " 2026-12-18", "");
         QCOMPARE(said(bytes.toStdString()), expected);
         const std::string remarks = remarks_of(bytes.toStdString());
-        QVERIFY2(is_short ? remarks.starts_with("line 2: there are fewer fields") : remarks.empty(), remarks.c_str());
+        QVERIFY2(is_short ? remarks.starts_with("lines 2, 3: there are fewer fields") : remarks.empty(), remarks.c_str());
     }
 
     // A comma-separated file that a German Excel read as one column: lines that contain quotes are saved as one quoted cell.

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every kind of table, in every convention and with one damaged cell. The expected results follow from the values, not from a file."""
 import datetime
+import itertools
 import json
 import random
 import re
@@ -42,9 +43,10 @@ def tables(chance, rules):
 
     accounts = [[f"N-{n}", holder, chance.choice("ABC"), "EUR", chance.choice([cents(chance), size(chance)]) if n else None]
                 for n, holder in enumerate(["Jörg Müller", "Berg, Anna", "Zoë Größe"])]
-    yield ("accounts", ["account", "holder", "bank", "currency", "balance"], accounts, "account import accounts --dry-run",
-           lambda reply: [(one["account"], one["holder"], one["node"], one["posted_minor"]) for one in reply["accounts"]],
-           [(number, holder, node, 100 * (balance or 0)) for number, holder, node, _, balance in accounts])
+    opened = ("account import accounts --dry-run", lambda reply: [(one["account"], one["holder"], one["node"], one["posted_minor"]) for one in reply["accounts"]],
+              [(number, holder, node, 100 * (balance or 0)) for number, holder, node, _, balance in accounts])
+    yield "accounts", ["account", "holder", "bank", "currency", "balance"], accounts, *opened
+    yield "accounts", ["account", "holder", "bank", "currency", "balance", "team"], [[*row, "North"] for row in accounts], *opened
 
     trades = [[f"交易-{n}", day(2), "SAP", size(chance), *((cents(chance), None) if n % 2 else (None, cents(chance))), buyer, f"{buyer}-SAP", seller, f"{seller}-SAP"]
               for n, (buyer, seller) in enumerate(chance.sample(MEMBERS, 2) for _ in range(3))]
@@ -103,7 +105,7 @@ def each_table(bank, chance):
     prepare(bank)
     kinds = list(tables(chance, bank.directory / "rules"))
     for kind in kinds:
-        for name, header, rows, *_ in kinds:
+        for name, header, rows, *_ in [*kinds, kind]:
             (bank.directory / name).write_bytes(write_table(header, rows, CLEAN, chance)[0])
         yield kind
 
@@ -139,12 +141,28 @@ def a_damaged_cell_is_harmless_or_named(bank):
                     (bank.directory / name).write_bytes(content)
                     reply, messages = outcome(bank, command, convention)
                     verdict = "refused" if "error" in reply else "equal" if result(reply) == expected else "flagged"
-                    rejected = "rows" in reply and reply["rows"][row]["fate"] == "refused"  # A payment file can also reject a single row.
+                    rejected = "rows" in reply and reply["rows"][row]["code"] == "AC01"  # A payment file can also reject a single row.
                     named = rejected or first + row in named_lines(messages)
                     assert verdict == "equal" or named, (name, first + row, edit(rows[row], column), convention, readable(content), messages, reply)
                     verdicts[verdict] += 1
     report(str(dict(verdicts)))
     equal(set(verdicts), {"equal", "refused", "flagged"})
+
+
+def an_unquoted_number_is_named(bank):
+    """Its row may also lack its last cell, so that it has as many as the header."""
+    chance = random.Random(NEW_SEED)
+    for name, header, rows, command, *_ in each_table(bank, chance):
+        numbers = [at for at in range(len(header)) if any(isinstance(row[at], Decimal) for row in rows)]
+        for column, halves, dropped in itertools.product(numbers, [("1", "000"), ("1", "250.00"), ("12", "50")], [0, 1]):
+            if dropped and column == len(header) - 1:
+                continue
+            row = chance.randrange(len(rows))
+            content, first = write_table(header, rows, CLEAN, chance,
+                                         lambda index, cells: [*cells[:column], *halves, *cells[column + 1:len(cells) - dropped]] if index == row else cells)
+            (bank.directory / name).write_bytes(content)
+            reply, messages = outcome(bank, command, CLEAN)
+            assert first + row in named_lines(messages) and ("error" in reply or name == "prices"), (content, messages)
 
 
 def accounts_of(bank, content, *options):
@@ -177,13 +195,16 @@ def further_columns_and_titles_never_change_an_account(bank):
     matches('skipped the title on line 1.*ignored column: \\\\"Customer no', json.dumps(bank("account", "import", "list", "--dry-run")["warnings"]))
     matches("line 1: the title", bank.error("account", "import", "list", "--dry-run", "--strict"))
     for column, value in [("Status", "pending review"), ("Remark", "frozen since May"), ("Frozen", "yes"), ("Overdraft limit", "500"), ("Unit", "cents"),
-                          ("D/C", "D"), ("IBAN", "DE89370400440532013000"), ("Amount", "7"), ("", "250")]:
+                          ("D/C", "D"), ("IBAN", "DE89370400440532013000"), ("Amount", "7"), ("", "250"), ("Note", "000"),
+                          ("kind", "wallet"), ("state", "no-payments-out"), ("Type", "DR"), ("Enabled", "false"), ("Note", "balance in cents")]:
         content = f"{header},{column}\nN,Ida,A,EUR,5,{value}\n"
         matches(f'line 2: .*"{value}" may change.*--ignore', accounts_of(bank, content))
         equal(accounts_of(bank, content, "--ignore", column or "#6"), [500])
-    matches('line 2: .*"Start"', accounts_of(bank, "account,holder,bank,currency,Start\nN,Ida,A,EUR,5\n"))
-    matches("line 3: has 5 fields", accounts_of(bank, f"{header},Team\nN,Ida,A,EUR,5,1\nM,Ben,A,EUR,2\n"))
-    for title in "Balances in cents", "In thousands", "Closed accounts", "Balances in USD", "M,Ben,A,EUR,9":
+    matches('line 2: .*"Start".*balance, rename it', accounts_of(bank, "account,holder,bank,currency,Start\nN,Ida,A,EUR,5\n"))
+    matches("line 3: has 5 fields", accounts_of(bank, f"{header},Team\nN,Ida,A,EUR,5.00,1\nM,Ben,A,EUR,2\n"))
+    matches("line 3: .*total", accounts_of(bank, f"{header}\nN,Ida,A,EUR,5\nTotal,,,,5\n"))
+    matches("line 3: the header is repeated", accounts_of(bank, f"{header}\nN,Ida,A,EUR,5\n" * 2))
+    for title in "Balances in cents", "In thousands", "Closed accounts", "Gekündigte Konten", "Cancelled applications", "Balances in USD", "M,Ben,A,EUR,9":
         content = f"{title}\n{header}\nN,Ida,A,EUR,5\n"
         matches("--ignore", accounts_of(bank, content))
         equal(accounts_of(bank, content, "--ignore", title), [500])
@@ -211,10 +232,14 @@ def workbooks_hide_nothing(bank):
 
 def an_unquoted_thousand_shifts_no_payment(bank):
     prepare(bank)
-    (bank.directory / "list").write_text("creditor_account,amount,reference\nIDA,5,\nBEN,1,250,\nEVA,6,\n")
-    matches("line 3: has 4 fields", bank.error("import", "list", "--from", "CCP", "--currency", "EUR"))
+    for rows, cause in [("IDA,5,|BEN,1,250,|EVA,6,", "line 3: has 4 fields"), ("IDA,5,Rent|BEN,1,000|EVA,6,", "line 3: the number 1,000"),
+                        ("IDA,5,Rent|BEN,1,250", "line 3: two cells look like one"), ("IDA,5.50,4711|BEN,2.50,4712,|EVA,6,4713", "line 3: the number of fields is 4")]:
+        (bank.directory / "list").write_text("creditor_account,amount,reference\n" + rows.replace("|", "\n"))
+        reply, messages = outcome(bank, "import list --from CCP --currency EUR --dry-run", CLEAN)
+        matches(cause, messages)
+        equal("error" in reply, "has 4" in cause or "1,000" in cause)
 
 
 if __name__ == "__main__":
-    run(__doc__, [every_convention_gives_the_same_result, a_damaged_cell_is_harmless_or_named, one_file_has_one_decimal_mark,
+    run(__doc__, [every_convention_gives_the_same_result, a_damaged_cell_is_harmless_or_named, an_unquoted_number_is_named, one_file_has_one_decimal_mark,
                   further_columns_and_titles_never_change_an_account, workbooks_hide_nothing, an_unquoted_thousand_shifts_no_payment])

@@ -229,6 +229,7 @@ def the_clearing_house_bears_the_remainder(bank):
     matches("pays 0.01 EUR for rounding", bank.ctl(*RUN, "--round", "half-up"))
     bank.expect_balances({"X": 10000, "Y": 10000, "Z": 10000, "CCP": 0})
     tick(22, 1, 1, -2)
+    matches("lacks 0.01 EUR", bank.ctl(*RUN, "--round", "half-up", "--dry-run"))
     equal(bank(*RUN, "--round", "half-up", codes=(1,))["lacking_minor"], 1)
     deposit(bank, "CCP", "0.01")
     bank(*RUN, "--round", "half-up")
@@ -250,6 +251,7 @@ def a_member_who_owes_margin_cannot_close(bank):
         bank.restart(today)
         for account, amount in ("LATE", 20), ("CLEARED", 5):
             eventually(lambda: matches(f"still owes {amount}.00 EUR of variation margin for 2056-01-30", bank.error(*close(account))))
+    matches("CCP still owes 3.00 EUR", bank.error(*close("CCP")))
     bank(*close("BARRED"))
     one_contract(bank, {"LATE": -20, "BARRED": -2, "X": -6, "Y": 28})
     bank(*RUN, "--correct", codes=(1,))
@@ -258,7 +260,29 @@ def a_member_who_owes_margin_cannot_close(bank):
     deposit(bank, "LATE", 18)
     bank(*RUN)
     bank(*close("LATE"))
+    bank(*close("CCP"))
     expect_euros(bank, LATE=0, CCP=0, Y=28, PAYEE=49)
+
+
+def a_correction_without_payments_cancels_a_debt(bank):
+    open_members(bank, {"X": 1, "Y": 0})
+    one_contract(bank, {"X": -10, "Y": 10})
+    bank(*RUN, codes=(1,))
+    one_contract(bank, {"X": -10, "Y": 10}, 0)
+    matches("other figures", bank.error(*RUN))
+    matches("still owes 10.00", bank.error("account", "close", "X", "--to", "PAYEE", "--dry-run"))
+    for options in ["--correct"], []:
+        assert bank(*RUN, *options)["settled"]
+    expect_euros(bank, X=1, Y=0, CCP=0)
+    equal(bank("scheduled", "list", "--filter", "state:scheduled")["parked"], [])
+    one_contract(bank, {"X": -10, "Y": 10})
+    bank(*RUN, "--correct", codes=(1,))
+    matches("still owes 10.00", bank.error("account", "close", "X", "--to", "PAYEE", "--dry-run"))
+    one_contract(bank, {"X": -10, "Y": 10}, 0)
+    bank(*RUN, "--correct")
+    bank.restart("2056-06-01")
+    eventually(lambda: bank(*RUN, "--correct"))  # No bank logs a payment of zero, so a crash can lose it.
+    bank("account", "close", "X", "--to", "PAYEE", "--reason", "test")
 
 
 def wrong_files_pay_nothing(bank):
@@ -281,4 +305,5 @@ def wrong_files_pay_nothing(bank):
 if __name__ == "__main__":
     run(__doc__, [several_days, a_default_stops_all_payouts, a_correction_pays_only_differences, a_run_is_killed_between_its_payouts,
                   a_defaulter_receives_no_later_gain, a_spent_key_does_not_stop_the_day, implausible_figures_are_named_and_paid,
-                  rounding_agrees_with_decimal_arithmetic, the_clearing_house_bears_the_remainder, a_member_who_owes_margin_cannot_close, wrong_files_pay_nothing])
+                  rounding_agrees_with_decimal_arithmetic, the_clearing_house_bears_the_remainder, a_member_who_owes_margin_cannot_close,
+                  a_correction_without_payments_cancels_a_debt, wrong_files_pay_nothing])

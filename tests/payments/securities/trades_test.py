@@ -164,14 +164,17 @@ def the_preview_warns(bank):
 def a_bond_is_priced_in_percent(bank):
     prepare(bank)
     header = ["id", "date", "instrument", "quantity", "price", *(name.replace("-", "_") for name in ACCOUNTS)]
-    for price, formats in ("99,875 %", {}), (0.99875, {"E": "0.000%"}):
+    for price, formats in ("99,875 %", {}), (0.99875, {"E": "0.000%"}), (99.875, {"E": '0.000"%"'}):
         (bank.directory / "trades.xlsx").write_bytes(by_openpyxl([header, ["B-1", "31.01.2056", SAP, 80, price, *ACCOUNTS.values()]], formats))
         equal(bank("trade", "import", "trades.xlsx", "--dry-run")["trades"][0]["amount_minor"], 7990)
     matches("nothing is rounded", bank.error(*command(price="99.875%")))
     equal(settle(bank, quantity=80, price="99.875%")["state"], "settled")
     bank.expect_balances({"PAYEE": 7990, "IN": 80})
-    (bank.directory / "trades.csv").write_text(f"Prices in percent\n{','.join(header)}\nB-2,2056-01-31,{SAP},8,99.5,{','.join(ACCOUNTS.values())}")
-    matches("line 1: the title", bank.error("trade", "import", "trades.csv", "--yes"))
+    for title, prices, cause in [("Prices in percent", [99], "line 1: the title"), ("Cancelled trades", [99], "line 1: the title"), ("Lots of 100", [99], "line 1: the title"),
+                                 ("Trades", ["99%", 99], "line 4: only some prices"), ("Trades", ["99%", "9900%"], "line 4: the price is far")]:
+        rows = [f"B-2{at},2056-01-31,{SAP},8,{price},{','.join(ACCOUNTS.values())}" for at, price in enumerate(prices)]
+        (bank.directory / "trades.csv").write_text("\n".join([title, ",".join(header), *rows]))
+        matches(cause, bank("trade", "import", "trades.csv", "--dry-run", codes=(0, 2)))
 
 
 def refusal_of(bank, method, **fields):

@@ -190,20 +190,22 @@ void RiskPage::runBacktest(const QString& csvFile) {
     if (std::exchange(m_testing, true)) return;
     m_summary->setText(tr("Testing the rules..."));
     const std::string text = draft();
-    const auto done = [this, text, csvFile](const base::Result<risk::Backtest>& result) {
+    const auto file = std::make_shared<workload::TableFile>(csvFile.toStdString());
+    const auto done = [this, text, csvFile, file](const base::Result<risk::Backtest>& result) {
         m_testing = false;
         m_tested = risk::with_thresholds(text, {});
         m_resultHead->setRight(QFileInfo(csvFile).fileName());
+        m_fileWarnings.clear();
+        for (const Text& warning : file->warnings) m_fileWarnings += u'\n' + feed::localized(warning);
         showResult(result);
     };
     if (csvFile.isEmpty())
         return m_context.executor->run(
             this, {}, [text](client::OperatorClient& c) { return c.risk().backtest(text, 0); }, done);
-    const auto work = [text, path = csvFile.toStdString()]() -> base::Result<risk::Backtest> {
+    const auto work = [text, file]() -> base::Result<risk::Backtest> {
         const auto rules = risk::read_rules(text);
         if (!rules) return rules.error();
-        workload::TableFile file{path};
-        auto payments = workload::read_labelled_csv(file, csv_label_delay_days * risk::day_ns);
+        auto payments = workload::read_labelled_csv(*file, csv_label_delay_days * risk::day_ns);
         if (!payments) return payments.error();
         return risk::backtest(*rules, std::move(payments).value(), 0);
     };
@@ -253,7 +255,7 @@ void RiskPage::showFigures() {
         summary += u'\n' + tr("Alerts without a label: %1. If some of them are fraud, precision and recall are higher.")
                                .arg(feed::countText(alerts.unlabelled()));
     if (!m_result->incomplete.empty()) summary += u' ' + tr("The history is incomplete: %1.").arg(feed::localized(m_result->incomplete));
-    m_summary->setText(summary);
+    m_summary->setText(summary + m_fileWarnings);
 }
 
 void RiskPage::confirmLoad() {

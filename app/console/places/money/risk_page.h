@@ -53,6 +53,7 @@ class RiskPage : public feed::Page {
     ScoreHistogram* m_histogram = nullptr;
     widgets::CellsModel* m_rules = nullptr;
     widgets::DataTable* m_table = nullptr;
+    QString m_fileWarnings;  // of the tested file, each after a line break
 };
 
 }  // namespace indoubt::console::money
