@@ -4124,6 +4124,10 @@
         <translation>%1 从 %2 变为 %3，涨跌幅超过 %4％</translation>
     </message>
     <message>
+        <source>%1: further prices move by more than %2 percent</source>
+        <translation>%1：还有价格的涨跌幅超过 %2％</translation>
+    </message>
+    <message>
         <source>%1: the settlement price differs from the trade_price by more than %2 percent</source>
         <translation>%1：结算价与 trade_price 相差超过 %2％</translation>
     </message>

@@ -184,11 +184,17 @@ class MarginCalculator {
     }
 
     void add_warnings() {
-        for (const auto& [name, contract] : m_contracts)
-            if (contract.positions.size() != 0 && is_large_move(contract.previous, contract.price))
-                m_prices.warnings.push_back(
-                    workload::at_line(contract.line, msg("%1 moves from %2 to %3, which is more than %4 percent", name,
-                                                         contract.previous.written, contract.price.written, plausible_move_percent)));
+        constexpr int named_max = 3;
+        int named = 0;
+        workload::LineList others;
+        for (const auto& [name, contract] : m_contracts) {
+            if (contract.positions.size() == 0 || !is_large_move(contract.previous, contract.price)) continue;
+            const Text move = msg("%1 moves from %2 to %3, which is more than %4 percent", name, contract.previous.written,
+                                  contract.price.written, plausible_move_percent);
+            ++named <= named_max ? m_prices.warnings.push_back(workload::at_line(contract.line, move)) : others.add(contract.line);
+        }
+        if (others.size() != 0)
+            m_prices.warnings.push_back(msg("%1: further prices move by more than %2 percent", others.text(), plausible_move_percent));
         if (m_distant_trades.size() != 0)
             m_positions.warnings.push_back(msg("%1: the settlement price differs from the trade_price by more than %2 percent",
                                                m_distant_trades.text(), plausible_move_percent));

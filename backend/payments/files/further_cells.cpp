@@ -66,7 +66,7 @@ base::Result<> FurtherCells::add_cell(std::size_t at, const FurtherCell& cell, b
     const auto name = [&] { return cell.column.empty() ? "#" + std::to_string(at + 1) : std::string(cell.column); };
     if (!cell.text.empty() && !m_ignored.contains(at)) {
         m_ignored[at] = is_ignored(name());
-        m_file.warnings.push_back(msg("ignored column: %1", "\"" + fitted(name(), 60) + "\""));
+        m_names += (m_names.empty() ? "\"" : ", \"") + fitted(name(), 60) + "\"";
     }
     const bool matters = m_format.changes_row && !m_file.answers.strict && !is_surplus ? m_format.changes_row(cell) : !cell.text.empty();
     if (!matters || (m_ignored.contains(at) ? m_ignored[at] : is_ignored(name()))) return base::Ok{};
@@ -74,9 +74,14 @@ base::Result<> FurtherCells::add_cell(std::size_t at, const FurtherCell& cell, b
                        fitted(cell.text, 40));
     if (cell.ends_number)
         problem = msg("%1; if it belongs to the number before it, quote that number", problem);
-    else if (!cell.absent.empty())
+    else if (!cell.absent.empty() && cell.text.find_first_of("0123456789") != cell.text.npos)
         problem = msg("%1; if this is the column %2, rename it", problem, cell.absent);
     return refuse(name(), msg("Ignore the column"), problem);
+}
+
+void FurtherCells::report_columns() const {
+    if (!m_names.empty())
+        m_file.warnings.push_back(m_ignored.size() == 1 ? msg("ignored column: %1", m_names) : msg("ignored columns: %1", m_names));
 }
 
 base::Result<> FurtherCells::check_currency(base::Currency unit) {

@@ -16,6 +16,7 @@ class FurtherCells {
     // `like_a_row`: it has every value that a row needs.
     base::Result<> add_title(const CsvRow& title, bool like_a_row);
     base::Result<> add_cell(std::size_t at, const FurtherCell& cell, bool is_surplus);  // It is to the right of the header.
+    void report_columns() const;                                                        // after the last cell
     // Fails if a title gives the numbers another currency.
     base::Result<> check_currency(base::Currency unit);
 
@@ -26,6 +27,7 @@ class FurtherCells {
     const TableFormat& m_format;
     TableFile& m_file;
     std::map<std::size_t, bool> m_ignored;               // by the user, for each column that has had a value
+    std::string m_names;                                 // of those columns
     std::map<base::Currency, std::string> m_currencies;  // with the title that names each
 };
 

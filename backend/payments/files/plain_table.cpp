@@ -263,6 +263,7 @@ class PlainTableReader final : public TableRow {
             return surveyed ? surveyed : error_at(m_line, surveyed.error().message);
         });
         if (done && count == 0) return error_at(m_found.header->line, msg("the file has no rows below its header"));
+        if (done) m_further.report_columns();
         if (done) done = widths.finish(m_file.warnings);
         for (const auto& [column, lines] : m_zeros)
             m_file.warnings.push_back(msg("%1: %2 is 0, which a spreadsheet may have written for an empty cell", lines.text(), column));

@@ -190,6 +190,8 @@ def implausible_figures_are_named_and_paid(bank):
         return "\n".join(bank(*RUN, *options)["warnings"])
     for previous, price, expected in (100, 120, False), (100, "120.01", True), (100, 80, False), (100, "79.99", True), (-10, -12, False), (0, 1, True), (0, 0, False):
         equal((previous, price, "prices.csv: line 2: F moves" in warnings(20, previous, price, "--dry-run")), (previous, price, expected))
+    write(bank, [f"X,{name},0," for name in "ABCDE"], [f"2056-01-20,{name},EUR,1,1,2" for name in "ABCDE"])
+    matches("line 4: C moves.*lines 5, 6: further prices", bank(*RUN, "--dry-run")["warnings"])
     matches("positions.csv: lines 2, 3: .*20 percent", warnings(20, 100, 101, "--allow-zero-price", traded=0))
     expect_euros(bank, X=899, Y=101)
     equal(warnings(21, 101, 103), "")
