@@ -54,7 +54,7 @@ indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series
 indoubt_label(backend/storage "(formats|compatibility|recovery)\\..*" "cluster\\.(backup|kill|power|lost).*")
 indoubt_label(backend/storage/backup ".*\\.backup(_test)?" "recovery\\.snapshots\\..*")
 indoubt_label(backend/cluster/repair "recovery\\..*")
-indoubt_label(backend/client "(cli|growth|mapping|securities|series|statements|workbook)\\..*")
+indoubt_label(backend/client "(cli|growth|mapping|securities|series|statements|workbook)\\..*" "files\\.tables")
 indoubt_label(backend/service "(model|forced)\\..*")
 indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
 indoubt_label(backend/messaging/subscriptions "subscriptions\\..*")

@@ -109,7 +109,7 @@ base::Result<base::Amount> TableNumbers::amount(const TableNumber& number, base:
     if (number.percent) return base::invalid_argument(msg("only a price can be a percentage"));
     // The unit alone explains "120,000" yen, "812.450" dinars and "150 SAP", unless the rest of the file contradicts it.
     const bool unexplained = !number.size.fault.empty() || (number.size.is_open() && m_file.answers.decimal == Readings::Decimal::unsaid);
-    const auto typed = unexplained ? base::typed_change(number.written, unit) : base::Error{};
+    auto typed = unexplained ? base::typed_change(number.written, unit) : base::Error{};
     if (typed && (!number.size.fault.empty() || m_marks.shown() == Readings::Decimal::unsaid)) return typed;
     const auto text = plain(number, unit, unit.minor_digits());
     auto read = text ? base::exact_amount(*base::parse_decimal(*text), unit) : text.error();

@@ -2,6 +2,7 @@
 #include "places/money/account_list_dialogs.h"
 
 #include <QComboBox>
+#include <QHBoxLayout>
 #include <QLineEdit>
 
 #include "base/account_number.h"

@@ -29,7 +29,7 @@ class PreviewedDialog : public feed::JobDialog {
     // Runs `plan(client, files)`, which returns a base::Result, on a worker. `done` gets its value. With a `cluster`, it has a client of
     // its own and can be cancelled.
     template <class Plan, class Done>
-    void startPreview(const client::Connection* cluster, Plan plan, Done done) {
+    void startPreview(const client::Connection* cluster, const Plan& plan, const Done& done) {
         if (!readPaths()) return;
         using Planned = std::pair<std::invoke_result_t<Plan, client::OperatorClient&, Files&>, Files>;
         const auto work = [plan, before = m_files](client::OperatorClient& client) -> base::Result<Planned> {
