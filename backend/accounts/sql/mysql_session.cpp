@@ -31,6 +31,9 @@ constexpr const char* stored_programs_query =
     "WHERE routine_schema = database() UNION ALL SELECT CAST(event_object_table AS BINARY), CAST(action_statement AS BINARY), 1 "
     "FROM information_schema.triggers WHERE trigger_schema = database()";
 
+// MariaDB's catalog waits for each table that maintenance has locked, and then omits it. Together, those waits would outlast the call.
+std::string without_waiting(const std::string& query) { return "/*M! SET STATEMENT lock_wait_timeout = 0 FOR */ " + query; }
+
 class MysqlSession final : public Session {
   public:
     explicit MysqlSession(MariadbConnection connection) : m_connection(std::move(connection)) {}
@@ -150,11 +153,13 @@ class MysqlSession final : public Session {
     Result<databases::Rows> read_identity() override {
         constexpr int pauses_max = 11;
         for (int pauses = 0;; ++pauses) {
-            auto rows = identity_and_time();
-            // MariaDB omits a table that another session has locked, which must not look like a replaced journal.
-            if (rows && !rows->empty() && databases::text(rows->front(), 2).find(':') == std::string::npos)
+            auto rows = m_connection.ask(without_waiting(identity_query()));
+            // A journal that is omitted because it is locked must not look like a replaced one, even if the lock ends meanwhile.
+            if (rows && !rows->empty() && !databases::text(rows->front(), 2).contains(':')) {
                 if (const auto read = m_connection.ask("SELECT 1 FROM indoubt_journal LIMIT 0"); !read && is_lock_error())
                     return read.error();
+                rows = m_connection.ask(identity_query());
+            }
             const bool just_created =
                 rows && !rows->empty() && databases::text(rows->front(), 2).ends_with(":" + databases::text(rows->front(), 3));
             if (!just_created || !m_expected.empty() || pauses == pauses_max) return rows;
@@ -162,10 +167,10 @@ class MysqlSession final : public Session {
         }
     }
 
-    Result<databases::Rows> identity_and_time() {
-        return m_connection.ask("SELECT concat(@@hostname, ':', @@port, '/', database()), " + run_expression() +
-                                ", concat_ws(':', database(), (SELECT unix_timestamp(max(create_time)) FROM information_schema.tables "
-                                "WHERE table_schema = database() AND table_name = 'indoubt_journal')), unix_timestamp()");
+    std::string identity_query() const {
+        return "SELECT concat(@@hostname, ':', @@port, '/', database()), " + run_expression() +
+               ", concat_ws(':', database(), (SELECT unix_timestamp(max(create_time)) FROM information_schema.tables "
+               "WHERE table_schema = database() AND table_name = 'indoubt_journal')), unix_timestamp()";
     }
 
     // The uptime is measured at the start of the statement, like unix_timestamp(), so their difference is constant.
@@ -191,10 +196,10 @@ class MysqlSession final : public Session {
     }
 
     Result<> check_tables() {
-        const auto tables = m_connection.ask(unsafe_tables_query);
+        const auto tables = m_connection.ask(without_waiting(unsafe_tables_query));
         if (!tables) return tables.error();
         if (tables->empty()) return base::Ok{};
-        const auto programs = m_connection.ask(stored_programs_query);
+        const auto programs = m_connection.ask(without_waiting(stored_programs_query));
         if (!programs) return programs.error();
         if (const std::string table = BranchReach(*programs).first_written(*tables); !table.empty())
             unsuitable =

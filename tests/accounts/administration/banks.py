@@ -6,7 +6,7 @@ import shutil
 import sqlite3
 import subprocess
 import sys
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 
 from accounts.end_to_end.stores import MariadbStore, PostgresStore, decoded
@@ -159,6 +159,14 @@ class Database:
     def sql(self, *statements):
         with closing(self.connect()) as client:
             return [tuple(map(decoded, row)) for row in self.server.sql(*statements, client=client)]
+
+    def end_sessions(self, spared):
+        if self.is_postgres:
+            self.server.sql(f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{self.name}' AND pid <> {spared}")
+            return
+        for session, in self.server.sql(f"SELECT id FROM information_schema.processlist WHERE db = '{self.name}' AND id <> {spared}"):
+            with suppress(self.server.driver.OperationalError):  # It may have ended by itself.
+                self.server.sql(f"KILL {session}")
 
     def tables(self):
         schema = "'public'" if self.is_postgres else "database()"

@@ -58,17 +58,24 @@ def maintenance_ends_when_its_branch_is_decided(site):
         site.has(alice=-paid, bob=paid)
 
 
-def the_alert_names_the_session(site):
-    site.open(*PATIENT)
+def the_alert_names_the_session(site, lock_timeout_ms=1000, reconnects=False):
+    site.open(*PATIENT, "--lock-timeout-ms", str(lock_timeout_ms))
     site.hold("held", 20)
     time.sleep(1.5)
     session, done = begin_maintenance(site, statements_for(site)[0])
+    if reconnects:
+        site.b.end_sessions(spared=session)
     matches(f"session {session} of user", site.aborts("blocked", 1, "anna", "shop"))
     site.alerts(f"session {session} of user")
     site.do("fault", "clear")
     done.result(60)
     site.pay("after", 1)
     site.has(alice=-21, bob=21)
+
+
+def the_alert_names_the_session_after_lost_connections(site):
+    """With the longest lock timeout, a third wait would exceed the five seconds that a call has."""
+    the_alert_names_the_session(site, lock_timeout_ms=2000, reconnects=True)
 
 
 def maintenance_ends_when_an_orphan_is_found(site):
@@ -200,7 +207,8 @@ def only_a_physical_copy_resumes_before_its_audit(site):
 
 if __name__ == "__main__":
     run_cases(__doc__, {
-        "postgresql|mariadb|mysql": [maintenance_ends_when_its_branch_is_decided, the_alert_names_the_session],
+        "postgresql|mariadb|mysql": [maintenance_ends_when_its_branch_is_decided, the_alert_names_the_session,
+                                     the_alert_names_the_session_after_lost_connections],
         "postgresql": [maintenance_ends_when_an_orphan_is_found, resolve_reports_a_commit_that_the_standby_lacks,
                        the_service_refuses_to_book_what_a_balance_may_include, only_a_physical_copy_resumes_before_its_audit],
     })
