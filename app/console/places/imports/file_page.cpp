@@ -199,6 +199,7 @@ QString FilePage::whyNotNow() const {
 }
 
 void FilePage::follow() {
+    if (m_run.stage() == Stage::Asking) m_nodesUp = nodesUp();
     const auto& refusal = m_run.refusal();
     const bool unfit = !refusal.question && (refusal.needs_mapping || m_run.readings().maps_columns());
     setMapping(m_run.stage() == Stage::Refused && m_run.canMap() && (unfit || m_run.needsSheet()));
@@ -209,9 +210,13 @@ bool FilePage::worthChecking() const {
            in(m_run.totals(), Standing::Unclear).payments + in(m_run.totals(), Standing::Refused).payments > 0;
 }
 
+std::ptrdiff_t FilePage::nodesUp() const {
+    return std::ranges::count(m_context.feed->newest().nodes(), view::NodeState::up, &view::NodeRow::state);
+}
+
 // A node that was down may be why rows could not be checked.
 void FilePage::followNodes() {
-    const auto up = std::ranges::count(m_context.feed->newest().nodes(), view::NodeState::up, &view::NodeRow::state);
+    const auto up = nodesUp();
     if (m_run.stage() == Stage::Asking) return;  // The answer may be from before the node's return.
     if (std::exchange(m_nodesUp, up) < up && worthChecking() && !m_mapping) m_run.ask();
 }

@@ -5,6 +5,7 @@
 #include <QHeaderView>
 
 #include "console/places/imports/pay_files.h"
+#include "console/support/barriers.h"
 #include "places/imports/file_run.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -105,6 +106,9 @@ class PayFileTest : public QObject {
         };
         QCOMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-1,Bill W-2,Bill W-4"));
         table->setCurrentIndex(table->model()->index(4, 0));
+        // No node has returned, so the file is not checked again, which would clear the selection.
+        QVERIFY(tests::passSeconds(console.context(), 2));
+        QCOMPARE(table->currentIndex().row(), 4);
         clickHead();
         QCOMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-1,Bill W-2,Bill W-4"));  // the GUI thread does not sort
         QTRY_COMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-1,Bill W-4,Bill W-2"));
