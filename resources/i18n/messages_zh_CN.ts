@@ -2209,7 +2209,7 @@
     </message>
     <message>
         <source>planned</source>
-        <translation>待还</translation>
+        <translation>已计划</translation>
     </message>
     <message>
         <source>amount</source>
