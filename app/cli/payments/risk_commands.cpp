@@ -238,7 +238,7 @@ void add_risk_commands(CLI::App& app, Context& context) {
     test->add_option("--since", options->from, "count the payments from this time on; earlier ones serve as history")->type_name("TIME");
     test->add_option("--review", options->review, "use this threshold for a review instead of the file's")->type_name("POINTS");
     test->add_option("--reject", options->reject, "use this threshold for a rejection instead of the file's")->type_name("POINTS");
-    add_table_options(*test, options->csv.answers, false);
+    add_table_options(*test, options->csv.answers, true);
     test->callback([&context, options] { try_risk_rules(context, *options); });
 
     auto* mark = app.get_subcommand("tx")->add_subcommand("mark", "label a payment as fraud or as good, for the risk rules and backtests");

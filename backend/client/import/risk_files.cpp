@@ -77,7 +77,7 @@ class LabelledRows {
     base::Result<std::vector<risk::Observation>> read(TableFile& file) {
         using enum TableColumn::Need;
         constexpr CellRole text = CellRole::text, account = CellRole::account;
-        const TableFormat format{{{"time"},
+        const TableFormat format{{{"time", CellRole::time},
                                   {"payer", account},
                                   {"payee", account},
                                   {"amount", CellRole::number},

@@ -68,6 +68,15 @@ bool is_start_of_day(std::string_view time) {
     return clock && clock->hour == 0 && clock->minute == 0 && clock->second == 0;
 }
 
+std::string iso_time(std::string_view time) {
+    const auto clock = parse_clock_time(time);
+    if (!clock || clock->unknown_zone) return {};
+    std::string text = fmt::format("{:02}:{:02}:{:02}", clock->hour, clock->minute, clock->second);
+    if (const auto offset = clock->offset_minutes)
+        text += fmt::format("{}{:02}:{:02}", *offset < 0 ? '-' : '+', std::abs(*offset) / 60, std::abs(*offset) % 60);
+    return text;
+}
+
 std::int64_t execution_ns(const std::string& date, std::string_view time) {
     const auto clock = parse_clock_time(time);
     if (!clock || clock->unknown_zone) return end_of_day_ns(date);

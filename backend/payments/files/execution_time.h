@@ -14,6 +14,9 @@ std::string time_in(std::string_view date_and_time);
 // True for an empty time and for midnight, which programs append to plain dates.
 bool is_start_of_day(std::string_view time);
 
+// "21:05:00" for "9:05 PM", followed by the offset if the time has one. Empty if the time or its zone cannot be read.
+std::string iso_time(std::string_view time);
+
 // UTC ns of `time` on `date` (YYYY-MM-DD). A time without a zone is local. A time that cannot be read counts as the end of the day.
 std::int64_t execution_ns(const std::string& date, std::string_view time);
 

@@ -59,6 +59,13 @@ Result<std::vector<std::size_t>> column_positions(const HeaderSearch& found, con
     return positions;
 }
 
+// Whether a time may be written like "18.12.2026 09:15". A number or an ISO 8601 time is left as it is.
+bool may_be_local_time(std::string_view text) {
+    const std::size_t digits = text.find_first_not_of("0123456789");
+    if (digits == text.npos || (digits == 4 && text[digits] == '-')) return false;
+    return text.find_first_not_of("0123456789", digits + 1) != text.npos;
+}
+
 // It reads the rows twice, because the last one can show how the first is meant. Only one row is in memory at a time.
 class PlainTableReader final : public TableRow {
   public:
@@ -236,7 +243,7 @@ class PlainTableReader final : public TableRow {
             if (written.empty() && column.need == Need::value) return base::invalid_argument(msg("%1: the value is missing", column.name));
             if (is_numeric(column.role))
                 m_numbers.add(m_cells[i], m_line);
-            else if (column.role == CellRole::date)
+            else if (column.role == CellRole::date || (column.role == CellRole::time && may_be_local_time(written)))
                 m_dates.add(read_date(written));
             else if (written == "0" && !m_format.is_history)
                 m_zeros[column.name].add(m_line);
@@ -275,6 +282,20 @@ class PlainTableReader final : public TableRow {
         if (date.either().empty()) return base::invalid_argument(not_a_date(written));
         if (!is_start_of_day(time_in(written)))
             return base::invalid_argument(msg("\"%1\" has a time of day; give only the date", fitted(written, 60)));
+        return settled_day(written, date);
+    }
+
+    Result<std::string> day_and_time_in(const std::string& written) {
+        if (!may_be_local_time(written)) return written;
+        const DateReadings date = read_date(written);
+        const std::string clock = iso_time(time_in(written));
+        if (date.either().empty() || (clock.empty() && written.contains(':'))) return written;
+        auto day = settled_day(written, date);
+        if (day && !clock.empty()) *day += 'T' + clock;
+        return day;
+    }
+
+    Result<std::string> settled_day(const std::string& written, const DateReadings& date) {
         if (std::string day = m_dates.day_of(date, {m_file.answers.dates}, m_today); !day.empty()) return day;
         const Question asked = date_question({}, written, date);
         for (const auto& [day, order] : {std::pair(asked.first, asked.first_dates), std::pair(asked.second, asked.second_dates)})
@@ -284,10 +305,12 @@ class PlainTableReader final : public TableRow {
 
     Result<> settle_dates() {
         for (std::size_t i = 0; i < m_cells.size(); ++i) {
-            if (m_format.columns[i].role != CellRole::date || m_cells[i].written.empty()) continue;
-            const auto day = in_column(m_format.columns[i].name, day_in(m_cells[i].written));
-            if (!day) return day.error();
-            m_cells[i].written = *day;
+            const CellRole role = m_format.columns[i].role;
+            std::string& written = m_cells[i].written;
+            if ((role != CellRole::date && role != CellRole::time) || written.empty()) continue;
+            auto settled = in_column(m_format.columns[i].name, role == CellRole::date ? day_in(written) : day_and_time_in(written));
+            if (!settled) return settled.error();
+            written = std::move(*settled);
         }
         return base::Ok{};
     }

@@ -38,7 +38,8 @@ class TableRow {
   public:
     virtual std::size_t line() const = 0;
     virtual bool has_column(std::string_view column) const = 0;
-    virtual const std::string& text(std::string_view column) const = 0;  // A date has the form YYYY-MM-DD.
+    // A date has the form YYYY-MM-DD. A time is in ISO 8601, unless it is a number or cannot be read.
+    virtual const std::string& text(std::string_view column) const = 0;
     // See TableNumbers.
     virtual base::Result<std::string> quantity(std::string_view column, int decimals = 0) = 0;
     virtual base::Result<std::string> price(std::string_view column, base::Currency unit) = 0;

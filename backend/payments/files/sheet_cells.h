@@ -9,7 +9,7 @@
 namespace indoubt::workload {
 
 // What a column of a table contains. Only a price can be a percentage.
-enum class CellRole : std::uint8_t { unused, text, account, date, number, price };
+enum class CellRole : std::uint8_t { unused, text, account, date, time, number, price };
 constexpr bool is_numeric(CellRole role) { return role >= CellRole::number; }
 
 class SheetCells {

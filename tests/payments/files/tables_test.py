@@ -230,6 +230,25 @@ def workbooks_hide_nothing(bank):
     matches("A2: .*15 digits", accounts_of(bank, by_openpyxl([rows[0], [62220202001122334455, *rows[1][1:]]])))
 
 
+def labelled_times_follow_the_rules_for_dates(bank):
+    def span(times, *options, workbook=False):
+        rows = [["time", "payer", "payee", "amount", "fraud"], *([time, "A", "B", "5", "0"] for time in times)]
+        (bank.directory / "labelled").write_bytes(by_openpyxl(rows) if workbook else "\n".join(map(";".join, rows)).encode())
+        reply = bank.run("--json", "risk", "try", "--default", "--csv", "labelled", *options, codes=(0, 2)).json
+        return reply["error"]["message"] if "error" in reply else (reply["from"], reply["until"])
+
+    times = [datetime.datetime(2026, 2, 1, 9, 5), datetime.datetime(2026, 2, 13, 21, 40)]
+    expected = span([time.isoformat() for time in times])
+    equal(span(times, workbook=True), expected)
+    for form in "%d.%m.%Y %H:%M", "%d/%m/%Y %H:%M:%S", "%-m/%-d/%Y %-I:%M %p", "%d %b %Y %H:%M", "%Y/%-m/%-d %-H:%M", "%Y年%m月%d日 %H:%M":
+        equal((form, span([time.strftime(form) for time in times])), (form, expected))
+    equal(span(["01.02.2026 09:05 -05:30", "13.02.2026"]), span(["2026-02-01T14:35:00Z", "2026-02-13"]))
+    matches("line 2: time: .*2026-02-01 or 2026-01-02.*--dates day-first", span(["01/02/2026 09:05"]))
+    equal(span(["01/02/2026 09:05"], "--dates", "month-first"), span(["2026-01-02T09:05"]))
+    for time in "13.02.2026 09:05 EST", "13.02.2026 25:00", "13.02.2026 09.05", "30.02.2026 09:05", "46146.5":
+        matches("line 2: time: ", span([time]))
+
+
 def an_unquoted_thousand_shifts_no_payment(bank):
     prepare(bank)
     for rows, cause in [("IDA,5,|BEN,1,250,|EVA,6,", "line 3: has 4 fields"), ("IDA,5,Rent|BEN,1,000|EVA,6,", "line 3: the number 1,000"),
@@ -242,4 +261,5 @@ def an_unquoted_thousand_shifts_no_payment(bank):
 
 if __name__ == "__main__":
     run(__doc__, [every_convention_gives_the_same_result, a_damaged_cell_is_harmless_or_named, an_unquoted_number_is_named, one_file_has_one_decimal_mark,
-                  further_columns_and_titles_never_change_an_account, workbooks_hide_nothing, an_unquoted_thousand_shifts_no_payment])
+                  further_columns_and_titles_never_change_an_account, workbooks_hide_nothing, labelled_times_follow_the_rules_for_dates,
+                  an_unquoted_thousand_shifts_no_payment])
