@@ -10,9 +10,9 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_field.h"
+#include "places/money/choice_bar.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/labels.h"
 
 namespace indoubt::console::money {
 
@@ -45,6 +45,8 @@ void PreviewedDialog::addPreview(widgets::CellsModel* rows, int height, view::Pe
     auto* table = new widgets::DataTable(qPrintable(objectName() + QStringLiteral(".rows")), windowTitle(), rows, this);
     table->setFixedHeight(theme::grid::tableHead + height * theme::grid::row + 1);
     form()->addRow(table);
+    m_choices = new ChoiceBar(this);
+    messages()->addWidget(m_choices);
     setSafeButton(tr("Close"));
     showRows({}, {});
     connect(this, &DialogFrame::acted, this, [this, permission] {
@@ -60,10 +62,7 @@ void PreviewedDialog::showRows(const QList<widgets::CellRow>& rows, const QStrin
     m_rows->setRows(rows);
     m_previewed = !action.isEmpty();
     setActButton(m_previewed ? action : tr("Preview"), m_previewed);
-    if (QWidget* choices = std::exchange(m_choices, nullptr)) {
-        choices->hide();
-        choices->deleteLater();
-    }
+    m_choices->clear();
     showResult({});
 }
 
@@ -93,22 +92,12 @@ bool PreviewedDialog::readPaths() {
 }
 
 void PreviewedDialog::showChoices(const base::Error& error) {
-    m_choices = new QWidget(this);
-    auto* line = theme::tight<QHBoxLayout>(m_choices, 8);
     for (std::size_t i = 0; i < m_files.size(); ++i)
-        for (const workload::TableChoice& choice : m_files[i].choices) {
-            auto* button = widgets::secondaryButton(widgets::buttonText(feed::localized(choice.label)), m_choices);
-            button->setObjectName(objectName() + QStringLiteral(".choice%1").arg(line->count() + 1));
-            line->addWidget(button);
-            connect(button, &QPushButton::clicked, this, [this, i, answers = choice.answers] {
-                m_files[i].answers = answers;
-                showRows({}, {});
-                preview();
-            });
-        }
-    line->addStretch();
-    messages()->addWidget(m_choices);
-    m_choices->show();
+        m_choices->offer(m_files[i], [this, i](const workload::TableAnswers& answers) {
+            m_files[i].answers = answers;
+            showRows({}, {});
+            preview();
+        });
     showResult(feed::errorText(error), true);
     fitHeight();
 }

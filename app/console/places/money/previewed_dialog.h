@@ -9,6 +9,7 @@
 namespace indoubt::console::money {
 
 class AccountField;
+class ChoiceBar;
 
 class PreviewedDialog : public feed::JobDialog {
     Q_OBJECT
@@ -54,7 +55,7 @@ class PreviewedDialog : public feed::JobDialog {
     QList<QLineEdit*> m_paths;
     Files m_files;
     widgets::CellsModel* m_rows = nullptr;
-    QWidget* m_choices = nullptr;
+    ChoiceBar* m_choices = nullptr;
     bool m_previewed = false;
 };
 

@@ -15,6 +15,7 @@
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/money/choice_bar.h"
 #include "places/money/score_histogram.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/controls.h"
@@ -104,6 +105,9 @@ QWidget* RiskPage::makeResult() {
     m_recallByAmount = figure("risk.recallByAmount", tr("Recall by amount"), tr("The share of the fraudulent money that raises an alert."));
     m_summary = widgets::wrappedLabel("risk.summary", theme::TextRole::Small, widgets::Ink::Muted, body);
     figures->addWidget(m_summary, 2, 0, 1, place);
+    m_choices = new ChoiceBar(this);
+    m_choices->setContentsMargins(0, 4, 0, 8);
+    figures->addWidget(m_choices, 3, 0, 1, place);
     m_histogram = new ScoreHistogram(body);
     m_rules = new widgets::CellsModel({{"rule", tr("rule"), -1},
                                        {"points", tr("points"), 64, Qt::AlignRight},
@@ -186,17 +190,19 @@ void RiskPage::setThresholds(const risk::Thresholds& thresholds) {
     m_editor->verticalScrollBar()->setValue(scrolled);
 }
 
-void RiskPage::runBacktest(const QString& csvFile) {
+void RiskPage::runBacktest(const QString& csvFile, const workload::TableAnswers& answers) {
     if (std::exchange(m_testing, true)) return;
     m_summary->setText(tr("Testing the rules..."));
+    m_choices->clear();
     const std::string text = draft();
-    const auto file = std::make_shared<workload::TableFile>(csvFile.toStdString());
+    const auto file = std::make_shared<workload::TableFile>(csvFile.toStdString(), answers);
     const auto done = [this, text, csvFile, file](const base::Result<risk::Backtest>& result) {
         m_testing = false;
         m_tested = risk::with_thresholds(text, {});
         m_resultHead->setRight(QFileInfo(csvFile).fileName());
         m_fileWarnings.clear();
         for (const Text& warning : file->warnings) m_fileWarnings += u'\n' + feed::localized(warning);
+        m_choices->offer(*file, [this, csvFile](const workload::TableAnswers& chosen) { runBacktest(csvFile, chosen); });
         showResult(result);
     };
     if (csvFile.isEmpty())

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "feed/stream/place.h"
+#include "payments/files/table_file.h"
 #include "payments/risk/backtest.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/fwd.h"
@@ -14,6 +15,7 @@ class QPushButton;
 
 namespace indoubt::console::money {
 
+class ChoiceBar;
 class ScoreHistogram;
 
 class RiskPage : public feed::Page {
@@ -22,7 +24,7 @@ class RiskPage : public feed::Page {
     RiskPage(const feed::Context& context, QWidget* parent);
     void activate() override;
     QList<QWidget*> regions() const override;
-    void runBacktest(const QString& csvFile);  // empty: on the cluster's history
+    void runBacktest(const QString& csvFile, const workload::TableAnswers& answers = {});  // empty: on the cluster's history
 
   protected:
     void showEvent(QShowEvent* event) override;
@@ -50,6 +52,7 @@ class RiskPage : public feed::Page {
     QPushButton *m_load = nullptr, *m_onHistory = nullptr, *m_onFile = nullptr;
     widgets::TextLabel *m_hint = nullptr, *m_summary = nullptr;
     widgets::TextLabel *m_alerts = nullptr, *m_precision = nullptr, *m_recall = nullptr, *m_recallByAmount = nullptr;
+    ChoiceBar* m_choices = nullptr;
     ScoreHistogram* m_histogram = nullptr;
     widgets::CellsModel* m_rules = nullptr;
     widgets::DataTable* m_table = nullptr;

@@ -8,6 +8,7 @@
 #include "client/api/risk_calls.h"
 #include "console/places/imports/pay_files.h"
 #include "console/support/story_support.h"
+#include "places/money/risk_page.h"
 #include "places/money/score_histogram.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -52,6 +53,20 @@ class MoneyRiskTest : public QObject {
         QVERIFY(ui.text(QStringLiteral("risk.hint")).contains(QStringLiteral("points from 0 to")));
         QVERIFY(!ui.find<QPushButton>(QStringLiteral("risk.load"))->isEnabled());
         QCOMPARE(ui.text(QStringLiteral("risk.precision")), QStringLiteral("-"));
+    }
+
+    void questions_about_a_labelled_file_are_answered_on_the_page() {
+        tests::ConsoleUnderTest ui(false);
+        QVERIFY(ui.untilLive());
+        ui.context().navigator->run(QStringLiteral("money.risk"));
+        QTRY_VERIFY(ui.text("risk.summary").contains("no payments"));
+        tests::PaymentFiles files;
+        const QByteArray rows = "time;payer;payee;amount;fraud\n01/02/2026;ANA;SHOP;40,50;0\n02/03/2026;ANA;MULE;900,00;1\n";
+        ui.find<console::money::RiskPage>("riskPage")->runBacktest(files.write("labelled.csv", rows));
+        QTRY_VERIFY(ui.text("risk.summary").contains("2026-02-01 or 2026-01-02"));
+        QVERIFY(ui.press("riskPage.choice1"));
+        QTRY_VERIFY(ui.text("risk.summary").contains("Payments: 2. Labelled as fraud: 1."));
+        QVERIFY(!ui.find<QWidget>("riskPage.choice1"));
     }
 
     void warnings_are_shown_and_a_file_can_be_submitted_for_review() {
