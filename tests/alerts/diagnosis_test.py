@@ -131,7 +131,12 @@ def lost_majority(members, away, *others):
     def fact(lost):
         return lost and set(lost["members"]) <= set(members) and lost["away"] == [node for node in away if node in lost["members"]] and lost["needed"] == 2
 
-    return Fault("majority", [("node", "crash", node) for node in (*away, *others)], [f"node-down.{node}" for node in (*away, *others)], {"lost_majority": fact})
+    def await_open_payments(site):
+        """Only a payment that is open when its coordinator crashes can lose its majority."""
+        eventually(lambda: not others or site.json("tx", "list", "--filter", "is:open")["matched"] >= 5)
+
+    commands = [*(("node", "crash", node) for node in away), await_open_payments, *(("node", "crash", node) for node in others)]
+    return Fault("majority", commands, [f"node-down.{node}" for node in (*away, *others)], {"lost_majority": fact})
 
 
 def live_causes(site):

@@ -27,12 +27,16 @@ class ShellPicturesTest : public QObject {
         window.render(&image);
         return image;
     }
-    // A record with all its fields, for the panes of detail and bytes.
-    static void chooseEvent(tests::ConsoleUnderTest& console, const base::Xid& xid) {
+    // A record with all its fields, for the panes of detail and bytes. Returns false if it has not arrived yet.
+    static bool chooseEvent(tests::ConsoleUnderTest& console, const base::Xid& xid) {
+        bool chosen = false;
         for (const auto id : console.feed().rows().rows_of(xid)) {
             const auto event = console.feed().rows().event(id);
-            if (event.record() && event.record()->kind == events::RecordKind::prepared) console.context().selection->selectEvent(event.ref(), xid);
+            if (!event.record() || event.record()->kind != events::RecordKind::prepared) continue;
+            console.context().selection->selectEvent(event.ref(), xid);
+            chosen = true;
         }
+        return chosen;
     }
     // A part of a place, and what it must at least show: rows of its list, else colours in its own rectangle.
     struct Part {
@@ -164,10 +168,9 @@ class ShellPicturesTest : public QObject {
         QVERIFY(console.untilLive());
         const auto paid = console.client().submit(tests::story_payment("INV-2041"), std::nullopt, client::Wait::applied);
         QVERIFY(paid.ok());
-        QTRY_VERIFY(!console.feed().rows().rows_of(paid->xid).empty());
         console.context().navigator->open(QStringLiteral("log"));
-        chooseEvent(console, paid->xid);
-        QTRY_VERIFY(emptyParts(console.window(), picture(console.window(), 1), QStringLiteral("log"), 1440).isEmpty());
+        QTRY_VERIFY(chooseEvent(console, paid->xid));
+        QTRY_COMPARE(emptyParts(console.window(), picture(console.window(), 1), QStringLiteral("log"), 1440).join(u'\n'), QString());
         QImage blank(console.window().size(), QImage::Format_RGB32);
         blank.fill(Qt::white);
         QCOMPARE(emptyParts(console.window(), blank, QStringLiteral("log"), 1440).size(), 3);
