@@ -9,6 +9,7 @@
 #include "cluster/config/copies.h"
 #include "cluster/distributed/gateway/gateway.h"
 #include "cluster/distributed/host/clock_guard.h"
+#include "cluster/distributed/host/failure_detector.h"
 #include "cluster/distributed/host/follow_session.h"
 #include "cluster/distributed/host/machine.h"
 #include "cluster/distributed/host/rolling_change.h"
@@ -79,6 +80,7 @@ class RunningHost final : public HostProcess {
     std::string m_certificate_warning;  // as last logged
     bool m_clock_was_off = false, m_clock_was_trusted = false, m_failed = false;
     int m_stalled_checks = 0;
+    std::map<std::string, FailureDetector> m_detectors;  // by the name of the host
     std::set<base::NodeId> m_suspected;
     mutable std::mutex m_members_mutex;
     Text m_etcd_members_problem;  // m_members_mutex
@@ -283,15 +285,19 @@ void RunningHost::watch_cluster() {
     const Members& members = m_nodes->members();
     const bool uses_store = members.all_coordinate();
     std::set<base::NodeId> dead;
-    for (const auto& node : members)
-        if (!node->life()) dead.insert(node->id());
+    std::map<base::NodeId, base::Incarnation> links;
+    for (const auto& node : members) {
+        if (const auto life = node->life()) {
+            for (const auto& [peer, incarnation] : life->links()) links[peer] = std::max(links[peer], incarnation);
+        } else {
+            dead.insert(node->id());
+        }
+    }
     for (const auto& peer : m_peers) {
-        const auto answer = peer->answer();
-        const bool gone = uses_store ? etcd.available && !etcd.hosts.contains(peer->host().name) : !answer;
-        if (gone) dead.insert(peer->host().nodes.begin(), peer->host().nodes.end());
-        if (!answer) continue;
-        for (const auto& node : answer->nodes)
-            if (node.state == "down") dead.insert(node.node);
+        using enum FailureDetector::Lease;
+        const hosts::HostEntry& host = peer->host();
+        const auto lease = !uses_store ? unused : !etcd.available ? unknown : etcd.hosts.contains(host.name) ? held : missing;
+        dead.insert_range(m_detectors[host.name].observe(host.nodes, {uptime_ns(), peer->answer(), lease, links}));
     }
     for (const base::NodeId node : dead)
         if (members.shape().manages(node) && (uses_store || !m_suspected.contains(node))) m_nodes->suspect(node);
