@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Precompiled once for every folder of backend/: what many of them include, and none of our own headers.
 #pragma once
-#include <absl/container/flat_hash_map.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -26,3 +24,6 @@
 #include <unordered_set>
 #include <variant>
 #include <vector>
+
+// It comes last, because the assertions of Debian's Abseil need <cstdint> and do not include it.
+#include <absl/container/flat_hash_map.h>

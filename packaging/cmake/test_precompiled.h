@@ -2,7 +2,6 @@
 // Precompiled once for all test executables without a window: Qt Test brings most of what a test file has to read.
 #pragma once
 #include <QtTest>
-#include <absl/container/flat_hash_map.h>
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
@@ -19,3 +18,6 @@
 #include <unordered_map>
 #include <variant>
 #include <vector>
+
+// It comes last, because the assertions of Debian's Abseil need <cstdint> and do not include it.
+#include <absl/container/flat_hash_map.h>
