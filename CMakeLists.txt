@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 4.4)
-project(indoubt VERSION 0.6.0 LANGUAGES CXX)
+project(indoubt VERSION 0.7.0 LANGUAGES CXX)
 
 option(INDOUBT_CONSOLE "Build the Qt console" ON)
 option(INDOUBT_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})

@@ -28,6 +28,7 @@
   </categories>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="0.7.0" date="2027-01-09"/>
     <release version="0.6.0" date="2027-01-04"/>
     <release version="0.5.0" date="2026-12-31"/>
     <release version="0.4.0" date="2026-12-29"/>

@@ -218,7 +218,7 @@ class UsageTest : public QObject {
             QVERIFY(console.waitForFinished(30'000));
             const QByteArray out = console.readAllStandardOutput();
             QVERIFY2(console.exitStatus() == QProcess::NormalExit && console.exitCode() == 0, console.readAllStandardError());
-            QVERIFY2(out.contains(word == "--version" ? "indoubt 0.6.0" : "--connect"), out);
+            QVERIFY2(out.contains(word == "--version" ? "indoubt 0.7.0" : "--connect"), out);
         }
     }
 
