@@ -78,7 +78,7 @@ int main(int argc, char** argv) {
     int participants = 0, faults = 0;
     std::vector<std::string> accept_loss, accounts, banks;
     std::string option_file, share;
-    bool cooperative = false, json = false, no_story = false, hidden = false;
+    bool cooperative = false, json = false, demo = false, no_story = false, hidden = false;
     CLI::App app{"Run an Indoubt cluster as a daemon: a coordinator and its participants, operated through indoubtctl or the console.", "indoubtd"};
     app.set_version_flag("--version", indoubt::base::version_text());
     app.add_option("--config", option_file, "Read options from this file, one `name = value` a line; the command line overrides them")->type_name("FILE");
@@ -128,7 +128,8 @@ int main(int argc, char** argv) {
     app.add_option("--memory-payments", options.memory_payments)->check(CLI::Range(1, 1'000'000))->group("");  // for tests
     app.add_option("--search-days")->check(CLI::Range(0, 36'500))->group("");  // released; it has no effect
     app.add_option("--bench-accounts", options.bench_accounts, "The number of extra accounts to open at each new participant, for load "
-                                                               "tests");
+                                                               "tests outside production");
+    app.add_flag("--demo-accounts", demo, "Open the demo accounts in a new cluster (default: except in production)");
     app.add_flag("--no-demo-accounts", no_story, "Do not open the demo accounts in a new cluster");
     app.add_flag("--no-story-accounts", no_story)->group("");  // the name in earlier releases, hidden from the help
     auto* accepted = app.add_option("--accept-loss", accept_loss, "Start these nodes although some of their log records are lost")->type_name("NODE");
@@ -201,7 +202,8 @@ int main(int argc, char** argv) {
     options.data_directory = data;
     if (chosen->count() > 0) options.protocol = {protocol, cooperative};
     options.cooperative = cooperative;
-    options.story_accounts = !no_story;
+    if (demo && no_story) return refuse(base::verbatim("--demo-accounts cannot be combined with --no-demo-accounts"));
+    if (demo || no_story) options.story_accounts = demo;
     options.announce = !hidden;
     if (given->count() > 0) options.participants = participants;
     if (spare->count() > 0) options.faults = faults;
@@ -210,7 +212,7 @@ int main(int argc, char** argv) {
         logger->warn("--accept-loss {0} is set, so {0} continues without any records that it has lost. Use this option for one start only, and do not leave it in a service file", node.name());
     if (!databases) options.restart = [] { ::kill(::getpid(), restart_signal); };
     if (several->count() > 0) {
-        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--share", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms", "--lock-timeout-ms", "--bank", "--time-zone"})
+        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--share", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms", "--lock-timeout-ms", "--bank", "--time-zone", "--demo-accounts"})
             if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));
         if (place->count() == 0) options.data_directory.clear();
         const auto ran = run_host(host, std::move(options), json, signals);

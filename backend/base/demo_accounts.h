@@ -21,4 +21,7 @@ inline constexpr DemoAccount demo_fees{"C", "NL36KSTL0000471300", "Kestrel Pay f
 inline constexpr DemoAccount demo_dinar{"C", "NL52KSTL0000471400", "Al Noor", "KWD", 812450};
 inline constexpr std::array demo_accounts{demo_payer, demo_payee, demo_yen, demo_fees, demo_dinar};
 
+// The actor as whom every version of the traffic generator opens its accounts, before it makes any payment.
+inline constexpr const char* traffic_actor = "morning traffic";
+
 }  // namespace indoubt::base

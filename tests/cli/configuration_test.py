@@ -35,7 +35,7 @@ def today(zone):
 
 def a_restart_and_a_restore_need_no_options(site):
     expected = ("Rhein", "production", EAST, "2pc-pc", 4000, [("A", "RHEIDEK1XXX", "Rheinbank"), ("D", "ELBEDEH1XXX", "Elbe: Kasse #1")])
-    site.start("--name", "Rhein", "--environment", "production", "--time-zone", EAST, "--protocol", "2pc-pc", "--prepare-timeout-ms", "4000", *BANKS)
+    site.start("--name", "Rhein", "--environment", "production", "--demo-accounts", "--time-zone", EAST, "--protocol", "2pc-pc", "--prepare-timeout-ms", "4000", *BANKS)
     equal(site.described(), expected)
     matches("has demo accounts", (site.directory / "daemon.log").read_text())
     site.restart()

@@ -7,8 +7,8 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from hosts.checker import verify
-from hosts.harness import Cluster, edited_json
-from hosts.workload import DAEMON_OPTIONS, pay
+from hosts.harness import Cluster
+from hosts.workload import open_accounts, pay
 from support.cases import argument_parser
 from support.checks import eventually, matches
 
@@ -26,11 +26,9 @@ def exchange(cluster, away, back):
 
 
 def main():
-    with Cluster(argument_parser(__doc__).parse_args().bin, False, (), DAEMON_OPTIONS) as cluster:
-        for file in cluster.file, *(host.file for host in cluster.hosts.values()):
-            with edited_json(file) as description:
-                description["environment"] = "production"
+    with Cluster(argument_parser(__doc__).parse_args().bin, False, ("--environment", "production")) as cluster:
         cluster.start()
+        open_accounts(cluster.primary().client)
         exchange(cluster, away="below", back="copy")
         cluster.wait_until_healthy()
         history = [pay(cluster.primary().client, "on-the-new-disks")]

@@ -62,6 +62,14 @@ class Transfer:
         return any(answer.outcome == "commit" for answer in self.answers)
 
 
+def open_accounts(client):
+    """Opens the accounts of DAEMON_OPTIONS, which production refuses."""
+    for bank in BANKS:
+        lines = [{"account": f"{bank}-{number:06}", "holder": f"Load {number:06}", "currency": "EUR", "posted_minor": OPENING_MINOR,
+                  "limit_minor": -1} for number in range(1, ACCOUNTS + 1)]
+        eventually(lambda: client.call("OpenAccounts", node=bank, actor="test", lines=lines), retrying=TRANSIENT)
+
+
 def pay(client, key, banks=BANKS):
     """Repeats one payment until it commits."""
     transfer = Transfer.between(key, banks, random.Random(key))

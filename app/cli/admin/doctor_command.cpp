@@ -13,6 +13,7 @@
 #include "client/maintenance/logs.h"
 #include "net/security/registry.h"
 #include "storage/backup/at_rest.h"
+#include "storage/backup/demo_accounts_finding.h"
 #include "storage/backup/logs_ahead.h"
 #include "storage/disk/directory_files.h"
 
@@ -80,10 +81,12 @@ class Doctor {
   private:
     // Only a running cluster can acknowledge that its logs are ahead, so nothing would end that finding on a stopped one.
     rpcs::Findings take_warnings() {
+        const auto is_warning = [this](const rpcs::Finding& finding) {
+            return backup::is_about_demo_accounts(finding) || (!m_site.running && backup::is_logs_ahead(finding));
+        };
         rpcs::Findings warnings;
-        if (m_site.running) return warnings;
-        std::ranges::copy_if(m_findings, std::back_inserter(warnings), backup::is_logs_ahead);
-        std::erase_if(m_findings, backup::is_logs_ahead);
+        std::ranges::copy_if(m_findings, std::back_inserter(warnings), is_warning);
+        std::erase_if(m_findings, is_warning);
         return warnings;
     }
 
@@ -144,7 +147,7 @@ class Doctor {
         const auto concerns_records = [](const rpcs::Finding& finding) {
             using enum backup::FindingKind;
             const auto kind = backup::kind_of(finding);
-            return kind != disk && kind != clock && kind != setting && kind != accepted_loss;
+            return kind != disk && kind != clock && kind != setting && kind != accepted_loss && !backup::is_about_demo_accounts(finding);
         };
         if (std::ranges::any_of(m_findings, concerns_records)) {
             m_context.message("The records were not read, because other findings come first.");

@@ -71,9 +71,6 @@ void init_cluster(Context& context, const ClusterInitOptions& options) {
     if (moves && !context.json) say("Moved the data of {} into the hosts' folders. That directory no longer starts.\n", options.from);
     if (moves && !cluster->accounts.empty())
         context.message("Start each host once with --attach-accounts, because some banks have external accounts.");
-    if (!moves && cluster->demo_accounts && cluster->environment == "production" && !context.json)
-        context.message(
-            "This production cluster will open demo accounts with invented balances. To prevent that, create it with --no-demo-accounts.");
     if (cluster->time_zone.empty())
         context.message(
             "This machine's time zone has no name, so each host will use its own. To prevent that, create the cluster with --time-zone.");
@@ -131,8 +128,10 @@ void add_cluster_init(CLI::App& group, Context& context) {
         ->type_name("NODE=BIC:NAME")
         ->allow_extra_args(false);
     command->add_option("--time-zone", setup.time_zone, "the time zone of business dates (default: this machine's)")->type_name("NAME");
-    command->add_flag_callback(
-        "--no-demo-accounts", [&setup] { setup.demo_accounts = false; }, "do not open the demo accounts");
+    auto* demo = command->add_flag_callback(
+        "--demo-accounts", [&setup] { setup.demo_accounts = true; }, "open the demo accounts (default: except in production)");
+    demo->excludes(command->add_flag_callback(
+        "--no-demo-accounts", [&setup] { setup.demo_accounts = false; }, "do not open the demo accounts"));
     command
         ->add_option("--accounts", options->accounts, "keep a participant's accounts in your own service or database; repeat it for each")
         ->type_name("NODE=URI")
@@ -145,7 +144,8 @@ void add_cluster_init(CLI::App& group, Context& context) {
         ->type_name("HEX");
     auto* from =
         command->add_option("--from", options->from, "move the stopped cluster in this data directory to the hosts")->type_name("DIR");
-    for (const char* kept : {"--participants", "--bank", "--time-zone", "--no-demo-accounts", "--accounts", "--environment", "--identity"})
+    for (const char* kept :
+         {"--participants", "--bank", "--time-zone", "--demo-accounts", "--no-demo-accounts", "--accounts", "--environment", "--identity"})
         from->excludes(kept);
     add_validity_option(*command, setup.certificate_days);
     command->callback([&context, options] { init_cluster(context, *options); });

@@ -11,6 +11,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/demo_accounts.h"
 #include "client/load/generator.h"
 #include "client/api/retrying_session.h"
 #include "client/api/risk_calls.h"
@@ -109,7 +110,7 @@ struct TrafficRun::Shared {
         MorningTraffic traffic(info->shape, options.seed, run);
         if (options.fraud) traffic.plant_fraud();
         for (const auto& [node, lines] : traffic.accounts())
-            if (auto opened = client->open_accounts(node, lines, "morning traffic"); !opened) return opened.error();
+            if (auto opened = client->open_accounts(node, lines, base::traffic_actor); !opened) return opened.error();
         look_at_accounts(traffic);
         return traffic;
     }

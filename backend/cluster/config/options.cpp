@@ -16,7 +16,12 @@ base::Result<> validate(const ClusterOptions& options) {
             msg("reason: required, because %1 cannot recover the lost records afterwards", options.accept_loss.front().name()));
     if (options.memory_mb < memory_mb_min) return base::invalid_argument(msg("memory: must be at least %1 MB", memory_mb_min));
     if (options.bench_accounts > 10'000'000) return base::invalid_argument(msg("bench accounts: at most 10,000,000 per participant"));
-    return base::Ok{};
+    return check_bench_accounts(options, options.environment);
+}
+
+base::Result<> check_bench_accounts(const ClusterOptions& options, const std::string& environment) {
+    if (options.bench_accounts == 0 || environment != "production") return base::Ok{};
+    return base::invalid_argument(msg("--bench-accounts opens accounts with invented balances, so it cannot be used in production"));
 }
 
 hosts::Configuration overridden(hosts::Configuration configuration, const ClusterOptions& options) {
@@ -33,7 +38,7 @@ hosts::Configuration overridden(hosts::Configuration configuration, const Cluste
     configuration.colocated = configuration.colocated || options.colocated;
     if (options.prepare_timeout_ms != 0) configuration.prepare_timeout_ms = options.prepare_timeout_ms;
     if (options.lock_timeout_ms != 0) configuration.lock_timeout_ms = options.lock_timeout_ms;
-    configuration.demo_accounts = configuration.demo_accounts && options.story_accounts;
+    configuration.demo_accounts = options.story_accounts.value_or(configuration.demo_accounts);
     for (const auto& [node, bank] : options.banks) configuration.banks[node] = bank;
     for (const auto& [node, address] : options.accounts) configuration.accounts[node] = address;
     return configuration;
@@ -49,15 +54,13 @@ void configure(ClusterOptions& options, const hosts::Configuration& configuratio
     options.colocated = configuration.colocated;
     options.prepare_timeout_ms = configuration.prepare_timeout_ms;
     options.lock_timeout_ms = configuration.lock_timeout_ms;
-    options.story_accounts = options.story_accounts && configuration.demo_accounts;
+    options.story_accounts = options.story_accounts.value_or(true) && configuration.demo_accounts;
     options.banks = configuration.banks;
     options.accounts = configuration.accounts;
 }
 
 Text demo_accounts_warning() {
-    return msg(
-        "this production cluster has demo accounts with invented balances; close them with `indoubtctl account close`, or create the "
-        "cluster with --no-demo-accounts");
+    return msg("this production cluster has demo accounts with invented balances; close them with `indoubtctl account close`");
 }
 
 }  // namespace indoubt::cluster

@@ -54,7 +54,7 @@ struct ClusterOptions {
     std::int64_t prepare_timeout_ms = 0, lock_timeout_ms = 0;
     std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
     std::int64_t retry_first_ms = base::limits::retry_first_ms;
-    bool story_accounts = true;                 // those of the first run, when a participant is new
+    std::optional<bool> story_accounts;         // a new participant opens the demo accounts; none: as stored, else outside production
     std::size_t bench_accounts = 0;             // further accounts per participant, when new: "A-000001" ... of 1,000,000.00 EUR
     std::size_t retold_events_max = 50000;      // of logs with no more records, all is told again at a start; of larger ones, what is open
     int memory_mb = 600;                        // about what the process takes at most; older events and payments are then on disk alone
@@ -81,6 +81,7 @@ inline base::NodeId manager_id(int number) { return base::NodeId::of(number == 1
 
 // Checks what can be checked before the data directory is created.
 base::Result<> validate(const ClusterOptions& options);
+base::Result<> check_bench_accounts(const ClusterOptions& options, const std::string& environment);
 // Replaces what the options specify.
 hosts::Configuration overridden(hosts::Configuration configuration, const ClusterOptions& options);
 // Sets every option that the configuration holds.

@@ -64,6 +64,7 @@ base::Result<> complete(ClusterOptions& options, const DataDirectory& directory)
         if (defaults.participants == 0) defaults.participants = hosts::participants_for(options.banks);
         const std::string environment = overridden(defaults, options).environment;
         if (defaults.name.empty() || defaults.name == "Local sandbox") defaults.name = "Local " + environment;
+        defaults.demo_accounts = hosts::opens_demo_accounts_by_default(environment);
         defaults.time_zone = base::machine_time_zone();
         defaults.accounts.clear();
     }
@@ -71,6 +72,7 @@ base::Result<> complete(ClusterOptions& options, const DataDirectory& directory)
     const hosts::Configuration wanted = overridden(defaults, options);
     if (auto same = check_same_nodes(wanted, found, defaults.participants, directory); !same) return same;
     if (auto valid = wanted.validate(); !valid) return valid;
+    if (auto allowed = check_bench_accounts(options, wanted.environment); !allowed) return allowed;
     factory::Addresses addresses = wanted.accounts;
     addresses.insert(found.accounts.begin(), found.accounts.end());
     if (auto usable = factory::check_cluster(addresses, wanted.participants, wanted.protocol); !usable) return usable;

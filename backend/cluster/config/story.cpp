@@ -38,7 +38,7 @@ std::vector<events::AccountLine> first_accounts(const ClusterOptions& options, b
     std::vector<events::AccountLine> lines;
     const std::string name = participant.name();
     const int index = name[0] - 'A';
-    if (options.story_accounts) {
+    if (options.story_accounts.value_or(hosts::opens_demo_accounts_by_default(options.environment))) {
         for (const auto& entry : base::demo_accounts)
             if (name == entry.node) lines.push_back({entry.account, entry.holder, base::Currency::of(entry.currency), entry.posted_minor, -1});
         if (index >= 3) {

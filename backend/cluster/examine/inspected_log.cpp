@@ -3,9 +3,12 @@
 
 #include <algorithm>
 
+#include "base/demo_accounts.h"
 #include "base/reason_code.h"
+#include "cluster/config/options.h"
 #include "engine/runtime/core.h"
 #include "service/actions/recovery_items.h"
+#include "storage/backup/demo_accounts_finding.h"
 #include "storage/backup/log_remedies.h"
 #include "storage/log/log_check.h"
 
@@ -44,7 +47,11 @@ base::Result<InspectedLog::State> InspectedLog::replay(const events::ClusterShap
     config.shape = std::make_shared<const events::ClusterShape>(shape);
     const auto core = runtime::Core::replay_log(std::move(config), m_files.recovered);
     if (!core) return core.error();
-    return State{core->safeguards(), core->losses().unopened().size()};
+    const auto is_open = [&](const base::DemoAccount& demo) {
+        const auto line = m_node.name() == demo.node ? core->books().line(demo.account) : std::nullopt;
+        return line && line->state != events::AccountState::closed;
+    };
+    return State{core->safeguards(), core->losses().unopened().size(), std::ranges::any_of(base::demo_accounts, is_open)};
 }
 
 void LogProblems::add(base::NodeId node, const base::Error& error) {
@@ -105,6 +112,11 @@ void add_unfinished_recovery(const Site& site, const events::ClusterShape& shape
     backup::add_finding(findings, FindingKind::review, node.name(),
                         msg("%1 has lost records, and its recovery is not finished", node.name()),
                         {{"start", msg("Start the cluster, which then lists the remaining steps."), site.start()}});
+}
+
+void add_demo_accounts_finding(const events::ClusterShape& shape, rpcs::Findings& findings) {
+    if (shape.environment == "production")
+        backup::add_finding(findings, FindingKind::configuration, backup::demo_accounts_subject, demo_accounts_warning(), {});
 }
 
 }  // namespace indoubt::cluster

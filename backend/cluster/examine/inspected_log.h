@@ -24,6 +24,7 @@ class InspectedLog {
     struct State {
         events::Safeguards safeguards;
         std::size_t lost_openings = 0;
+        bool has_demo_accounts = false;
     };
     base::Result<State> replay(const events::ClusterShape& shape) const;
 
@@ -49,5 +50,7 @@ class LogProblems {
 // For a stopped directory, whose reviews only the running cluster can list and end.
 void add_unfinished_recovery(const Site& site, const events::ClusterShape& shape, base::NodeId node, const InspectedLog::State& state,
                              rpcs::Findings& findings);
+// For a cluster that has demo accounts. It adds nothing outside production.
+void add_demo_accounts_finding(const events::ClusterShape& shape, rpcs::Findings& findings);
 
 }  // namespace indoubt::cluster

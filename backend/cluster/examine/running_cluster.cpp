@@ -17,6 +17,7 @@
 #include "service/host/safeguard_logs.h"
 #include "storage/log/salvage.h"
 #include "view/fold/view.h"
+#include "view/queries/demo_accounts.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -130,6 +131,7 @@ void examine_service(operators::Host& host, const Site& site, const std::vector<
          [&host](const std::string& name) { return !host.settings().check(name); }},
         findings);
     add_review_findings(host, site, findings);
+    if (view::has_demo_accounts(view)) add_demo_accounts_finding(host.facts().shape, findings);
 }
 
 }  // namespace

@@ -102,6 +102,7 @@ class StoppedCluster {
                 continue;
             }
             add_unfinished_recovery(m_site, m_shape, node, *state, m_findings);
+            if (state->has_demo_accounts) add_demo_accounts_finding(m_shape, m_findings);
             m_safeguards.push_back(state->safeguards);
         }
         add_clock_findings(m_site, clock.check(HostClock().now_ns()), m_findings);

@@ -155,7 +155,7 @@ void decode_configuration(const Field& root, std::vector<std::string> keys, Conf
     if (root.has("colocated")) cluster.colocated = root["colocated"].flag();
     if (root.has("prepare_timeout_ms")) cluster.prepare_timeout_ms = root["prepare_timeout_ms"].number();
     if (root.has("lock_timeout_ms")) cluster.lock_timeout_ms = root["lock_timeout_ms"].number();
-    if (root.has("demo_accounts")) cluster.demo_accounts = root["demo_accounts"].flag();
+    cluster.demo_accounts = root.has("demo_accounts") ? root["demo_accounts"].flag() : opens_demo_accounts_by_default(cluster.environment);
     if (root.has("banks")) cluster.banks = decode_participants(root["banks"], decode_bank);
     if (root.has("accounts")) cluster.accounts = decode_participants(root["accounts"], std::mem_fn(&Field::text));
 }
@@ -172,7 +172,7 @@ Json encode_configuration(const Configuration& cluster) {
     if (!cluster.time_zone.empty()) document["time_zone"] = cluster.time_zone;
     if (cluster.cooperative) document["cooperative"] = true;
     if (cluster.colocated) document["colocated"] = true;
-    if (!cluster.demo_accounts) document["demo_accounts"] = false;
+    if (!cluster.demo_accounts || !opens_demo_accounts_by_default(cluster.environment)) document["demo_accounts"] = cluster.demo_accounts;
     for (const auto& [node, bank] : cluster.banks) document["banks"][node.name()] = {{"bic", bank.bic}, {"name", bank.name}};
     for (const auto& [node, address] : cluster.accounts) document["accounts"][node.name()] = address;
     return document;

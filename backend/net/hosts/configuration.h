@@ -47,6 +47,7 @@ struct Configuration {
     friend bool operator==(const Configuration&, const Configuration&) = default;
 };
 
+inline bool opens_demo_accounts_by_default(std::string_view environment) { return environment != "production"; }
 Bank demo_bank(base::NodeId participant);
 // Removes spaces and completes a BIC to its 11 upper-case characters. validate() checks the result.
 Bank typed_bank(std::string_view bic, std::string_view name);

@@ -79,7 +79,7 @@ base::Result<ClusterFile> plan_cluster(const Setup& setup, const std::string& ow
     cluster.protocol = setup.protocol.value_or(etcd ? "etcd-2pc" : "2pc-pa");
     cluster.participants = setup.participants.value_or(participants_for(setup.banks));
     cluster.banks = setup.banks;
-    cluster.demo_accounts = setup.demo_accounts;
+    cluster.demo_accounts = setup.demo_accounts.value_or(opens_demo_accounts_by_default(setup.environment));
     cluster.time_zone = setup.time_zone.value_or(base::machine_time_zone());
     cluster.faults = count >= 3 ? 1 : 0;
     cluster.prepare_timeout_ms = setup.prepare_timeout_ms;

@@ -20,7 +20,7 @@ struct Setup {
     std::optional<int> gateways = {};
     std::optional<int> participants = {};
     Banks banks = {};
-    bool demo_accounts = true;
+    std::optional<bool> demo_accounts = {};     // by default, only outside production
     std::optional<std::string> time_zone = {};  // this machine's by default
     std::optional<std::string> protocol = {};
     std::string environment = "production";

@@ -2,6 +2,7 @@
 #include "service/grpc/acts.h"
 
 #include "base/account_number.h"
+#include "base/demo_accounts.h"
 #include "base/text.h"
 #include "events/legacy_notes.h"
 #include "service/accounts/account_settings.h"
@@ -76,7 +77,11 @@ Result<> apply_cluster(Host& host, const v1::ApplyClusterRequest& request, v1::A
     return base::Ok{};
 }
 
-Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply) {
+Result<> open_accounts(Host& host, const std::string& claimed_actor, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply) {
+    // Generated payments look like real ones, so the generator is stopped at its first call.
+    if (claimed_actor == base::traffic_actor && host.facts().shape.environment == "production")
+        return base::Error{base::ErrorCode::permission_denied,
+                           msg("generated traffic opens accounts with invented balances, so it does not run in production")};
     const auto node = node_named(request.node(), "node");
     if (!node) return node.error();
     std::vector<RequestedAccount> accounts;

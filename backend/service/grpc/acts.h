@@ -10,7 +10,7 @@
 namespace indoubt::operators {
 
 Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply);
-Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply);
+Result<> open_accounts(Host& host, const std::string& claimed_actor, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply);
 // `from_ns`: when this process began.
 Result<> set_account(Host& host, PaymentAdmission& admission, const v1::SetAccountRequest& request, v1::SetAccountReply& reply);
 Result<> apply_cluster(Host& host, const v1::ApplyClusterRequest& request, v1::ApplyClusterReply& reply);

@@ -178,8 +178,9 @@ void add_account_routes(UnaryCalls& calls, Components& c) {
         if (const auto node = NodeId::parse(reply.account().node())) cover(c.host, *node, *reply.mutable_coverage());
         return status;
     });
-    calls.add_change<v1::OpenAccountsRequest, v1::OpenAccountsReply>(
-        c.accounts, [&c](const auto& request, auto& reply, const Call&) { return open_accounts(c.host, request, reply); });
+    calls.add_change<v1::OpenAccountsRequest, v1::OpenAccountsReply>(c.accounts, [&c](const auto& request, auto& reply, const Call& call) {
+        return open_accounts(c.host, call.claimed_actor, request, reply);
+    });
     calls.add_change<v1::SetAccountRequest, v1::SetAccountReply>(
         c.orders, [&c](const auto& request, auto& reply, const Call&) { return set_account(c.host, *c.admission, request, reply); });
     calls.add<v1::CompareStoreRequest, v1::StoreReply>(c.differences, [&c](const auto& request, auto& reply, const Call&) {

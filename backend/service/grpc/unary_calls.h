@@ -17,6 +17,7 @@ namespace indoubt::operators {
 struct Call {
     const Caller& caller;
     std::function<bool()> cancelled;
+    std::string claimed_actor = {};  // of a change: the actor that the client sent
 };
 
 // A handler has the parameters (const Request&, Reply&, const Call&), and returns a grpc::Status or a Result<>.
@@ -51,8 +52,9 @@ class UnaryCalls {
         m_routes[Request::descriptor()] = {
             &worker, Reply::descriptor(), [this, handler](Message& message, Message& reply, const Call& call) {
                 auto& request = static_cast<Request&>(message);
+                const Call claimed{call.caller, call.cancelled, request.actor()};
                 request.set_actor(acting_name(call.caller, request.actor()));
-                const auto change = [&] { return as_result(handler(request, static_cast<Reply&>(reply), call)); };
+                const auto change = [&] { return as_result(handler(request, static_cast<Reply&>(reply), claimed)); };
                 return run_once(request, request.idempotency_key(), request.actor(), call.caller, reply, change);
             }};
     }

@@ -8,6 +8,7 @@
 
 #include "base/shown_text.h"
 #include "base/utf8.h"
+#include "storage/backup/demo_accounts_finding.h"
 #include "storage/backup/logs_ahead.h"
 #include "storage/disk/directory_files.h"
 #include "wire/decoder.h"
@@ -38,7 +39,7 @@ static void insert_finding(rpcs::Findings& findings, rpcs::Finding finding) {
         return other.subject == finding.subject && (other.kind == finding.kind || (is_about_files(other) && is_about_files(finding)));
     };
     if (std::ranges::any_of(findings, repeats)) return;
-    const auto rank = [](const rpcs::Finding& one) { return std::pair(is_logs_ahead(one), kind_of(one)); };
+    const auto rank = [](const rpcs::Finding& one) { return std::pair(is_logs_ahead(one) || is_about_demo_accounts(one), kind_of(one)); };
     const auto place = std::ranges::upper_bound(findings, rank(finding), {}, rank);
     findings.insert(place, std::move(finding));
 }

@@ -2,6 +2,7 @@
 // ctest: timeout=400
 // Opening, connecting to and switching between clusters.
 #include "client/api/contexts.h"
+#include "client/maintenance/new_cluster.h"
 #include "console/places/imports/pay_files.h"
 #include "console/support/desktop.h"
 #include "support/live_cluster.h"
@@ -36,6 +37,7 @@ class ShellSwitchTest : public QObject {
 
     void a_later_start_lists_the_clusters() {
         const tests::EmptyHome home;
+        QVERIFY(maintenance::create_cluster({.name = "Rhein", .demo_accounts = true}, home.file("Rhein").toStdString(), {}).ok());
         for (const char* name : {"Gone", "Rhein"}) {
             tests::ConsoleUnderTest console(QStringList{"--data", home.file(name), "--cluster", name, "--environment", "production"});
             QVERIFY(tests::opens(console, name));

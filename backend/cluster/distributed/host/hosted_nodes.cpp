@@ -176,8 +176,7 @@ void HostedNodes::start(Node& node, runtime::Loss loss) {
     if (!loss.what.empty())
         m_audit.write(msg("start node %1 although records are lost", node.id().name()), m_options.accept_note, node.id());
     auto accounts = node.is_new() ? first_accounts(m_options, node.id()) : std::vector<events::AccountLine>();
-    if (!accounts.empty() && m_options.story_accounts && m_options.environment == "production")
-        m_options.log_line(Remark::trouble, demo_accounts_warning().english());
+    if (!accounts.empty() && m_options.environment == "production") m_options.log_line(Remark::trouble, demo_accounts_warning().english());
     if (const auto life = node.life(); life && !accounts.empty())
         if (const auto opened = life->ask(runtime::OpenAccounts{0, std::move(accounts)})) opened->wait();
     const std::lock_guard lock(m_mutex);

@@ -60,7 +60,10 @@ base::Result<> examine_hosted_log(const Site& site, const runtime::CoreConfig& c
     gate->hear(known);
     if (const Text what = gate->loss().what; !what.empty()) return base::data_loss(what);
     clock.add(shape, config.self, found.recovered());
-    if (const auto state = (*log)->replay(shape)) add_unfinished_recovery(site, shape, config.self, *state, findings);
+    if (const auto state = (*log)->replay(shape)) {
+        add_unfinished_recovery(site, shape, config.self, *state, findings);
+        if (state->has_demo_accounts) add_demo_accounts_finding(shape, findings);
+    }
     return base::Ok{};
 }
 
