@@ -13764,6 +13764,10 @@
         <translation>未连接到 %1</translation>
     </message>
     <message>
+        <source>restored copy</source>
+        <translation>恢复的副本</translation>
+    </message>
+    <message>
         <source>fault injection off</source>
         <translation>故障注入已关闭</translation>
     </message>
@@ -13921,6 +13925,10 @@
     <message>
         <source>Switch to %1</source>
         <translation>切换到 %1</translation>
+    </message>
+    <message>
+        <source>restored copy</source>
+        <translation>恢复的副本</translation>
     </message>
     <message>
         <source>Select the cluster&apos;s data directory</source>
@@ -15897,6 +15905,10 @@
     <message>
         <source>Lessons</source>
         <translation>课程</translation>
+    </message>
+    <message>
+        <source>restored copy</source>
+        <translation>恢复的副本</translation>
     </message>
     <message>
         <source>running</source>

@@ -4424,8 +4424,12 @@
         <translation>bench accounts：每个参与者最多 10,000,000 个</translation>
     </message>
     <message>
-        <source>this production cluster has demo accounts with invented balances; close them with `indoubtctl account close`, or create the cluster with --no-demo-accounts</source>
-        <translation>此生产集群含有余额为虚构的演示账户；请用 `indoubtctl account close` 关闭它们，或在创建集群时使用 --no-demo-accounts</translation>
+        <source>--bench-accounts opens accounts with invented balances, so it cannot be used in production</source>
+        <translation>--bench-accounts 会开立余额为虚构的账户，因此不能用于生产环境</translation>
+    </message>
+    <message>
+        <source>this production cluster has demo accounts with invented balances; close them with `indoubtctl account close`</source>
+        <translation>此生产集群含有余额为虚构的演示账户；请用 `indoubtctl account close` 关闭它们</translation>
     </message>
     <message>
         <source>the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory</source>
@@ -10492,8 +10496,16 @@
         <translation>%1  “%2”，数据位于 %3</translation>
     </message>
     <message>
+        <source>%1 (restored copy)</source>
+        <translation>%1（恢复的副本）</translation>
+    </message>
+    <message>
         <source>no cluster is running for this user; start the console (indoubt) or indoubtd, or specify a cluster with --connect</source>
         <translation>当前用户没有正在运行的集群；请启动控制台（indoubt）或 indoubtd，或用 --connect 指定集群</translation>
+    </message>
+    <message>
+        <source>a restored copy is not chosen automatically until its restore is accepted; to use it, select it with --connect ADDRESS:</source>
+        <translation>恢复的副本在此次恢复被接受之前不会被自动选中；如需使用，请用 --connect ADDRESS 选择它：</translation>
     </message>
     <message>
         <source>%1 clusters are running for this user; select one with --connect ADDRESS or the INDOUBT_CONNECT environment variable:</source>
@@ -13476,6 +13488,22 @@
         <translation>重做此后进行的取消、冻结和用户更改</translation>
     </message>
     <message>
+        <source>this cluster is a restored copy as of %1, which lacks all later changes and pays nothing</source>
+        <translation>此集群是截至 %1 的恢复副本，缺少此后的所有更改，且不执行任何支付</translation>
+    </message>
+    <message>
+        <source>all payments, expiries and settlement</source>
+        <translation>所有支付、到期处理和结算</translation>
+    </message>
+    <message>
+        <source>stop the original permanently, and %1</source>
+        <translation>永久停止原集群，并%1</translation>
+    </message>
+    <message>
+        <source>this copy makes payments and can be chosen automatically; the scheduled payments of the backup continue, including any that were cancelled after it</source>
+        <translation>此副本开始执行支付，并可被自动选中；备份中的预约支付继续执行，包括备份之后已取消的支付</translation>
+    </message>
+    <message>
         <source>external accounts may have booked this payment after the backup of %1</source>
         <translation>外部账户可能在 %1 的备份之后已将这笔支付入账</translation>
     </message>
@@ -14176,6 +14204,10 @@
         <translation>limit_minor：请指定限额，或用 -1 表示不限</translation>
     </message>
     <message>
+        <source>generated traffic opens accounts with invented balances, so it does not run in production</source>
+        <translation>生成的流量会开立余额为虚构的账户，因此不能在生产环境中运行</translation>
+    </message>
+    <message>
         <source>the gateway needs %1 MB of free space in %2 to prepare a backup</source>
         <translation>网关需要 %2 中有 %1 MB 可用空间才能准备备份</translation>
     </message>
@@ -14702,6 +14734,10 @@
     <message>
         <source>page_token: pass the next_page_token of the previous page unchanged</source>
         <translation>page_token：请原样传入上一页的 next_page_token</translation>
+    </message>
+    <message>
+        <source>this cluster is a restored copy, and pays nothing until an administrator accepts the restore; see `indoubtctl recovery show`</source>
+        <translation>此集群是恢复的副本，在管理员接受此次恢复之前不执行任何支付；请查看 `indoubtctl recovery show`</translation>
     </message>
     <message>
         <source>the change is in force at %1, but would not survive the loss of its log yet: %2</source>

@@ -43,6 +43,7 @@ def a_restart_and_a_restore_need_no_options(site):
     site.ctl("backup", "saved")
     site.ctl("restore", "saved", "--data", "copy")
     site.restart("copy")
+    site.accept_restore()
     equal(site.described(), expected)
     site.stop()
     site.refuses("belongs to the environment 'production'", "--environment", "sandbox", "--name", "Refused")

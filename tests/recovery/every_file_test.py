@@ -44,6 +44,7 @@ def make_copies(bank):
     damage.copy_data(bank.data, bank.directory / "older")
     bank.ctl("restore", "backup", "--data", "rehearsed")
     bank.restart("rehearsed")
+    bank.accept_restore()
     bank.pay("rehearsal", "rich", "shop", 100)
     bank.stop()
 

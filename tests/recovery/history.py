@@ -58,6 +58,14 @@ class Bank(Daemon):
         for name, text in FILES.items():
             (self.directory / name).write_text(text)
 
+    def await_ready(self):
+        """A restored copy is not chosen automatically."""
+        ready = super().await_ready()
+        self.environment.pop("INDOUBT_CONNECT", None)
+        if (self.data / "restored").exists():
+            self.environment["INDOUBT_CONNECT"] = ready["address"]
+        return ready
+
     def set_day(self, day):
         """It takes effect at the daemon's next start."""
         self.environment |= fake_clock(OFFSET_S + 86400 * day)

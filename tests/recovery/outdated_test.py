@@ -142,6 +142,7 @@ def a_backup_can_be_restored_into_the_same_path_again_and_again(site):
         site.ctl("restore", "backup", "--data", site.data)
         site.start()
         assert "has lost records" not in site.process.output()
+        site.accept_restore()
         site.expect_balance(1000)
     site.move_to_another_disk()
     (site.data / "restored").unlink()

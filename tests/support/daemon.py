@@ -82,6 +82,10 @@ class Daemon(Sandbox):
     def error(self, *arguments):
         return self.json(*arguments, codes=(1, 2))["error"]["message"]
 
+    def accept_restore(self):
+        """A restored production copy pays nothing before this, and indoubtctl does not choose it."""
+        self.ctl("--connect", self.ready["address"], "recovery", "accept", "restore", "--reason", "it replaces the original")
+
     def read_token(self, file):
         return (self.directory / file).read_text().strip()
 

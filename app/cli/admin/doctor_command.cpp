@@ -104,7 +104,12 @@ class Doctor {
             const auto here = std::ranges::find_if(all, &client::Running::here);
             if (all.size() > 1 && std::ranges::count_if(all, &client::Running::here) != 1)
                 return base::invalid_argument("several clusters are running; name the data directory of one");
-            if (!all.empty()) m_site.data = (here != all.end() ? *here : all.front()).data_directory;
+            if (all.empty()) return base::Ok{};
+            const client::Running& only = here != all.end() ? *here : all.front();
+            if (only.restored_copy)
+                return base::invalid_argument("a restored copy is running in " + only.data_directory +
+                                              "; name the data directory of the cluster to examine");
+            m_site.data = only.data_directory;
         } else if (!m_site.data.empty() && !m_site.is_host()) {
             m_site.cluster_file = cluster_file_beside(m_site.data);
         }
@@ -199,7 +204,8 @@ class Doctor {
             if (!value.empty()) options += std::string(" ") + name + " " + backup::shell_word(value);
         };
         const auto named = m_context.targets();
-        const bool is_default = named && named->empty() && client::running().size() == 1;
+        const auto running = client::running();
+        const bool is_default = named && named->empty() && running.size() == 1 && !running.front().restored_copy;
         if (!m_context.saved_name.empty()) {
             add("--context", m_context.saved_name);
         } else if (m_site.is_host()) {

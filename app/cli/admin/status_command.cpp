@@ -111,7 +111,9 @@ Json node_health_json(const view::NodeFacts& node) {
 void show_status(Context& context, client::OperatorClient& client) {
     const auto info = client.info();
     if (!context.take(info)) return;
-    if (!context.json) say("{} ({}), {}\n\n", info->shape.name, info->shape.environment, info->shape.protocol.name);
+    if (!context.json)
+        say("{} ({}{}), {}\n\n", info->shape.name, info->shape.environment, info->restored ? ", restored copy" : "",
+            info->shape.protocol.name);
     if (const auto sharing = client::get_sharing(client); sharing && !sharing->problem.empty())
         context.message("Warning: colleagues cannot connect: " + sharing->problem.english());
     const auto requests = client::call(client, rpcs::RequestHealthQuery{});
@@ -140,6 +142,7 @@ void show_status(Context& context, client::OperatorClient& client) {
                              {"complete", incident->range.complete_until.exact()}});
     context.print(with_coverage({{"cluster", info->shape.name},
                                  {"environment", info->shape.environment},
+                                 {"restored", info->restored},
                                  {"healthy", context.exit_code == exit_ok},
                                  {"requests", requests ? requests_json(*requests) : Json()},
                                  {"alerts", *alerts},

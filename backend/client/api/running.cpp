@@ -21,7 +21,8 @@ std::vector<Running> running() {
                          cluster.environment,
                          cluster.data_directory,
                          cluster.here,
-                         security::to_choose(cluster).english()});
+                         security::to_choose(cluster).english(),
+                         cluster.restored_copy});
     return found;
 }
 

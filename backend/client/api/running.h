@@ -18,8 +18,9 @@ std::optional<Connection> named_by_shell();
 struct Running {
     Connection connection;
     std::string name, environment, data_directory;
-    bool here = true;       // started with the same runtime directory; else by cron, a service or another session
-    std::string to_choose;  // one line: the address as a shell takes it, name and data directory
+    bool here = true;            // started with the same runtime directory; else by cron, a service or another session
+    std::string to_choose;       // one line: the address as a shell takes it, name and data directory
+    bool restored_copy = false;  // never choose it automatically
 };
 std::vector<Running> running();  // latest start first
 

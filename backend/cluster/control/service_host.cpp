@@ -8,6 +8,7 @@
 #include "net/transport/channel.h"
 #include "service/grpc/gateway_server.h"
 #include "service/grpc/service.h"
+#include "service/host/restored_copy.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::cluster {
@@ -16,6 +17,7 @@ ServiceHost::ServiceHost(ClusterOptions options, DataDirectory directory)
     : m_options(std::move(options)),
       m_log(m_options.log_line),
       m_directory(std::move(directory)),
+      m_restore_to_accept_ns(storage::restore_to_accept_ns(m_directory.path())),
       m_clock(m_options.wall_ns),
       m_hub([this] { return m_clock.host_ns(); }) {}
 
@@ -64,6 +66,9 @@ base::Result<> ServiceHost::serve() {
         if (!metrics) return metrics.error();
         m_metrics_address = std::move(metrics).value();
     }
+    const std::lock_guard lock(m_registration_mutex);
+    const auto accepted = operators::require_accepted_restore(*this);
+    if (!accepted) m_log(Remark::trouble, accepted.error().message.english());
     if (!m_options.announce) return base::Ok{};
     security::RunningCluster entry;
     entry.name = m_facts.shape.name;
@@ -72,6 +77,7 @@ base::Result<> ServiceHost::serve() {
     entry.token_file = m_token_file.string();
     entry.data_directory = m_facts.data_directory;
     entry.started_ns = m_clock.now_ns();
+    entry.restored_copy = !accepted;
     auto registered = security::Registration::enter(std::move(entry));
     if (registered)
         m_registration.emplace(std::move(registered).value());
@@ -79,6 +85,12 @@ base::Result<> ServiceHost::serve() {
         m_log(Remark::trouble, "cannot register the cluster, so clients must use --connect: " +
                                    registered.error().message.english());  // it runs all the same
     return base::Ok{};
+}
+
+void ServiceHost::restore_accepted() {
+    const std::lock_guard lock(m_registration_mutex);
+    if (const auto updated = m_registration ? m_registration->end_restored_copy() : base::Ok{}; !updated)
+        m_log(Remark::trouble, "cannot register the cluster, so clients must use --connect: " + updated.error().message.english());
 }
 
 base::Result<> ServiceHost::serve(const GatewayRole& role) {
@@ -115,7 +127,10 @@ base::Result<> ServiceHost::save_progress(std::string_view name, const std::stri
 
 void ServiceHost::stop_serving() {
     m_gateway_server.reset();
-    m_registration.reset();
+    {
+        const std::lock_guard lock(m_registration_mutex);
+        m_registration.reset();
+    }
     if (m_server) m_server->stop();
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 #include <filesystem>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -47,6 +48,8 @@ class ServiceHost : public operators::Host {
     base::Result<> check_settings() override;
     base::Result<> save_setting(std::string_view name, const std::string& content) override;
     base::Result<> save_progress(std::string_view name, const std::string& content) override;
+    std::int64_t restore_to_accept_ns() const override { return m_restore_to_accept_ns; }
+    void restore_accepted() override;
     bool settings_outdated() const { return m_settings && m_settings->outdated(); }
 
   protected:
@@ -73,6 +76,7 @@ class ServiceHost : public operators::Host {
     const ClusterOptions m_options;
     const ProgramLog m_log;
     DataDirectory m_directory;
+    std::int64_t m_restore_to_accept_ns;
     operators::ClusterFacts m_facts;
     std::string m_token;
     HostClock m_clock;
@@ -88,6 +92,7 @@ class ServiceHost : public operators::Host {
     std::unique_ptr<operators::OperatorServer> m_server;
     std::optional<operators::SharedSettings> m_settings;
     std::unique_ptr<operators::GatewayServer> m_gateway_server;
+    std::mutex m_registration_mutex;
     std::optional<security::Registration> m_registration;
 };
 

@@ -35,6 +35,7 @@ std::string to_text(const RunningCluster& cluster) {
         << "name=" << name << "\nenvironment=" << cluster.environment << "\naddress=" << cluster.address
         << "\ntoken_file=" << cluster.token_file << "\ndata_directory=" << cluster.data_directory << "\npid=" << cluster.pid
         << "\npid_started=" << cluster.pid_started << "\nstarted_ns=" << cluster.started_ns << "\nprocesses=" << where_processes_are() << "\n";
+    if (cluster.restored_copy) out << "restored_copy=1\n";
     return out.str();
 }
 
@@ -67,6 +68,7 @@ bool from_text(const std::string& text, Entry& entry) {
         else if (key == "pid") cluster.pid = number<std::int64_t>(value);
         else if (key == "pid_started") cluster.pid_started = number<std::uint64_t>(value);
         else if (key == "started_ns") cluster.started_ns = number<std::int64_t>(value);
+        else if (key == "restored_copy") cluster.restored_copy = value == "1";
         else if (key == "processes") entry.processes = value;
     }
     return cluster.pid > 0 && !cluster.address.empty() && !cluster.token_file.empty();
@@ -160,12 +162,20 @@ base::Result<Registration> Registration::enter(RunningCluster cluster) {
         if (last) files.push_back(directory / name);
     }
     if (files.empty()) return last.error();  // one is enough to be found
-    return Registration(std::move(files));
+    return Registration(std::move(cluster), std::move(files));
 }
 
-Registration::Registration(Registration&& other) noexcept : m_files(std::exchange(other.m_files, {})) {}
+base::Result<> Registration::end_restored_copy() {
+    m_cluster.restored_copy = false;
+    for (const auto& file : m_files)
+        if (auto written = write_private_file(file, to_text(m_cluster)); !written) return written;
+    return base::Ok{};
+}
+
+Registration::Registration(Registration&& other) noexcept : m_cluster(std::move(other.m_cluster)), m_files(std::exchange(other.m_files, {})) {}
 
 Registration& Registration::operator=(Registration&& other) noexcept {
+    std::swap(m_cluster, other.m_cluster);
     std::swap(m_files, other.m_files);
     return *this;
 }
@@ -187,7 +197,8 @@ Text to_choose(const RunningCluster& cluster) {
     std::string address;
     for (const char c : cluster.address) address += c == '\'' ? "'\\''" : std::string(1, c);
     const bool plain = address.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789:/._-+,@%=[]") == std::string::npos;
-    return msg("%1  \"%2\", data in %3", plain ? address : "'" + address + "'", cluster.name, cluster.data_directory);
+    const Text line = msg("%1  \"%2\", data in %3", plain ? address : "'" + address + "'", cluster.name, cluster.data_directory);
+    return cluster.restored_copy ? msg("%1 (restored copy)", line) : line;
 }
 
 base::Result<RunningCluster> find_running_cluster() {
@@ -197,6 +208,9 @@ base::Result<RunningCluster> find_running_cluster() {
     if (found.empty())
         return base::not_found(msg("no cluster is running for this user; start the console (indoubt) or indoubtd, or specify a cluster "
                                    "with --connect"));
+    if (found.size() == 1 && found.front().restored_copy)
+        return base::not_found(msg("a restored copy is not chosen automatically until its restore is accepted; to use it, select it with "
+                                   "--connect ADDRESS:") + "\n  " + to_choose(found.front()));
     if (found.size() == 1) return found.front();
     Text text = msg("%1 clusters are running for this user; select one with --connect ADDRESS or the INDOUBT_CONNECT environment "
                     "variable:", found.size());

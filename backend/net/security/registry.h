@@ -23,6 +23,7 @@ struct RunningCluster {
     std::uint64_t pid_started = 0;  // start time of the process in clock ticks: a reused pid is not our cluster
     std::int64_t started_ns = 0;    // UTC
     bool here = true;               // it is in the runtime directory of whoever asks: the same session, or the same settings
+    bool restored_copy = false;     // of a production cluster, and its restore is not accepted: it is never chosen automatically
     friend bool operator==(const RunningCluster&, const RunningCluster&) = default;
 };
 
@@ -39,16 +40,18 @@ class Registration {
     Registration(Registration&& other) noexcept;
     Registration& operator=(Registration&& other) noexcept;
     ~Registration();
+    base::Result<> end_restored_copy();
 
   private:
-    explicit Registration(std::vector<std::filesystem::path> files) : m_files(std::move(files)) {}
+    Registration(RunningCluster cluster, std::vector<std::filesystem::path> files) : m_cluster(std::move(cluster)), m_files(std::move(files)) {}
+    RunningCluster m_cluster;
     std::vector<std::filesystem::path> m_files;
 };
 
 // Running ones, latest start first; stale files are removed.
 std::vector<RunningCluster> running_clusters();
 // The only one here; where there is none, the only one elsewhere. not_found tells how to start one; several are invalid_argument and a
-// list: nobody pays at a cluster by accident.
+// list: nobody pays at a cluster by accident. A restored copy counts among several, but is not_found if it is the only one.
 base::Result<RunningCluster> find_running_cluster();
 // One line for a person who has to choose: the address as a shell takes it, name and data directory.
 Text to_choose(const RunningCluster& cluster);

@@ -6,6 +6,7 @@
 #include "engine/commit/declared.h"
 #include "service/accounts/opening_review.h"
 #include "service/host/clock_review.h"
+#include "service/host/restored_copy.h"
 #include "service/host/safeguard_logs.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/written_time.h"
@@ -92,6 +93,14 @@ void add_restore_items(const Host& host, const Safeguard& restore, WaitingRows& 
     OpenItem all{{"restore", ItemKind::restore, msg("the cluster was restored from a backup of %1, and lacks all later changes", made),
                   msg("the scheduled payments of the backup"),
                   msg("repeat the cancellations, freezes and changes to users that were made since then")}};
+    if (stops_payments(restore)) {
+        all.shown.evidence = msg("this cluster is a restored copy as of %1, which lacks all later changes and pays nothing", made);
+        all.shown.waits = msg("all payments, expiries and settlement");
+        all.shown.advice = msg("stop the original permanently, and %1", all.shown.advice);
+        all.shown.consequence =
+            msg("this copy makes payments and can be chosen automatically; the scheduled payments of the backup continue, including "
+                "any that were cancelled after it");
+    }
     std::vector<OpenItem> single;
     for (const view::ScheduledRow& row : rows.all()) {
         const Hold hold = events::hold_of(*row.scheduled, nullptr, &restore, shape, host.today());
@@ -103,7 +112,7 @@ void add_restore_items(const Host& host, const Safeguard& restore, WaitingRows& 
              row.node});
         rows.add(row, single.back().shown);
     }
-    if (all.shown.payment_count > 0) items.push_back(std::move(all));
+    if (all.shown.payment_count > 0 || stops_payments(restore)) items.push_back(std::move(all));
     std::ranges::move(single, std::back_inserter(items));
 }
 
@@ -167,7 +176,7 @@ std::vector<OpenItem> recovery_items(Host& host, std::size_t payments_max) {
     for (const auto& member : shape.members)
         if (has_open_openings_item(host, member.node)) items.push_back({openings_item(host, member.node), member.node});
     for (const auto& [name, evidence] : host.settings().differences()) items.push_back(setting_item(name, evidence, rows));
-    if (const auto restore = newest_safeguard(host, Safeguard::Kind::restore)) add_restore_items(host, *restore, rows, items);
+    if (const auto restore = newest_restore(host)) add_restore_items(host, *restore, rows, items);
     // It comes last, so that accepting all items starts no payment before the others are settled.
     if (const events::ClockCheck clock = check_clock(host); clock.needs_review) items.push_back(clock_item(clock, host.today(), rows));
     return items;

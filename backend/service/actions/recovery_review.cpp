@@ -3,12 +3,15 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include "alerts/rules/book.h"
 #include "net/security/files.h"
 #include "service/accounts/opening_review.h"
+#include "service/host/barrier.h"
 #include "service/host/clock_review.h"
 #include "service/host/operator_notes.h"
+#include "service/host/restored_copy.h"
 #include "service/host/safeguard_logs.h"
 
 namespace indoubt::operators {
@@ -25,6 +28,7 @@ RecoveryReview::RecoveryReview(Host& host, bool primary, Reload reload)
     : m_host(host),
       m_primary(primary),
       m_reload(std::move(reload)),
+      m_is_stopped_copy(!require_accepted_restore(host)),
       m_task(host.clock(), "safeguards", std::chrono::seconds(1), [this] { run(); }) {
     if (!keeps_safeguards(host)) return;
     if (host.hosts().empty()) run();  // A gateway's failover must not wait for a slow node.
@@ -45,6 +49,8 @@ void RecoveryReview::run() {
     copy_controls();
     follow_restored_file();
     const std::lock_guard lock(m_mutex);
+    log_restored_copy(m_host);
+    follow_acceptance();
     log_clock(m_host);
 }
 
@@ -55,7 +61,7 @@ void RecoveryReview::copy_controls() {
 // Released versions told operators to delete that file once they had reviewed the schedule. On several hosts, a move or a lost disk
 // removes it too, so there the primary must see it go.
 void RecoveryReview::follow_restored_file() {
-    const auto restore = newest_safeguard(m_host, events::Safeguard::Kind::restore);
+    const auto restore = newest_restore(m_host);
     if (!restore || restore->state != events::Safeguard::State::open) return;
     const bool exists = has_restored_file(m_host);
     m_saw_restored_file = m_saw_restored_file || exists;
@@ -129,20 +135,35 @@ Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note)
         auto first = first_answer();
         done = m_host.withdraw_scheduled(item.shown.id.substr(item.shown.id.find(':') + 1), note, std::move(first.callback));
         if (done) done = await_answer(first.future, item.node, order_answer_most);
+    } else if (item.shown.kind == Kind::restore) {
+        done = accept_restore();
     } else {
-        done = settle(item.shown.kind == Kind::restore ? events::Safeguard::Kind::restore : events::Safeguard::Kind::loss, item.node);
+        done = write_safeguards(m_host, {item.node}, {settled(*m_host.safeguards(item.node)->find(events::Safeguard::Kind::loss))}, 1);
     }
     m_host.hub().refresh();
     return done;
 }
 
-Result<> RecoveryReview::settle(events::Safeguard::Kind kind, NodeId node) {
-    events::Safeguard settled =
-        node.empty() ? newest_safeguard(m_host, kind).value_or(events::Safeguard{}) : *m_host.safeguards(node)->find(kind);
-    settled.at_ns = std::max(m_host.now_ns(), settled.at_ns + 1);
-    settled.accepted_ns = m_host.machine_ns();
-    settled.state = events::Safeguard::State::settled;
-    return node.empty() ? write_everywhere(m_host, settled) : write_safeguards(m_host, {node}, {settled}, 1);
+Result<> RecoveryReview::accept_restore() {
+    if (auto written = write_everywhere(m_host, settled(newest_restore(m_host).value_or(events::Safeguard{}))); !written) return written;
+    (void)await_barrier(m_host);  // A gateway refuses payments until its mirrors have the acceptance.
+    follow_acceptance();
+    return base::Ok{};
+}
+
+// Each run calls this too, because an acceptance can take effect after its call has timed out.
+void RecoveryReview::follow_acceptance() {
+    const bool was_stopped = std::exchange(m_is_stopped_copy, !require_accepted_restore(m_host));
+    if (!was_stopped || m_is_stopped_copy) return;
+    m_host.restore_accepted();
+    m_host.retry_stored_payments();
+}
+
+events::Safeguard RecoveryReview::settled(events::Safeguard safeguard) const {
+    safeguard.at_ns = std::max(m_host.now_ns(), safeguard.at_ns + 1);
+    safeguard.accepted_ns = m_host.machine_ns();
+    safeguard.state = events::Safeguard::State::settled;
+    return safeguard;
 }
 
 }  // namespace indoubt::operators

@@ -28,13 +28,16 @@ class RecoveryReview {
     void copy_controls();
     void follow_restored_file();
     Result<> accept(const OpenItem& item, events::OperatorNote note);
-    Result<> settle(events::Safeguard::Kind kind, NodeId node);
+    Result<> accept_restore();
+    void follow_acceptance();
+    events::Safeguard settled(events::Safeguard safeguard) const;
 
     Host& m_host;
     const bool m_primary;
     const Reload m_reload;
     bool m_saw_restored_file = false;
-    std::mutex m_mutex;  // orders acceptances
+    bool m_is_stopped_copy;  // when follow_acceptance() last ran, under m_mutex
+    std::mutex m_mutex;      // orders acceptances
     base::PeriodicTask m_task;
 };
 

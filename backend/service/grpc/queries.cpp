@@ -16,6 +16,7 @@
 #include "service/history/trace_keeper.h"
 #include "service/host/barrier.h"
 #include "service/host/page_token.h"
+#include "service/host/restored_copy.h"
 #include "service/history/past.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/accounts/account_choice.h"
@@ -60,7 +61,8 @@ Status get_info(Host& host, v1::ClusterInfo& reply) {
     reply.set_reminds(true);
     if (const auto lag_ns = host.history().lag_ns()) reply.set_history_lag_ns(*lag_ns);
     std::error_code ignored;
-    reply.set_restored(std::filesystem::exists(std::filesystem::path(host.facts().data_directory) / storage::restored_file, ignored));
+    reply.set_restored(std::filesystem::exists(std::filesystem::path(host.facts().data_directory) / storage::restored_file, ignored) ||
+                       !require_accepted_restore(host));
     for (auto& node : host.nodes()) {
         host.hub().with_view([&](const view::View& view) {
             const view::NodeRow* row = view.node(node.node);

@@ -156,6 +156,9 @@ class Host {
     // Quick. Null if this process has not read the node's log, or if the host keeps no safeguards.
     virtual std::shared_ptr<const events::Safeguards> safeguards(NodeId /*node*/) const { return nullptr; }
     virtual Result<> log_safeguards(NodeId /*node*/, std::vector<events::RecordPtr> /*records*/, AnswerCallback /*answer*/) { return base::unavailable({}); }
+    // Quick. storage::restore_to_accept_ns() of the directory on which this process started.
+    virtual std::int64_t restore_to_accept_ns() const { return 0; }
+    virtual void restore_accepted() {}  // Clients may now choose this cluster automatically.
     // Makes the node's changes to accounts and to the schedule known to another log (cluster/repair/control_copies.h).
     virtual Result<> copy_controls(NodeId /*node*/, bool /*wait*/) { return base::Ok{}; }
 

@@ -300,8 +300,9 @@ base::Result<Manifest> restore(const std::filesystem::path& directory, const std
             if (auto finished = host->finish(); !finished) return finished;
         if (std::error_code code; host && host->replaces && std::filesystem::remove(data / storage::restored_file, code)) return base::Ok{};
         // The second line lets the machine's note distinguish two restores of one backup.
-        return security::write_private_file(data / storage::restored_file,
-                                            std::to_string(manifest->hlc) + " " + manifest->name + "\n" + std::to_string(*random) + "\n");
+        return security::write_private_file(
+            data / storage::restored_file,
+            std::to_string(manifest->hlc) + " " + manifest->name + "\n" + std::to_string(*random) + "\n" + storage::acceptance_word + "\n");
     };
     if (auto filled = fill(); !filled) {
         clear(data);

@@ -20,10 +20,13 @@ inline constexpr const char* restored_file = "restored";                 // the 
 inline constexpr const char* moved_file = "moved";                       // a host's logs began in one process
 inline constexpr const char* retired_file = "retired";                   // the cluster has moved from here to several hosts
 inline constexpr const char* restoring_word = "unfinished";              // its contents while the restore is in progress
+inline constexpr const char* acceptance_word = "needs-acceptance";       // its last line since version 0.7.0
 
 std::string first_line(const std::filesystem::path& file);  // empty if the file does not exist
 
 std::int64_t restored_ns(const std::filesystem::path& data);  // the time of the backup in `restored_file`; 0 without that file
+// The same, but 0 also if an earlier version wrote the file. Those paid at once, so it may have been forgotten in a live cluster.
+std::int64_t restore_to_accept_ns(const std::filesystem::path& data);
 
 // A move builds the new cluster's directory under this name, and takes effect by renaming it.
 std::filesystem::path staging_of(const std::filesystem::path& cluster_directory);

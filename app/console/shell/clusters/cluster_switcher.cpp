@@ -103,7 +103,7 @@ void ClusterSwitcher::listRecent() {
             cluster.environment.empty() ? QString() : widgets::EnvironmentBand::environmentWord(environmentOf(cluster.environment));
         m_context.commands->add(m_recent, {QStringLiteral("cluster.open.%1").arg(++number),
                                            tr("Switch to %1").arg(feed::qs(cluster.name)),
-                                           environment,
+                                           known.restoredCopy ? tr("restored copy") : environment,
                                            {},
                                            theme::Glyph::None,
                                            [this, cluster] { choose(cluster); },

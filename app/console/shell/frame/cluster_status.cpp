@@ -66,6 +66,7 @@ void ClusterStatus::showEnvironment() {
     }
     const auto& info = m_cluster.host()->info();
     QStringList details;
+    if (info.restored) details << tr("restored copy");
     if (info.shape.protocol.name != "2pc-pa") details << qs(info.shape.protocol.name);
     if (!m_session.faultsAllowed()) details << tr("fault injection off");
     if (base::business_offset(QDateTime::currentSecsSinceEpoch()) != QDateTime::currentDateTime().offsetFromUtc())

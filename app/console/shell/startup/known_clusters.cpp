@@ -24,13 +24,18 @@ KnownClusters knownClusters() {
                 continue;
             listed = one.running = true;
             one.directory = running.data_directory;
+            one.restoredCopy = running.restored_copy;
         }
         // The registry supplies the token, which changes at every start.
         if (!listed)
-            known.list.push_back(
-                {{running.name, {running.connection.target, {}}, {}, running.environment}, false, true, running.data_directory});
+            known.list.push_back({{running.name, {running.connection.target, {}}, {}, running.environment},
+                                  false,
+                                  true,
+                                  running.data_directory,
+                                  running.restored_copy});
     }
     std::ranges::stable_partition(known.list, &KnownCluster::running);
+    std::ranges::stable_partition(known.list, [](const KnownCluster& one) { return !one.restoredCopy; });
     return known;
 }
 

@@ -12,10 +12,11 @@ struct KnownCluster {
     client::SavedContext context;
     bool saved = false, running = false;
     std::string directory = {};  // of its data, if that is known
+    bool restoredCopy = false;   // It runs, and its restore is not accepted.
 };
 
 struct KnownClusters {
-    std::vector<KnownCluster> list;  // the running ones first, then the most recently opened
+    std::vector<KnownCluster> list;  // the running ones first, then the most recently opened, then the restored copies
     Text problem;                    // why the saved ones cannot be read
 };
 

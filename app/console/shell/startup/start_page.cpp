@@ -184,6 +184,7 @@ QPushButton* StartPage::addChoice(const KnownCluster& cluster, QGridLayout& rows
     const QString name = feed::localized(events::stored_name(saved.name));
     QStringList heading{name};
     if (!saved.environment.empty()) heading << widgets::EnvironmentBand::environmentWord(environmentOf(saved.environment));
+    if (cluster.restoredCopy) heading << tr("restored copy");
     if (cluster.running) heading << tr("running");
     auto* words = theme::tight<QVBoxLayout>();
     words->addWidget(new widgets::ElidedLabel(heading.join(QStringLiteral(" · ")), theme::TextRole::Body, widgets::Ink::Text, m_running));
@@ -216,8 +217,10 @@ void StartPage::showChoices(const KnownClusters& clusters, bool hasSandbox) {
     auto* rows = theme::padded<QGridLayout>(m_running, {0, 8, 0, 0}, 8);
     rows->setColumnStretch(0, 1);
     QPushButton* first = nullptr;
-    for (const KnownCluster& cluster : clusters.list)
-        if (auto* open = addChoice(cluster, *rows, first == nullptr); !first) first = open;
+    for (const KnownCluster& cluster : clusters.list) {
+        const bool isDefault = !first && !cluster.restoredCopy;
+        if (auto* open = addChoice(cluster, *rows, isDefault); isDefault) first = open;
+    }
     m_column->insertWidget(m_column->indexOf(m_words) + 1, m_running);
     m_running->show();
     m_oneMore->setVisible(!hasSandbox);
@@ -227,7 +230,7 @@ void StartPage::showChoices(const KnownClusters& clusters, bool hasSandbox) {
     QList<QPushButton*> order = m_running->findChildren<QPushButton*>();
     order << m_oneMore << m_commands->findChildren<QPushButton*>();
     for (qsizetype i = 1; i < order.size(); ++i) setTabOrder(order[i - 1], order[i]);
-    order.first()->setFocus();
+    if (first || clusters.list.empty()) order.first()->setFocus();  // Enter must not open a restored copy.
 }
 
 void StartPage::showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running,

@@ -7,6 +7,7 @@
 #include "cluster/distributed/gateway/remote_faults.h"
 #include "cluster/history/history_replay.h"
 #include "cluster/repair/log_repairer.h"
+#include "storage/disk/directory_files.h"
 
 namespace indoubt::cluster {
 
@@ -25,7 +26,9 @@ class Gateway final : public RoutingHost {
         std::function<base::Result<>(const std::string&, const std::function<base::Result<>()>&)> publish = {};  // RollingChange; with etcd
     };
     Gateway(ClusterOptions options, DataDirectory directory, Setup setup)
-        : RoutingHost(std::move(options), std::move(directory)), m_setup(std::move(setup)) {}
+        : RoutingHost(std::move(options), std::move(directory)), m_setup(std::move(setup)) {
+        m_restore_to_accept_ns = storage::restore_to_accept_ns(m_directory.path().parent_path());  // that of its host
+    }
     ~Gateway() override;
 
     // These three belong to one thread at a time, and are in gateway_start.cpp.
