@@ -36,7 +36,7 @@ struct Safeguard {
     std::int64_t at_ns = 0;  // orders the versions
     State state = State::settled;
     std::int64_t since_ns = 0;     // copy: when the last complete copy began; loss: until when the log is complete
-    std::int64_t found_ns = 0;     // loss: when it was noticed
+    std::int64_t found_ns = 0;     // loss: when it was noticed; restore: likewise if it stops all payments, otherwise 0
     std::int64_t accepted_ns = 0;  // when an operator accepted it; 0: never
     base::Incarnation incarnation = 0;
     std::uint64_t lsn = 0;
