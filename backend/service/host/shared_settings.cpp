@@ -10,6 +10,7 @@
 #include "messaging/subscriptions/file.h"
 #include "net/security/files.h"
 #include "service/host/authorisation_bounds.h"
+#include "service/host/day_starts.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
@@ -17,14 +18,14 @@ namespace {
 
 constexpr std::size_t shared_file_bytes_max = 1u << 20;
 // Other names in the store are ignored. The settings of accounts and of settlement are in the nodes' logs.
-constexpr std::array<std::string_view, 8> shared_files{storage::users_file,    storage::types_file,      storage::risk_file,
-                                                       rules::book_file,       rules::notified_file,     subscriptions::file_name,
-                                                       storage::feed_key_file, authorisation_bounds_file};
+constexpr std::array<std::string_view, 9> shared_files{storage::users_file,    storage::types_file,       storage::risk_file,
+                                                       rules::book_file,       rules::notified_file,      subscriptions::file_name,
+                                                       storage::feed_key_file, authorisation_bounds_file, day_starts_file};
 
 // The list of sent notifications only prevents repeats, and is read when a gateway becomes primary. Each reader of the feed
-// reads the key anew, and the bounds of authorisations are also read at each use.
+// reads the key anew, and the files of the daily totals are also read at each use.
 bool needs_loading(std::string_view name) {
-    return name != rules::notified_file && name != storage::feed_key_file && name != authorisation_bounds_file;
+    return name != rules::notified_file && name != storage::feed_key_file && name != authorisation_bounds_file && name != day_starts_file;
 }
 
 constexpr const char* version_file = SettingsStore::version_file;

@@ -27,9 +27,16 @@ Result<> scan_application_keys(HistoryReading& reading, const std::string& name,
     return reading.scan({*filter, filter_context(&reading.view(), reading.now_hlc())}, read_model::no_limit, visit_own);
 }
 
-CountedPayment counted_on(events::Day day, const view::Transaction& attempt) {
-    if (!attempt.payment->follows.empty() || !view::may_have_paid(attempt) || events::day_of_ns(attempt.begun_hlc) < day) return {};
+CountedPayment counted_on(events::Day day, std::int64_t start_hlc, const view::Transaction& attempt) {
+    const bool is_earlier = attempt.begun_hlc < start_hlc || events::day_of_ns(attempt.begun_hlc) < day;
+    if (!attempt.payment->follows.empty() || !view::may_have_paid(attempt) || is_earlier) return {};
     return {attempt.payment, view::is_final(attempt)};
+}
+
+// A held payment can be released before the application's first payment of the day, and so before `start_hlc`. Its record has the
+// machine's time.
+bool has_started_on(events::Day day, const view::ScheduledRow& row) {
+    return row.end() == events::ParkedEnd::started && events::day_of_ns(row.over->at_ns) == day;
 }
 
 }  // namespace
@@ -50,7 +57,7 @@ Result<bool> has_application_keys(Host& host, const std::string& name) {
     return base::unavailable(view::cause_text(reading->complete_until()));
 }
 
-Result<PaymentsOfDay> payments_of_day(Host& host, const rpcs::Application& application, events::Day day) {
+Result<PaymentsOfDay> payments_of_day(Host& host, const rpcs::Application& application, events::Day day, std::int64_t start_hlc) {
     if (auto current = await_barrier(host); !current) return current.error();
     auto reading = host.history().read(PaymentHistory::Needs::payments);
     if (!reading) return reading.error();
@@ -65,26 +72,28 @@ Result<PaymentsOfDay> payments_of_day(Host& host, const rpcs::Application& appli
     for (const auto& member : host.facts().shape.members)
         if (host.facts().shape.participates(member.node)) banks.insert(member.node);
     found.has_every_authorisation = reading->has_payments_at(banks);
+    constexpr std::int64_t second_ns = 1'000'000'000;
     constexpr std::int64_t day_s = 86'400, margin_s = 7'200;  // Midnight is ambiguous where the clocks change at that time.
-    const std::int64_t from_ns = (base::business_time_to_utc(day * day_s) - margin_s) * 1'000'000'000;
+    const std::int64_t from_ns = std::max(start_hlc, base::business_time_to_utc(day * day_s) * second_ns) - margin_s * second_ns;
     const auto scanned =
         scan_application_keys(*reading, application.name, "since:" + view::utc_text(from_ns), [&](const view::TransactionPtr& row) {
-            if (CountedPayment counted = counted_on(day, *row); counted.payment) found.payments.push_back(std::move(counted));
+            if (CountedPayment counted = counted_on(day, start_hlc, *row); counted.payment) found.payments.push_back(std::move(counted));
             return true;
         });
     if (!scanned) return scanned.error();
-    for (const view::ScheduledRow& row : reading->view().scheduled())
-        if (!row.over && events::application_of_key(row.key()) == application.name && row.payment()->follows.empty())
-            found.payments.push_back({row.payment(), false});
+    for (const view::ScheduledRow& row : reading->view().scheduled()) {
+        if (events::application_of_key(row.key()) != application.name || !row.payment()->follows.empty()) continue;
+        if (!row.over || (start_hlc != 0 && has_started_on(day, row))) found.payments.push_back({row.payment(), false});
+    }
     return found;
 }
 
-Result<CountedPayment> payment_of_day(Host& host, const std::string& key, events::Day day) {
+Result<CountedPayment> payment_of_day(Host& host, const std::string& key, events::Day day, std::int64_t start_hlc) {
     const auto stored = host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
     if (stored && !stored->over) return CountedPayment{stored->payment(), false};
     const auto attempt = payment_with_key(host, key);
     if (!attempt) return attempt.error();
-    return *attempt ? counted_on(day, **attempt) : CountedPayment();
+    return *attempt ? counted_on(day, stored && has_started_on(day, *stored) ? 0 : start_hlc, **attempt) : CountedPayment();
 }
 
 }  // namespace indoubt::operators

@@ -15,6 +15,7 @@
 #include "engine/runtime/digest.h"
 #include "service/host/authorisation_bounds.h"
 #include "service/host/barrier.h"
+#include "service/host/day_starts.h"
 #include "service/payments/admission_step.h"
 #include "service/payments/application_history.h"
 
@@ -52,7 +53,7 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
 
     // Whether the history has been read for today. If it was incomplete, it is read again once it may have grown.
     bool is_current(Host& host) {
-        const events::Day today = events::day_of_ns(host.now_ns());
+        const events::Day today = host.today();
         std::unique_lock lock(m_mutex);
         if (m_day != today || m_complete) return m_day == today;
         const bool is_recent = m_clock.now() < m_read_at + total_reread_interval;
@@ -63,7 +64,7 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
 
     // On the worker. Payments that end meanwhile may be added twice, which has no effect.
     Result<> read(Host& host, const rpcs::Application& application) {
-        const events::Day today = events::day_of_ns(host.now_ns());
+        const events::Day today = host.today();
         bool is_first = false;
         if (const std::lock_guard lock(m_mutex); m_day != today) {
             is_first = true;
@@ -71,8 +72,13 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
             m_paid.clear();
             m_paid_minor = m_authorised_minor = m_hidden_minor = m_bound_minor = 0;
         }
+        if (is_first) {
+            const auto start_hlc = begin_application_day(host, application.name, today);
+            if (!start_hlc) return start_hlc.error();
+            m_start_hlc = *start_hlc;
+        }
         const std::size_t nodes_up = count_nodes_up(host);
-        const auto found = payments_of_day(host, application, today);
+        const auto found = payments_of_day(host, application, today, m_start_hlc);
         Result<std::int64_t> bound_minor = std::int64_t{0};
         if (is_first && found && !found->has_every_authorisation)
             bound_minor = read_authorisation_bound(host, application.name, today, m_currency);
@@ -100,7 +106,7 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
         lock.unlock();
         if (due.empty() || !day || !current_view(host)) return;
         for (const auto& [key, doubt] : due) {
-            const auto counted = payment_of_day(host, key, *day);
+            const auto counted = payment_of_day(host, key, *day, m_start_hlc);
             const std::lock_guard relock(m_mutex);
             const auto open = m_open.find(key);
             if (open == m_open.end() || open->second.doubt != doubt) continue;
@@ -226,6 +232,7 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
     base::Clock& m_clock;
     const base::Currency m_currency;
     const bool m_stores_bound;
+    std::int64_t m_start_hlc = 0;  // of m_day; only the worker uses it
     std::mutex m_mutex;
     std::optional<events::Day> m_day;  // empty until the history has been read
     bool m_complete = false;
