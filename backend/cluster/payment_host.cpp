@@ -153,7 +153,7 @@ base::Result<> PaymentHost::apply_configuration(const std::string& cluster_file,
     for (const auto& node : m_members)
         if (!node->reach() || node->drain() != view::Drain::none)
             return base::failed_precondition(
-                msg("node %1 is down, suspended or drained, and a restart would end that; start or resume it first", node->id().name()));
+                msg("node %1 is down, suspended or drained; start or resume it first", node->id().name()));
     if (auto logged = audit(); !logged) return logged;
     m_options.restart();
     return base::Ok{};

@@ -5240,6 +5240,14 @@
         <translation>节点 %1 已挂起；请先恢复它</translation>
     </message>
     <message>
+        <source>bank %1 was not drained: %2</source>
+        <translation>银行 %1 未排空：%2</translation>
+    </message>
+    <message>
+        <source>bank %1 stays drained, because %2 cannot be deleted: %3</source>
+        <translation>银行 %1 仍处于排空状态，因为无法删除 %2：%3</translation>
+    </message>
+    <message>
         <source>trace: '%1' is not off, sampled or all</source>
         <translation>trace：“%1”不是 off、sampled 或 all</translation>
     </message>
@@ -5344,8 +5352,8 @@
         <translation>cluster_file：必须为空，因为此集群在单个进程中运行</translation>
     </message>
     <message>
-        <source>node %1 is down, suspended or drained, and a restart would end that; start or resume it first</source>
-        <translation>节点 %1 已宕机、挂起或排空，而重启会结束该状态；请先启动或恢复它</translation>
+        <source>node %1 is down, suspended or drained; start or resume it first</source>
+        <translation>节点 %1 已宕机、挂起或排空；请先启动或恢复它</translation>
     </message>
     <message>
         <source>the cluster stops</source>

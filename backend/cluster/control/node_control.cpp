@@ -112,22 +112,21 @@ void NodeControl::stop(const Text& why, events::NoteTopic topic) {
 
 void NodeControl::drain_all(std::chrono::milliseconds quiet, std::chrono::steady_clock::time_point deadline) {
     for (const auto& node : m_members)
-        if (node->drain() == view::Drain::none && node->reach()) node->set_drain(view::Drain::restarting);
+        if (node->reach()) node->set_restarting(true);
     drain_before_stop(m_members.all(), quiet, deadline);
 }
 
 base::Result<> NodeControl::drain(Node& bank, const events::OperatorNote& note) {
     if (!bank.reach()) return base::failed_precondition(not_running(bank.facts()).message);
     m_audit.write(msg("drain node %1", bank.id().name()), note, bank.id());
-    bank.set_drain(view::Drain::requested);
+    if (auto stored = bank.set_drain_requested(true); !stored) return stored;
     return await_drained(bank);
 }
 
 base::Result<> NodeControl::end_drain(Node& bank, const events::OperatorNote& note) {
     if (auto usable = await_accounts(bank); !usable) return usable;
     m_audit.write(msg("resume node %1", bank.id().name()), note, bank.id());
-    bank.set_drain(view::Drain::none);
-    return base::Ok{};
+    return bank.set_drain_requested(false);
 }
 
 base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAction action, const events::OperatorNote& note, bool gently,
@@ -160,8 +159,8 @@ base::Result<> NodeControl::act(Node& node, NodeAction action, const events::Ope
     std::shared_ptr<Node> draining;
     const auto end = [&](bool stops) {
         if (stops && node.drain() == view::Drain::none) {
-            node.set_drain(view::Drain::restarting);
-            draining.reset(&node, [](Node* drained) { drained->set_drain(view::Drain::none); });
+            node.set_restarting(true);
+            draining.reset(&node, [](Node* drained) { drained->set_restarting(false); });
         }
         const auto quiet = node.has_remote_peers() ? drain_notice_time : 50ms;
         if (stops) drain_before_stop({&node}, quiet, std::chrono::steady_clock::now() + drain_before_stop_max);

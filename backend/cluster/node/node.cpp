@@ -1,15 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/node/node.h"
 
+#include <cstdlib>
+#include <filesystem>
+
 #include "alerts/rules/built_in.h"
 #include "base/text.h"
+#include "net/security/files.h"
+#include "storage/disk/directory_files.h"
 #include "storage/disk/stall.h"
 #include "storage/disk/vfs_shim.h"
 
 namespace indoubt::cluster {
 namespace {
 constexpr std::size_t wanted_max = 1024;  // of these, only what a crash kept from being read costs a look into the ring
+
+// It exists while a drain is requested, and contains the time of the request.
+std::string drain_file_of(const LifeSettings& settings) { return std::filesystem::path(settings.database).replace_extension("drained"); }
 }  // namespace
+
+Node::Node(events::ClusterShape::Member member, LifeSettings settings, Sampler sampler)
+    : m_member(std::move(member)), m_settings(std::move(settings)), m_sampler(std::move(sampler)) {
+    const std::string file = drain_file_of(m_settings);
+    if (std::error_code code; !std::filesystem::exists(file, code)) return;
+    m_drain = view::Drain::requested;
+    m_drain_since_ns = std::strtoll(storage::first_line(file).c_str(), nullptr, 10);
+}
 
 base::Result<> Node::open(bool accept_loss, std::optional<std::int64_t> foreign_after_hlc, bool unattended) {
     promote();
@@ -178,9 +194,26 @@ base::Result<std::shared_ptr<Endpoint>> Node::reach() const {
     }
 }
 
-void Node::set_drain(view::Drain drain) {
+void Node::set_restarting(bool restarting) {
     const std::lock_guard lock(m_mutex);
-    if (m_drain.exchange(drain) != drain) m_drain_since_ns = drain == view::Drain::requested ? m_settings.clock.host_ns() : 0;
+    if (m_drain != view::Drain::requested) m_drain = restarting ? view::Drain::restarting : view::Drain::none;
+}
+
+base::Result<> Node::set_drain_requested(bool requested) {
+    const std::lock_guard file_lock(m_drain_file_mutex);
+    if (requested == (m_drain == view::Drain::requested)) return base::Ok{};
+    const std::string file = drain_file_of(m_settings);
+    const std::int64_t since_ns = requested ? m_settings.clock.host_ns() : 0;
+    if (requested) {
+        if (auto saved = security::write_private_file(file, std::to_string(since_ns) + '\n'); !saved)
+            return base::failed_precondition(msg("bank %1 was not drained: %2", id().name(), saved.error().message));
+    } else if (std::error_code code; !std::filesystem::remove(file, code) && code) {
+        return base::failed_precondition(msg("bank %1 stays drained, because %2 cannot be deleted: %3", id().name(), file, code.message()));
+    }
+    const std::lock_guard lock(m_mutex);
+    m_drain = requested ? view::Drain::requested : view::Drain::none;
+    m_drain_since_ns = since_ns;
+    return base::Ok{};
 }
 
 LifeFigures Node::last_figures() const {

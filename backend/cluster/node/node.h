@@ -18,8 +18,7 @@ namespace indoubt::cluster {
 class Node final : public Member {
   public:
     // Each incarnation starts with a copy of `settings`.
-    Node(events::ClusterShape::Member member, LifeSettings settings, Sampler sampler)
-        : m_member(std::move(member)), m_settings(std::move(settings)), m_sampler(std::move(sampler)) {}
+    Node(events::ClusterShape::Member member, LifeSettings settings, Sampler sampler);
 
     void apply_disk_faults();  // after a fault was added or removed
     base::NodeId id() const override { return m_settings.core.self; }
@@ -47,7 +46,9 @@ class Node final : public Member {
     operators::NodeFacts facts() const override;
     view::Drain drain() const override { return m_drain; }
     bool has_remote_peers() const { return m_settings.remote != nullptr; }
-    void set_drain(view::Drain drain);
+    void set_restarting(bool restarting);                              // It does not affect a requested drain.
+    // A requested drain is stored in a file beside the log, so it survives a restart. After an error, nothing has changed.
+    base::Result<> set_drain_requested(bool requested);
     LifeFigures last_figures() const;                                  // of the last life in this process; none: zeroes
     // Reads the durable log in any state of the node. It waits for open(), begin() and end().
     base::Result<operators::Host::Records> read_log(std::uint64_t from_lsn, std::size_t most) override;
@@ -74,6 +75,7 @@ class Node final : public Member {
     // Wanted since nobody runs, and the last ones told to the Life at hand: one that has crashed reads its mailbox no more.
     std::deque<base::Xid> m_wanted;
     bool m_new = false, m_lacks_records = false;
+    std::mutex m_drain_file_mutex;                                     // taken before m_mutex
     std::atomic<view::Drain> m_drain{};
     std::int64_t m_drain_since_ns = 0;
     mutable DiskGauge m_disk;
