@@ -14686,6 +14686,53 @@
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::LeftPaymentsLabel</name>
+    <message>
+        <source>Looking for scheduled and held payments...</source>
+        <translation>正在查找预约支付和待审核的支付…</translation>
+    </message>
+    <message>
+        <source>The scheduled and held payments are unknown: %1</source>
+        <translation>预约支付和待审核的支付未知：%1</translation>
+    </message>
+    <message>
+        <source>No payments are left scheduled or held.</source>
+        <translation>没有遗留的预约支付或待审核的支付。</translation>
+    </message>
+    <message>
+        <source>No scheduled or held payments were found.</source>
+        <translation>未找到预约支付或待审核的支付。</translation>
+    </message>
+    <message>
+        <source>The user&apos;s scheduled payments and standing orders continue, and their held payments can still be released:</source>
+        <translation>该用户的预约支付和定期支付将继续执行，其待审核的支付仍可放行：</translation>
+    </message>
+    <message>
+        <source>The application&apos;s held and scheduled payments end unpaid when they are released or fall due:</source>
+        <translation>该应用的待审核支付和预约支付在放行或到期时将以未支付结束：</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 笔</translation>
+    </message>
+    <message>
+        <source>There may be others, because a node is unavailable or has lost records.</source>
+        <translation>可能还有其他支付，因为有节点不可用或丢失了记录。</translation>
+    </message>
+    <message>
+        <source>%1: %2, held for review</source>
+        <translation>%1：%2，待审核</translation>
+    </message>
+    <message>
+        <source>%1: %2, recurring, next on %3</source>
+        <translation>%1：%2，定期支付，下一笔在 %3</translation>
+    </message>
+    <message>
+        <source>%1: %2, scheduled for %3</source>
+        <translation>%1：%2，预约于 %3</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::LoadTypesDialog</name>
     <message>
         <source>Load payment types</source>

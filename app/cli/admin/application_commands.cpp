@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
 
 #include "cli/admin/amount_given.h"
+#include "cli/admin/removal_report.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
@@ -116,17 +118,18 @@ void apply_application_change(Context& context, client::OperatorClient& client, 
     if (!context.take(wanted)) return;
     auto file = ReportFile::open(options.token_file, "--token-file", OutputFormat::token);
     if (!context.take(file)) return;
+    std::optional<RemovalReport> removal;
+    if (action == ApplicationAction::remove) removal.emplace(client, client::Submitter{client::Submitter::Kind::application, options.name});
     const auto changed = client::change_application(client, {action, *wanted, options.adopt, context.actor, options.reason});
     if (!context.take(changed)) return;
     if (const auto written = file->write(changed->token + "\n"); !written)
         return context.fail(
             {written.error().code,
              written.error().message + ". The token was not saved; create another with `indoubtctl application rotate-token`"});
-    if (context.json)
-        return context.print(
-            {{"application", action == ApplicationAction::remove ? Json{{"name", options.name}} : application_json(changed->application)},
-             {"token_file", nullable(options.token_file)}});
-    if (action == ApplicationAction::remove) return say("Removed {} and revoked its token.\n", options.name);
+    const Json document{{"application", removal ? Json{{"name", options.name}} : application_json(changed->application)},
+                        {"token_file", nullable(options.token_file)}};
+    if (removal) return removal->print(context, document, "Removed " + options.name + " and revoked its token.");
+    if (context.json) return context.print(document);
     if (action == ApplicationAction::set) return say("Changed {}. {}\n", options.name, grant_sentence(changed->application));
     if (action == ApplicationAction::add)
         say("Added {}. {}\n", options.name, grant_sentence(changed->application));

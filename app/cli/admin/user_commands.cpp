@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The user commands: users, their tokens and permissions, and the four-eyes approval threshold.
 #include <algorithm>
+#include <optional>
 
 #include "base/money.h"
 #include "cli/admin/amount_given.h"
+#include "cli/admin/removal_report.h"
 #include "cli/common/context.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -103,17 +105,19 @@ void change_person(Context& context, client::OperatorClient& client, const Perso
     auto person = person_of(options);
     if (!context.take(person)) return;
     view::UserChange order{what, *person, {}, context.actor, options.reason, Context::new_key()};
+    std::optional<RemovalReport> removal;
+    if (what == PeopleChange::remove) removal.emplace(client, client::Submitter{client::Submitter::Kind::user, options.name});
     const auto token = invites ? client::invite(client, order) : client.change_users(order);
     if (!token) return context.fail(token.error());
     if (auto written = file->write(*token + "\n"); !written)
         return context.fail({written.error().code,
                              written.error().message + ". The token was not saved; create another with `indoubtctl user rotate-token`"});
     if (!context.take(check_granted(client, *person))) return;
-    if (context.json)
-        return context.print(
-            {{"person", person_json(*person)}, {"token_file", nullable(options.token_file)}, {"invitation", nullable(options.invitation)}});
+    const Json document{
+        {"person", person_json(*person)}, {"token_file", nullable(options.token_file)}, {"invitation", nullable(options.invitation)}};
+    if (removal) return removal->print(context, document, "Removed " + options.name + " and revoked their token.");
+    if (context.json) return context.print(document);
     if (what == PeopleChange::set) return say("Permissions of {}: {}.\n", options.name, permissions_of(*person));
-    if (what == PeopleChange::remove) return say("Removed {} and revoked their token.\n", options.name);
     if (what == PeopleChange::add) say("Added {} with permissions: {}. ", options.name, permissions_of(*person));
     if (invites)
         return say("The invitation is in {}; give this file only to {}. It works once, within seven days.\n", options.invitation,

@@ -13,6 +13,7 @@ void add_securities_commands(CLI::App& app, Context& context);
 // Waits briefly for the outcome of a stored payment that is due, and returns its last known state.
 client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored);
 void print_scheduled(const client::ParkedPayment& scheduled);
+void print_scheduled_table(const std::vector<client::ParkedPayment>& payments);
 
 // The date of the cluster that sent the list. An older service does not report it, so the local date is used.
 std::string cluster_date(const client::ScheduledList& list);

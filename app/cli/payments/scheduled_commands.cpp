@@ -9,6 +9,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
+#include "client/api/left_payments.h"
 #include "client/books/loans.h"
 #include "events/likeness.h"
 #include "events/loan.h"
@@ -28,10 +29,6 @@ struct ScheduledOptions {
 
 // JSON keeps the stored names of the states. The filter accepts both.
 std::string state_label(const std::string& state) { return state == "withdrawn" ? "cancelled" : state == "refused" ? "rejected" : state; }
-
-bool is_held(const client::ParkedPayment& scheduled) {
-    return scheduled.state == "waiting" && scheduled.why == events::word(events::ParkingReason::review);
-}
 
 std::string series_text(const events::Recurrence& series) {
     if (series.is_loan()) return series.number == 0 ? "loan payout" : fmt::format("instalment {} of {}", series.number, series.count);
@@ -56,19 +53,7 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
                               {"missing", found->missing},
                               {"coverage", to_json(found->coverage)}});
     if (found->payments.empty()) return say("{}\n", options.filter.empty() ? "No scheduled payments." : "No scheduled payment matches.");
-    Table table({{"DATE"},
-                 {"AMOUNT", Align::right},
-                 {"FROM", Align::left, 28},
-                 {"TO", Align::left, 28},
-                 {"REFERENCE", Align::left, 35},
-                 {"STATE"},
-                 {""}});
-    for (const auto& scheduled : found->payments) {
-        const events::Payment& payment = *scheduled.payment;
-        table.row({scheduled.due, money(payment), party_name(payment.debtor), party_name(payment.creditor), events::best_reference(payment),
-                   is_held(scheduled) ? "held" : state_label(scheduled.state), end_of(scheduled)});
-    }
-    table.print();
+    print_scheduled_table(found->payments);
     if (found->matched > found->payments.size())
         say("{} of {}; --limit shows more\n", count_text(found->payments.size()), count_text(found->matched));
 }
@@ -125,12 +110,28 @@ void withdraw(Context& context, client::OperatorClient& client, const ScheduledO
 
 }  // namespace
 
+void print_scheduled_table(const std::vector<client::ParkedPayment>& payments) {
+    Table table({{"DATE"},
+                 {"AMOUNT", Align::right},
+                 {"FROM", Align::left, 28},
+                 {"TO", Align::left, 28},
+                 {"REFERENCE", Align::left, 35},
+                 {"STATE"},
+                 {""}});
+    for (const auto& scheduled : payments) {
+        const events::Payment& payment = *scheduled.payment;
+        table.row({scheduled.due, money(payment), party_name(payment.debtor), party_name(payment.creditor), events::best_reference(payment),
+                   client::is_held(scheduled) ? "held" : state_label(scheduled.state), end_of(scheduled)});
+    }
+    table.print();
+}
+
 void print_scheduled(const client::ParkedPayment& scheduled) {
     const events::Payment& payment = *scheduled.payment;
     say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment), party_name(payment.debtor), party_name(payment.creditor));
     if (payment.recurrence) say("{}\n", series_text(*payment.recurrence));
     if (!payment.remark.empty()) say("remark: {}\n", events::display_text(payment.remark));
-    if (is_held(scheduled))
+    if (client::is_held(scheduled))
         say("held for review; see `indoubtctl review list`\n");
     else if (scheduled.state == "waiting")
         say("{} to be paid; its execution date is {}\n", state_colour(scheduled.state), scheduled.due);

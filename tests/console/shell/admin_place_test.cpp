@@ -196,7 +196,9 @@ class AdminPlaceTest : public QObject {
 
         QVERIFY(m_console->press("applications.token") && tests::confirm(*m_console, "application"));
         QVERIFY(isStored(shownToken()) && !isStored(first) && m_console->press("dialog.safe"));
-        QVERIFY(m_console->press("applications.remove") && tests::confirm(*m_console, "application"));
+        QVERIFY(m_console->press("applications.remove") && tests::appears(*m_console, "application"));
+        QTRY_COMPARE(m_console->text("application.left"), QString("No payments are left scheduled or held."));
+        QVERIFY(tests::confirm(*m_console, "application"));
         QVERIFY(tests::appears(*m_console, "applications.empty") && client::list_applications(m_console->client()).value().empty());
     }
 

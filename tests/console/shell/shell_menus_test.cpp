@@ -172,7 +172,13 @@ class ShellMenusTest : public QObject {
         QVERIFY(m_console->type("user.tokenFile", m_home.file("new.token")) && tests::confirm(*m_console, "user"));
         QVERIFY(tests::resultOf(*m_console).contains("new.token") && m_console->press("dialog.safe"));
         QVERIFY(!works(taken) && works(m_home.file("new.token")));
-        QVERIFY(m_console->press("users.remove") && tests::confirm(*m_console, "user"));
+        events::Payment rent = tests::story_payment("RENT");
+        rent.by = "Ben";
+        rent.execution_date = "2199-01-01";
+        QVERIFY(m_console->client().submit(rent, std::nullopt, client::Wait::applied).ok());
+        QVERIFY(m_console->press("users.remove") && tests::appears(*m_console, "user"));
+        QTRY_VERIFY(m_console->text("user.left").contains("standing orders continue") && m_console->text("user.left").contains("2199"));
+        QVERIFY(tests::confirm(*m_console, "user"));
         QTRY_COMPARE_WITH_TIMEOUT(m_console->rows("peopleTable").size(), 1, patienceMs);
         QVERIFY(!works(m_home.file("new.token")));
     }

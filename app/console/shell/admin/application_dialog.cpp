@@ -12,6 +12,7 @@
 #include "client/api/application_calls.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "shell/admin/left_payments_label.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
 
@@ -32,6 +33,8 @@ ApplicationDialog::ApplicationDialog(const feed::Context& context, Change change
         addGrant();
     else
         form()->addRow(addWords(tr("The application's current token stops working at once.")));
+    if (change == Change::remove)
+        addRow("left", {}, new LeftPaymentsLabel(context, {client::Submitter::Kind::application, m_application.name}, this));
     m_reason = addLine("reason", tr("Reason"), tr("optional"));
     setActButton(change == Change::add     ? tr("Add the application")
                  : change == Change::set   ? tr("Save the application")

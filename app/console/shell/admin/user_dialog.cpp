@@ -11,6 +11,7 @@
 #include "base/output_file.h"
 #include "client/api/sharing.h"
 #include "feed/text/wording.h"
+#include "shell/admin/left_payments_label.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 
@@ -52,6 +53,7 @@ UserDialog::UserDialog(const feed::Context& context, Change change, const view::
     : JobDialog(context, "user", titleOf(change, user), Scope::OpenCluster, parent), m_change(change), m_user(user) {
     if (change == Change::token || change == Change::remove)
         form()->addRow(addWords(tr("The user's current token stops working at once.")));
+    if (change == Change::remove) addRow("left", {}, new LeftPaymentsLabel(context, {client::Submitter::Kind::user, user.name}, this));
     if (change == Change::add) m_name = addLine("name", tr("Name"), tr("as the audit log will show it"));
     if (change == Change::add || change == Change::set) addPermissions();
     if (change == Change::add || change == Change::token) addFile();
