@@ -257,6 +257,7 @@ endforeach()
 indoubt_script(compatibility.forced.8 compatibility/deployments/forced_test.py ${bin} --schema 8)
 indoubt_script(compatibility.results.9 compatibility/deployments/results_test.py ${bin} --schema 9 LABELS long)
 indoubt_script(compatibility.admission.9 compatibility/deployments/admission_test.py ${bin} --schema 9 LABELS long)
+indoubt_script(compatibility.uncleared compatibility/deployments/uncleared_test.py ${bin} LABELS long)
 
 # Clusters on several hosts, with etcd and nginx.
 foreach(part commands client backup fence lease operations guards)

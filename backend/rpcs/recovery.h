@@ -44,6 +44,17 @@ constexpr void visit_fields(V& v, In<V, CorrectionPosting>& x) {
     v.part(2, "change", x.change, [] { return true; });
 }
 
+struct BankDebt {
+    base::NodeId bank;
+    base::Amount owes;  // negative if it is owed
+};
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, BankDebt>& x) {
+    v.node(1, "bank", x.bank);
+    v.part(2, "owes", x.owes, [] { return true; });
+}
+
 struct ReadmittedUser {
     enum class Standing : std::uint8_t { unknown, unchanged, removed, replaced };
     std::string name;
@@ -57,7 +68,7 @@ constexpr void visit_fields(V& v, In<V, ReadmittedUser>& x) {
 }
 
 struct RecoveryItem {
-    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting, correction, clock, openings = 8 };
+    enum class Kind : std::uint8_t { unknown, bank, schedule, restore, payment, setting, correction, clock, openings = 8, uncleared };
     std::string id;
     Kind kind = Kind::unknown;
     Text evidence = {}, waits = {}, advice = {};
@@ -67,6 +78,7 @@ struct RecoveryItem {
     std::vector<CorrectionPosting> if_paid = {}, if_unpaid = {};  // what a correction would book
     Text consequence = {};
     std::vector<ReadmittedUser> users = {};
+    std::vector<BankDebt> debts = {};  // what booking the uncleared payments would add to the positions
 };
 
 template <class V>
@@ -87,6 +99,7 @@ constexpr void visit_fields(V& v, In<V, RecoveryItem>& x) {
     v.text(20, "consequence", x.consequence);
     v.ids(21, "consequence_ids", x.consequence);
     v.list(22, "users", x.users, rows_max);
+    v.list(23, "debts", x.debts, rows_max);
 }
 
 struct Recovery {
@@ -111,12 +124,15 @@ constexpr void visit_fields(V& v, In<V, RecoveryQuery>& x) {
     v.number(1, "limit", x.limit);
 }
 
+enum class UnclearedAnswer : std::uint8_t { none, book, settled_elsewhere };
+
 struct RecoveryAcceptance {
     static constexpr std::string_view method = "AcceptRecovery";
     using Reply = Recovery;
     std::vector<std::string> items;
     std::string actor, reason, idempotency_key = {};
     events::Outcome settle_as = events::Outcome::none;  // for corrections: COMMIT is paid, and ABORT is unpaid
+    UnclearedAnswer answer = UnclearedAnswer::none;
 };
 
 template <class V>
@@ -126,6 +142,7 @@ constexpr void visit_fields(V& v, In<V, RecoveryAcceptance>& x) {
     v.text(3, "reason", x.reason);
     v.text(4, "idempotency_key", x.idempotency_key);
     v.word(5, "settle_as", x.settle_as, 2);
+    v.word(6, "answer", x.answer, 2);
 }
 
 }  // namespace indoubt::rpcs

@@ -63,6 +63,38 @@
         <source>Accepted %1: %2.</source>
         <translation>已接受 %1：%2。</translation>
     </message>
+    <message>
+        <source>What happens to the uncleared payments</source>
+        <translation>如何处理未清算的支付</translation>
+    </message>
+    <message>
+        <source>Choose an answer</source>
+        <translation>请选择处理方式</translation>
+    </message>
+    <message>
+        <source>Book them</source>
+        <translation>补记入账</translation>
+    </message>
+    <message>
+        <source>They were settled elsewhere</source>
+        <translation>已在别处结算</translation>
+    </message>
+    <message>
+        <source>bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>would owe</source>
+        <translation>将应付</translation>
+    </message>
+    <message>
+        <source>would be owed</source>
+        <translation>将应收</translation>
+    </message>
+    <message>
+        <source>What the banks would owe</source>
+        <translation>各银行将应付的金额</translation>
+    </message>
 </context>
 <context>
     <name>ActivityLines</name>
@@ -13185,14 +13217,6 @@
         <translation>合计</translation>
     </message>
     <message>
-        <source>Scheduled payments that wait</source>
-        <translation>等待中的预约支付</translation>
-    </message>
-    <message>
-        <source>due</source>
-        <translation>到期</translation>
-    </message>
-    <message>
         <source>reference</source>
         <translation>参考号</translation>
     </message>
@@ -13251,6 +13275,14 @@
     <message>
         <source>Nothing is wrong.</source>
         <translation>未发现问题。</translation>
+    </message>
+    <message>
+        <source>Payments of this item</source>
+        <translation>此事项涉及的支付</translation>
+    </message>
+    <message>
+        <source>date</source>
+        <translation>日期</translation>
     </message>
 </context>
 <context>

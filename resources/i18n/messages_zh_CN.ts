@@ -10744,6 +10744,14 @@
         <translation>%1 之和为 %2，而不是零</translation>
     </message>
     <message>
+        <source>the correction %1 does not say which payments it covers</source>
+        <translation>更正 %1 未说明它涵盖哪些支付</translation>
+    </message>
+    <message>
+        <source>the sum of the uncleared payments in %1 is too large</source>
+        <translation>%1 未清算支付的总额过大</translation>
+    </message>
+    <message>
         <source>not valid %1</source>
         <translation>不是有效的 %1</translation>
     </message>
@@ -13448,6 +13456,10 @@
         <translation>余额保持不变，`indoubtctl log verify` 不再因此失败</translation>
     </message>
     <message>
+        <source>the payments are added to the positions or count as settled elsewhere, as you choose; the choice is final</source>
+        <translation>按您的选择，这些支付将计入头寸或视为已在别处结算；该选择不可更改</translation>
+    </message>
+    <message>
         <source>%1; the file lacks %2, whom you must add again</source>
         <translation>%1；该文件缺少 %2，必须重新添加</translation>
     </message>
@@ -14336,10 +14348,6 @@
         <translation>numbers：最多 %1 个</translation>
     </message>
     <message>
-        <source>settlement in every currency</source>
-        <translation>所有币种的结算</translation>
-    </message>
-    <message>
         <source>wait until the payment history is complete; this item then ends by itself</source>
         <translation>请等待支付历史完整；届时此事项会自行结束</translation>
     </message>
@@ -14348,8 +14356,16 @@
         <translation>不会有任何变化</translation>
     </message>
     <message>
+        <source>settlement in every currency</source>
+        <translation>所有币种的结算</translation>
+    </message>
+    <message>
         <source>only a correction is settled as paid or unpaid; name its item as `indoubtctl recovery show` prints it</source>
         <translation>只有更正才能按已支付或未支付结算；请按 `indoubtctl recovery show` 的显示指定其事项</translation>
+    </message>
+    <message>
+        <source>only uncleared payments take an answer; name their item as `indoubtctl recovery show` prints it</source>
+        <translation>只有未清算的支付需要选择处理方式；请按 `indoubtctl recovery show` 的输出指明其事项</translation>
     </message>
     <message>
         <source>%1 (begun %2)</source>
@@ -15312,6 +15328,34 @@
         <translation>%1。更正已在 %2 入账，请以相同的选择重试</translation>
     </message>
     <message>
+        <source>the payment %1 is not cleared either and has no result yet; resolve it first</source>
+        <translation>支付 %1 同样未清算，且尚无结果；请先处置它</translation>
+    </message>
+    <message>
+        <source>record uncleared payments of %1 as settled elsewhere</source>
+        <translation>将 %1 的未清算支付记为已在别处结算</translation>
+    </message>
+    <message>
+        <source>book uncleared payments of %1</source>
+        <translation>补记 %1 的未清算支付</translation>
+    </message>
+    <message>
+        <source>the answer was not booked, so the item stays open: %1</source>
+        <translation>处理结果未入账，因此该事项仍待复核：%1</translation>
+    </message>
+    <message>
+        <source>the answer is not decided yet; it is safe to try again</source>
+        <translation>处理结果尚未决定；可以安全地重试</translation>
+    </message>
+    <message>
+        <source>the payments count as settled elsewhere, and no position has changed</source>
+        <translation>这些支付视为已在别处结算，头寸没有变化</translation>
+    </message>
+    <message>
+        <source>the payments are now in the positions, and the next window settles them</source>
+        <translation>这些支付已计入头寸，将在下一场次结算</translation>
+    </message>
+    <message>
         <source>amount: must not be zero</source>
         <translation>amount：不能为零</translation>
     </message>
@@ -15446,6 +15490,30 @@
     <message>
         <source>settlement in %1</source>
         <translation>%1 的结算</translation>
+    </message>
+    <message>
+        <source>the payment history cannot be read</source>
+        <translation>无法读取支付历史</translation>
+    </message>
+    <message>
+        <source>it is unknown whether every payment between banks was cleared: %1</source>
+        <translation>无法确定每笔跨行支付是否都已清算：%1</translation>
+    </message>
+    <message>
+        <source>the payment history is still being searched</source>
+        <translation>仍在搜索支付历史</translation>
+    </message>
+    <message>
+        <source>payments of %1 between banks were made after the settlement agent was named, but are in no position</source>
+        <translation>指定结算代理行之后发生了 %1 的跨行支付，但未计入任何头寸</translation>
+    </message>
+    <message>
+        <source>ask the banks whether they have settled these payments outside Indoubt. If not, book them, and the next window settles them. No customer's balance changes</source>
+        <translation>请向各银行确认这些支付是否已在 Indoubt 之外结算。如果没有，请补记入账，下一场次将结算它们。客户余额不会变化</translation>
+    </message>
+    <message>
+        <source>resolve the payment %1, which is not cleared either and has no result yet; then %2</source>
+        <translation>请先处置支付 %1，它同样未清算且尚无结果；然后%2</translation>
     </message>
     <message>
         <source>%1 is a file; specify a new or empty directory</source>

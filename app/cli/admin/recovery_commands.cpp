@@ -12,7 +12,7 @@ namespace {
 
 struct RecoveryOptions {
     std::vector<std::string> items;
-    std::string reason, as;
+    std::string reason, as, answer;
     std::uint64_t limit = 100;
 };
 
@@ -23,7 +23,8 @@ const char* standing_word(rpcs::ReadmittedUser::Standing standing) {
 }
 
 Json recovery_json(const std::vector<rpcs::RecoveryItem>& listed) {
-    constexpr std::array kinds{"unknown", "bank", "schedule", "restore", "payment", "setting", "correction", "clock", "openings"};
+    constexpr std::array kinds{"unknown", "bank",       "schedule", "restore",  "payment",
+                               "setting", "correction", "clock",    "openings", "uncleared"};
     const auto postings_json = [](const std::vector<rpcs::CorrectionPosting>& postings) {
         Json all = Json::array();
         for (const auto& [account, change] : postings)
@@ -32,7 +33,9 @@ Json recovery_json(const std::vector<rpcs::RecoveryItem>& listed) {
     };
     Json items = Json::array();
     for (const rpcs::RecoveryItem& item : listed) {
-        Json sums = Json::array(), payments = Json::array(), users = Json::array();
+        Json sums = Json::array(), payments = Json::array(), users = Json::array(), debts = Json::array();
+        for (const auto& [bank, owes] : item.debts)
+            debts.push_back({{"bank", bank.name()}, {"owes_minor", owes.minor}, {"currency", owes.currency.code()}});
         for (const auto& [name, standing] : item.users) users.push_back({{"name", name}, {"standing", standing_word(standing)}});
         for (const auto& [minor, currency] : item.sums) sums.push_back({{"amount_minor", minor}, {"currency", currency.code()}});
         for (const rpcs::WaitingPayment& payment : item.payments)
@@ -52,6 +55,7 @@ Json recovery_json(const std::vector<rpcs::RecoveryItem>& listed) {
                          {"payment_count", item.payment_count},
                          {"sums", sums},
                          {"payments", payments},
+                         {"debts", debts},
                          {"if_paid", postings_json(item.if_paid)},
                          {"if_unpaid", postings_json(item.if_unpaid)}});
     }
@@ -66,9 +70,24 @@ void print_correction_preview(const rpcs::RecoveryItem& item) {
     say("To book it: indoubtctl recovery accept {} --settle-as paid|unpaid --reason TEXT\n", item.id);
 }
 
+void print_uncleared_debts(const rpcs::RecoveryItem& item) {
+    Table table({{"BANK"}, {"WOULD OWE", Align::right}, {"WOULD BE OWED", Align::right}});
+    for (const auto& [bank, owes] : item.debts)
+        table.row(
+            {bank.name(), owes.minor > 0 ? money(owes.minor, owes.currency) : "", owes.minor < 0 ? money(-owes.minor, owes.currency) : ""});
+    if (item.debts.empty())
+        say("These payments cancel out, so no bank would owe anything.\n");
+    else
+        table.print();
+    say("To answer: indoubtctl recovery accept {} --answer book|settled-elsewhere --reason TEXT\n", item.id);
+}
+
+bool is_uncleared_item(const rpcs::RecoveryItem& item) { return item.kind == rpcs::RecoveryItem::Kind::uncleared; }
+bool is_correction_item(const rpcs::RecoveryItem& item) { return item.kind == rpcs::RecoveryItem::Kind::correction; }
+
 bool must_be_named(const rpcs::RecoveryItem& item) {
     using Kind = rpcs::RecoveryItem::Kind;
-    return item.kind == Kind::payment || item.kind == Kind::correction || item.kind == Kind::clock;
+    return item.kind == Kind::payment || item.kind == Kind::correction || item.kind == Kind::clock || item.kind == Kind::uncleared;
 }
 
 void print_readmitted_users(const rpcs::RecoveryItem& item) {
@@ -82,7 +101,8 @@ std::string waiting_total(const rpcs::RecoveryItem& item) {
     std::vector<std::string> sums;
     sums.reserve(item.sums.size());
     for (const auto& [minor, currency] : item.sums) sums.push_back(money(minor, currency));
-    return counted(item.payment_count, "scheduled payment") + ", " + join(sums, " and ") + " in total";
+    return counted(item.payment_count, is_uncleared_item(item) ? "payment" : "scheduled payment") + ", " + join(sums, " and ") +
+           " in total";
 }
 
 void print_accepted_item(const rpcs::RecoveryItem& item) {
@@ -97,12 +117,14 @@ void print_recovery_item(const rpcs::RecoveryItem& item) {
     print_readmitted_users(item);
     if (!item.if_paid.empty() || !item.if_unpaid.empty()) print_correction_preview(item);
     if (item.payment_count == 0) return;
-    Table table({{"DUE"}, {"REFERENCE", Align::left, 35}, {"AMOUNT", Align::right}, {"KEY", Align::left, 0}});
+    const bool uncleared = is_uncleared_item(item);
+    Table table({{uncleared ? "PAID" : "DUE"}, {"REFERENCE", Align::left, 35}, {"AMOUNT", Align::right}, {"KEY", Align::left, 0}});
     for (const rpcs::WaitingPayment& payment : item.payments)
         table.row({payment.due, payment.reference, money(payment.amount_minor, payment.currency), payment.key});
     table.print();
-    say("{}{}\n", waiting_total(item),
-        item.payment_count > item.payments.size() ? "; --limit shows more, and `scheduled list` shows all" : "");
+    const char* more = uncleared ? "; --limit shows more" : "; --limit shows more, and `scheduled list` shows all";
+    say("{}{}\n", waiting_total(item), item.payment_count > item.payments.size() ? more : "");
+    if (uncleared) print_uncleared_debts(item);
 }
 
 void show_recovery(Context& context, client::OperatorClient& client, const RecoveryOptions& options) {
@@ -115,24 +137,28 @@ void show_recovery(Context& context, client::OperatorClient& client, const Recov
         print_recovery_item(item);
         say("\n");
     }
-    if (std::ranges::count(recovery->items, rpcs::RecoveryItem::Kind::correction, &rpcs::RecoveryItem::kind) < std::ssize(recovery->items))
+    if (!std::ranges::all_of(recovery->items, [](const auto& item) { return is_correction_item(item) || is_uncleared_item(item); }))
         say("To continue: indoubtctl recovery accept [ITEM] --reason TEXT\n");
 }
 
 void accept_items(Context& context, client::OperatorClient& client, RecoveryOptions options) {
     auto recovery = client::get_recovery(client, 1);
     if (!context.take(recovery)) return;
-    const auto is_correction = [&](const std::string& id) {
-        const auto item = std::ranges::find(recovery->items, id, &rpcs::RecoveryItem::id);
-        return item != recovery->items.end() && item->kind == rpcs::RecoveryItem::Kind::correction;
+    const auto names_any = [&](const auto& is_of_kind) {
+        return std::ranges::any_of(recovery->items,
+                                   [&](const auto& item) { return is_of_kind(item) && std::ranges::contains(options.items, item.id); });
     };
-    if (options.as.empty() && std::ranges::any_of(options.items, is_correction))
+    if (options.answer.empty() && names_any(is_uncleared_item))
+        return context.fail(base::invalid_argument("--answer: required for uncleared payments; choose book or settled-elsewhere"));
+    using Answer = rpcs::UnclearedAnswer;
+    const Answer answer = options.answer.empty() ? Answer::none : options.answer == "book" ? Answer::book : Answer::settled_elsewhere;
+    if (options.as.empty() && names_any(is_correction_item))
         return context.fail(base::invalid_argument("--settle-as: required for a correction; choose paid or unpaid"));
     const auto as = options.as.empty() ? events::Outcome::none : options.as == "paid" ? events::Outcome::commit : events::Outcome::abort;
     if (options.items.empty())
         for (const rpcs::RecoveryItem& item : recovery->items)
             if (!must_be_named(item)) options.items.push_back(item.id);
-    if (!options.items.empty()) recovery = client::accept_recovery(client, {options.items, context.actor, options.reason, {}, as});
+    if (!options.items.empty()) recovery = client::accept_recovery(client, {options.items, context.actor, options.reason, {}, as, answer});
     if (!context.take(recovery)) return;
     if (context.json)
         return context.print(
@@ -141,7 +167,8 @@ void accept_items(Context& context, client::OperatorClient& client, RecoveryOpti
     for (const rpcs::RecoveryItem& item : recovery->accepted) print_accepted_item(item);
     if (!options.as.empty()) say("The correction is booked, and the banks settle the payment as {}.\n", options.as);
     if (recovery->items.empty()) return say("Nothing waits for a review.\n");
-    say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment, a correction or the clock must be named.\n",
+    say("Still open: {}. `indoubtctl recovery show` lists them, and a single payment, a correction, uncleared payments or the clock must "
+        "be named.\n",
         counted(recovery->items.size(), "item"));
 }
 
@@ -156,12 +183,15 @@ void add_recovery_commands(CLI::App& app, Context& context) {
         ->check(CLI::Range(1, 1000));
     show->callback([&context, options] { context.connected(show_recovery, *options); });
     auto* accept = group->add_subcommand("accept", "accept items as they are, so that what waits for them continues");
-    auto* items =
-        accept
-            ->add_option("item", options->items, "an item of `recovery show` (default: all but single payments, corrections and the clock)")
-            ->type_name("ITEM");
+    auto* items = accept
+                      ->add_option("item", options->items,
+                                   "an item of `recovery show` (default: all but single or uncleared payments, corrections and the clock)")
+                      ->type_name("ITEM");
     accept->add_option("--settle-as", options->as, "for a correction: whether the banks settle the dismissed payment as paid or as unpaid")
         ->check(CLI::IsMember({"paid", "unpaid"}))
+        ->needs(items);
+    accept->add_option("--answer", options->answer, "for uncleared payments: whether to add them to the banks' positions")
+        ->check(CLI::IsMember({"book", "settled-elsewhere"}))
         ->needs(items);
     accept->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->required();
     accept->callback([&context, options] { context.connected(accept_items, *options); });

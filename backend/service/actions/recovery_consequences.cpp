@@ -116,6 +116,8 @@ Text item_consequence(const rpcs::RecoveryItem& item) {
             return msg("the machine's date counts as right, so whatever is due by then is paid or expires");
         case Kind::openings:
             return msg("the balances stay as they are, and `indoubtctl log verify` no longer fails because of them");
+        case Kind::uncleared:
+            return msg("the payments are added to the positions or count as settled elsewhere, as you choose; the choice is final");
         case Kind::unknown:
             break;
     }

@@ -14,24 +14,40 @@
 
 namespace indoubt::operators {
 
-static Result<> reply_with_recovery(Host& host, const Users& users, std::uint64_t limit, std::vector<rpcs::RecoveryItem> accepted,
-                                    v1::Recovery& reply) {
+// An incomplete history does not fail the call, because the other items may be needed to complete it.
+static std::vector<rpcs::RecoveryItem> settlement_items(Host& host, SettlementScheduler& settlement, std::size_t payments_max) {
+    using Kind = rpcs::RecoveryItem::Kind;
+    const auto unknown = [](std::string_view prefix, Kind kind, const base::Error& error, Text waits) {
+        return rpcs::RecoveryItem{.id = std::string(prefix) + "unknown",
+                                  .kind = kind,
+                                  .evidence = error.message,
+                                  .waits = std::move(waits),
+                                  .advice = msg("wait until the payment history is complete; this item then ends by itself"),
+                                  .consequence = msg("nothing changes")};
+    };
+    if (host.hub().with_view(clearing::agent_of).empty()) return {};
+    const auto corrections = open_corrections(host);
+    if (!corrections) return {unknown(correction_item_prefix, Kind::correction, corrections.error(), msg("settlement in every currency"))};
+    std::vector<rpcs::RecoveryItem> items;
+    for (const clearing::Dismissal& dismissal : *corrections) items.push_back(review_item(dismissal));
+    if (const auto backlogs = settlement.uncleared())
+        for (const clearing::Backlog& backlog : *backlogs) items.push_back(review_item(backlog, payments_max));
+    else
+        items.push_back(unknown(uncleared_item_prefix, Kind::uncleared, backlogs.error(), msg("nothing")));
+    return items;
+}
+
+static Result<> reply_with_recovery(Host& host, const Users& users, SettlementScheduler& settlement, std::uint64_t limit,
+                                    std::vector<rpcs::RecoveryItem> accepted, v1::Recovery& reply) {
     constexpr std::size_t listed_default = 100, listed_max = 1000;
     host.hub().refresh();
     rpcs::Recovery recovery;
     std::size_t single_payments = 0;
-    for (OpenItem& item : recovery_items(host, limit == 0 ? listed_default : std::min<std::uint64_t>(limit, listed_max)))
+    const std::size_t payments_max = limit == 0 ? listed_default : std::min<std::uint64_t>(limit, listed_max);
+    for (OpenItem& item : recovery_items(host, payments_max))
         if (item.shown.kind != rpcs::RecoveryItem::Kind::payment || ++single_payments <= listed_max)
             recovery.items.push_back(std::move(item.shown));
-    if (const auto open = host.hub().with_view(clearing::agent_of).empty() ? std::vector<clearing::Dismissal>() : open_corrections(host))
-        for (const clearing::Dismissal& dismissal : *open) recovery.items.push_back(review_item(dismissal));
-    else  // The call does not fail, because the other items may be needed to complete the history.
-        recovery.items.push_back({.id = std::string(correction_item_prefix) + "unknown",
-                                  .kind = rpcs::RecoveryItem::Kind::correction,
-                                  .evidence = open.error().message,
-                                  .waits = msg("settlement in every currency"),
-                                  .advice = msg("wait until the payment history is complete; this item then ends by itself"),
-                                  .consequence = msg("nothing changes")});
+    recovery.items.append_range(settlement_items(host, settlement, payments_max));
     recovery.accepted = std::move(accepted);
     if (recovery.accepted.size() > listed_max) recovery.accepted.resize(listed_max);
     describe_consequences(host, users, recovery.items);
@@ -47,14 +63,15 @@ void get_examination(Host& host, v1::Examination& reply) {
     wire::to_generated(examination, reply);
 }
 
-Result<> get_recovery(Host& host, const Users& users, std::uint64_t limit, v1::Recovery& reply) {
-    return reply_with_recovery(host, users, limit, {}, reply);
+Result<> get_recovery(Host& host, const Users& users, SettlementScheduler& settlement, std::uint64_t limit, v1::Recovery& reply) {
+    return reply_with_recovery(host, users, settlement, limit, {}, reply);
 }
 
 Result<> accept_recovery(Host& host, const Users& users, RecoveryReview& review, SettlementScheduler& settlement,
                          const v1::AcceptRecoveryRequest& request, v1::Recovery& reply) {
-    std::vector<std::string> corrections, others;
-    for (const std::string& id : request.items()) (id.starts_with(correction_item_prefix) ? corrections : others).push_back(id);
+    std::vector<std::string> corrections, uncleared, others;
+    for (const std::string& id : request.items())
+        (id.starts_with(correction_item_prefix) ? corrections : id.starts_with(uncleared_item_prefix) ? uncleared : others).push_back(id);
     const bool as_paid = request.settle_as() == v1::OUTCOME_COMMIT, has_result = as_paid || request.settle_as() == v1::OUTCOME_ABORT;
     if (has_result && corrections.empty())
         return base::invalid_argument(
@@ -62,8 +79,15 @@ Result<> accept_recovery(Host& host, const Users& users, RecoveryReview& review,
     if (request.reason().empty()) return base::invalid_argument(msg("reason: required to accept a recovery"));
     const auto note = signed_note_of(requester_of(request), {});
     if (!note) return note.error();
+    rpcs::RecoveryAcceptance acceptance;
+    if (wire::Failure failure; !wire::from_generated(request, acceptance, failure))
+        return base::invalid_argument(failure.path + ": " + failure.what);
+    const bool has_answer = acceptance.answer != rpcs::UnclearedAnswer::none;
+    if (has_answer && uncleared.empty())
+        return base::invalid_argument(
+            msg("only uncleared payments take an answer; name their item as `indoubtctl recovery show` prints it"));
     auto accepted =
-        corrections.empty() || !others.empty() ? review.accept(others, requester_of(request)) : std::vector<rpcs::RecoveryItem>();
+        request.items().empty() || !others.empty() ? review.accept(others, requester_of(request)) : std::vector<rpcs::RecoveryItem>();
     if (!accepted) return accepted.error();
     if (has_result) {  // Released clients name every item that they see, so corrections without a result are left open.
         const auto open = open_corrections(host);
@@ -72,7 +96,13 @@ Result<> accept_recovery(Host& host, const Users& users, RecoveryReview& review,
         for (const clearing::Dismissal& dismissal : open ? *open : std::vector<clearing::Dismissal>())
             if (auto item = review_item(dismissal); std::ranges::count(corrections, item.id) > 0) accepted->push_back(std::move(item));
     }
-    return reply_with_recovery(host, users, 0, std::move(*accepted), reply);
+    if (has_answer)  // Likewise, these items are left open without an answer.
+        for (const std::string& id : uncleared) {
+            auto answered = settlement.answer_uncleared(id, acceptance.answer, *note);
+            if (!answered) return answered.error();
+            accepted->push_back(std::move(*answered));
+        }
+    return reply_with_recovery(host, users, settlement, 0, std::move(*accepted), reply);
 }
 
 }  // namespace indoubt::operators

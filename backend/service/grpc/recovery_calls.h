@@ -8,7 +8,7 @@
 
 namespace indoubt::operators {
 
-Result<> get_recovery(Host& host, const Users& users, std::uint64_t limit, v1::Recovery& reply);
+Result<> get_recovery(Host& host, const Users& users, SettlementScheduler& settlement, std::uint64_t limit, v1::Recovery& reply);
 void get_examination(Host& host, v1::Examination& reply);
 Result<> accept_recovery(Host& host, const Users& users, RecoveryReview& review, SettlementScheduler& settlement,
                          const v1::AcceptRecoveryRequest& request, v1::Recovery& reply);

@@ -45,7 +45,7 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
         return covered(c.host, reply);
     });
     calls.add<v1::GetRecoveryRequest, v1::Recovery>(c.reports, [&c](const auto& request, auto& reply, const Call&) {
-        const auto listed = get_recovery(c.host, c.users, request.limit(), reply);
+        const auto listed = get_recovery(c.host, c.users, *c.settlement, request.limit(), reply);
         return listed ? grpc::Status::OK : to_status(listed.error());
     });
     calls.add<v1::ExamineRequest, v1::Examination>(c.reports, [&c](const auto&, auto& reply, const Call&) {

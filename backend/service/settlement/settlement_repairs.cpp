@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of SettlementScheduler that reports stops, and books the corrections and adjustments that end them.
+// The part of SettlementScheduler that reports stops, and books corrections, adjustments and payments that were never cleared.
 #include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <memory>
 #include <utility>
 
+#include "base/check.h"
 #include "base/reason_code.h"
 #include "events/alert_names.h"
 #include "events/clearing_leg.h"
@@ -95,6 +96,47 @@ Result<> SettlementScheduler::correct(const std::string& item, bool as_paid, con
     }
     m_host.hub().refresh();
     return base::Ok{};
+}
+
+// All banks book in one payment. Otherwise a crash between two of them would leave positions that do not sum to zero, which stops
+// settlement.
+Result<rpcs::RecoveryItem> SettlementScheduler::answer_uncleared(const std::string& item, rpcs::UnclearedAnswer answer,
+                                                                 const events::OperatorNote& by) {
+    INDOUBT_CHECK(answer != rpcs::UnclearedAnswer::none, "only an operator's answer closes the item");
+    const bool elsewhere = answer == rpcs::UnclearedAnswer::settled_elsewhere;
+    const std::lock_guard turn(m_turn);
+    if (auto heard = require_reachable(m_host, [](const view::NodeRow& row) { return !row.coordinator; }); !heard) return heard.error();
+    const auto view = view_for_decision(m_host, [](const events::Payment& payment) { return payment.type == events::correction_type; });
+    const auto open = view ? uncleared() : view.error();
+    if (!open) return open.error();
+    const auto backlog = std::ranges::find(*open, item, [](const clearing::Backlog& one) { return review_item(one, 0).id; });
+    if (backlog == open->end()) return base::not_found(msg("\"%1\" is not an open item; `indoubtctl recovery show` lists them", item));
+    if (!backlog->unresolved.empty())
+        return base::failed_precondition(
+            msg("the payment %1 is not cleared either and has no result yet; resolve it first", backlog->unresolved.front().short_text()));
+    const auto key = unspent_key(backlog->key(), view->last_hlc());
+    if (!key) return key.error();
+
+    rpcs::RecoveryItem answered = review_item(*backlog, 0);
+    const std::string total = base::text({backlog->total_minor, backlog->currency}, true);
+    const Text action =
+        elsewhere ? msg("record uncleared payments of %1 as settled elsewhere", total) : msg("book uncleared payments of %1", total);
+    if (const auto recorded = record_reason(m_host, by, action); !recorded) return recorded.error();
+    const bool changes_positions = !elsewhere && !backlog->positions.empty();
+    clearing::Postings postings = changes_positions ? backlog->booking() : backlog->memo(clearing::agent_of(*view));
+    if (auto opened = open_suspense_accounts(m_host, postings); !opened) return opened.error();
+    events::Payment payment = backlog->answer(postings, elsewhere);
+    payment.idempotency_key = *key;
+    payment.remark = by.reason;
+    const Progress booked = pay(std::move(payment), by.actor);
+    if (booked.stage == Progress::Stage::failed) return booked.error();
+    if (booked.outcome == events::Outcome::abort)
+        return base::failed_precondition(msg("the answer was not booked, so the item stays open: %1", booked.text));
+    if (booked.outcome != events::Outcome::commit) return base::unavailable(msg("the answer is not decided yet; it is safe to try again"));
+    m_host.hub().refresh();
+    answered.consequence = elsewhere ? msg("the payments count as settled elsewhere, and no position has changed")
+                                     : msg("the payments are now in the positions, and the next window settles them");
+    return answered;
 }
 
 Result<> SettlementScheduler::adjust(const SettlementOrder& order, SettlementPayments& made) {

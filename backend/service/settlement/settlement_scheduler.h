@@ -13,6 +13,7 @@
 #include "payments/clearing/guarantee.h"
 #include "payments/clearing/windows.h"
 #include "service/payments/admission.h"
+#include "service/settlement/uncleared_search.h"
 #include "view/fold/view.h"
 
 namespace indoubt::operators {
@@ -58,11 +59,17 @@ using SettlementPayments = std::vector<SettlementPayment>;
 class SettlementScheduler {
   public:
     SettlementScheduler(Host& host, PaymentAdmission& admission, std::chrono::milliseconds payment_timeout = std::chrono::minutes(1));
-    void stop() { m_task.stop(); }
+    void stop() {
+        m_task.stop();
+        m_uncleared.stop();
+    }
 
     Result<SettlementPayments> execute(const SettlementOrder& order);
     // Books the correction of a review item (stops.h) at each bank that needs it. After a failure it can be repeated.
     Result<> correct(const std::string& item, bool as_paid, const events::OperatorNote& by);
+    Result<std::vector<clearing::Backlog>> uncleared() { return m_uncleared.backlogs(); }
+    // Answers the review item of one of those backlogs, and returns the item as it was. After a failure it can be repeated.
+    Result<rpcs::RecoveryItem> answer_uncleared(const std::string& item, rpcs::UnclearedAnswer answer, const events::OperatorNote& by);
 
     using Stops = std::map<std::string, Text>;  // by currency code
     // Where settlement is stopped, as of a few seconds ago, or has failed again after a retry. Quick.
@@ -125,6 +132,7 @@ class SettlementScheduler {
     mutable std::mutex m_stops_mutex;  // guards the next two members
     std::optional<Stops> m_stops;      // empty while they are unknown
     std::map<std::pair<Currency, Step>, Failure> m_failures;
+    UnclearedSearch m_uncleared{m_host};
     base::PeriodicTask m_task;
 };
 

@@ -23,6 +23,7 @@ namespace indoubt::console::shell {
 namespace {
 
 bool isCorrection(const rpcs::RecoveryItem& item) { return item.kind == rpcs::RecoveryItem::Kind::correction; }
+bool isUncleared(const rpcs::RecoveryItem& item) { return item.kind == rpcs::RecoveryItem::Kind::uncleared; }
 
 int heightOfRows(std::size_t rows) {
     constexpr std::size_t visibleMax = 5;
@@ -49,7 +50,9 @@ class AcceptRecoveryDialog : public feed::JobDialog {
         : JobDialog(context, "recoveryDialog", isCorrection(item) ? tr("Book the correction") : tr("Accept %1").arg(feed::qs(item.id)),
                     Scope::OpenCluster, parent) {
         form()->addRow(addWords(evidenceText(item)));
-        if (item.payment_count > 0)
+        if (isUncleared(item))
+            addUncleared(item);
+        else if (item.payment_count > 0)
             form()->addRow(addWords(
                 tr("Payments that wait for this item: %1, totalling %2.").arg(feed::countText(item.payment_count), totalOf(item))));
         if (isCorrection(item)) addCorrection(item);
@@ -57,7 +60,7 @@ class AcceptRecoveryDialog : public feed::JobDialog {
         reason->setObjectName("recoveryReason");
         setActButton(isCorrection(item) ? tr("Book the correction") : tr("Accept the item"));
         connect(this, &DialogFrame::acted, this, [this, reason, id = item.id] {
-            const rpcs::RecoveryAcceptance acceptance{{id}, this->context().session->actor(), typed(reason), {}, m_settleAs};
+            const rpcs::RecoveryAcceptance acceptance{{id}, this->context().session->actor(), typed(reason), {}, m_settleAs, m_answer};
             const auto send = [acceptance](client::OperatorClient& client) { return client::accept_recovery(client, acceptance); };
             call(tr("Accepting the item..."), send, [this](const rpcs::Recovery& recovery) {
                 if (m_settleAs != events::Outcome::none) this->context().navigator->say(tr("The correction is booked."));
@@ -91,7 +94,34 @@ class AcceptRecoveryDialog : public feed::JobDialog {
         });
     }
 
+    void addUncleared(const rpcs::RecoveryItem& item) {
+        auto* answer = addRow("", tr("What happens to the uncleared payments"), new QComboBox);
+        answer->setObjectName("recoveryAnswer");
+        answer->setPlaceholderText(tr("Choose an answer"));
+        answer->addItems({tr("Book them"), tr("They were settled elsewhere")});
+        auto* debts = new widgets::CellsModel({{"bank", tr("bank"), -1, Qt::AlignLeft, widgets::Tone::Reference},
+                                               {"owes", tr("would owe"), 150, Qt::AlignRight},
+                                               {"owed", tr("would be owed"), 150, Qt::AlignRight}},
+                                              this);
+        QList<widgets::CellRow> rows;
+        for (const auto& [bank, owes] : item.debts)
+            rows << widgets::CellRow{{{feed::qs(bank.name())},
+                                      {owes.minor > 0 ? feed::amountText(owes.minor, owes.currency) : QString()},
+                                      {owes.minor < 0 ? feed::amountText(-owes.minor, owes.currency) : QString()}}};
+        debts->setRows(rows);
+        auto* table = new widgets::DataTable("recoveryDebts", tr("What the banks would owe"), debts, this);
+        table->setFixedHeight(heightOfRows(item.debts.size()));
+        body()->addWidget(table);
+        if (rows.isEmpty()) table->hide();
+        setBlockedWhy(tr("Choose an answer"));
+        connect(answer, &QComboBox::currentIndexChanged, this, [this](int chosen) {
+            m_answer = chosen == 0 ? rpcs::UnclearedAnswer::book : rpcs::UnclearedAnswer::settled_elsewhere;
+            setBlockedWhy({});
+        });
+    }
+
     events::Outcome m_settleAs = events::Outcome::none;
+    rpcs::UnclearedAnswer m_answer = rpcs::UnclearedAnswer::none;
     QString m_lifted;
 };
 
@@ -178,8 +208,8 @@ void BackupsPage::addRecovery() {
                        {"payments", tr("payments"), 90, Qt::AlignRight},
                        {"total", tr("total"), 150, Qt::AlignRight}});
     m_details = addWords("recoveryDetails");
-    m_payments = addList("recoveryPayments", tr("Scheduled payments that wait"),
-                         {{"due", tr("due"), 110, Qt::AlignLeft, widgets::Tone::MonoMuted},
+    m_payments = addList("recoveryPayments", tr("Payments of this item"),
+                         {{"due", tr("date"), 110, Qt::AlignLeft, widgets::Tone::MonoMuted},
                           {"reference", tr("reference"), -1, Qt::AlignLeft, widgets::Tone::Reference},
                           {"amount", tr("amount"), 150, Qt::AlignRight}});
     connect(m_items.table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &BackupsPage::showSelected);
