@@ -88,7 +88,10 @@ void UnaryEntry::release() {
     if (--m_holds > 0) return;
     const auto held = std::exchange(m_held, {});
     lock.unlock();
-    for (const UnaryCallPtr& call : held) call->cancelled() ? call->finish(grpc::Status::CANCELLED) : enter(call);
+    for (const UnaryCallPtr& call : held) {
+        call->note_delay();
+        call->cancelled() ? call->finish(grpc::Status::CANCELLED) : enter(call);
+    }
 }
 
 void UnaryEntry::leave(const UnaryCall& call) {

@@ -23,6 +23,7 @@ struct CallHeaders {
     std::optional<std::string> authorization = {};
     std::string traceparent = {};  // not validated
     bool forwarded = false;        // by a standby gateway
+    bool delayed = false;          // It has waited for a restart or a failover. A client can claim this too.
 };
 
 class UnaryEntry;
@@ -52,13 +53,14 @@ class UnaryCall {
     // An attempt whose answer was lost may have taken effect, so a later rejection or abort proves nothing.
     void note_lost_attempt() { m_has_lost_attempt = true; }
     bool has_lost_attempt() const { return m_has_lost_attempt; }
+    void note_delay() { m_headers.delayed = true; }  // only while no attempt is in progress
 
   private:
     friend class UnaryEntry;
     virtual void answer(const grpc::Status& status) = 0;  // It must be quick, because it may run on a node's thread.
 
     const google::protobuf::MethodDescriptor& m_method;
-    const CallHeaders m_headers;
+    CallHeaders m_headers;
     const Deadline m_deadline;
     const std::unique_ptr<google::protobuf::Message> m_request, m_reply;
     UnaryEntry* m_entry = nullptr;

@@ -14,16 +14,21 @@ namespace indoubt::operators {
 struct CallLimits::Usage {
     base::Clock::Time paid_until;  // Each call moves it on by one interval, and it may be at most a second ahead.
     std::atomic<int> running = 0, polling = 0;
+    int delayed = 0;
 };
 
 static base::Error rate_limited(Text why) { return {base::ErrorCode::resource_exhausted, std::move(why), base::ReasonCode::rate_limited}; }
 
-base::Result<CallSlot> CallLimits::enter(const rpcs::Application& application, bool polls) {
+base::Result<CallSlot> CallLimits::enter(const rpcs::Application& application, bool polls, bool delayed) {
     constexpr base::Clock::Duration second = std::chrono::seconds(1);
     const std::lock_guard lock(m_mutex);
     const base::Clock::Time now = m_clock.now();
     std::shared_ptr<Usage>& usage = m_usage[application.name];
     if (!usage) usage = std::make_shared<Usage>();
+    if (delayed && !polls && usage->delayed < delayed_max) {
+        ++usage->delayed;
+        return CallSlot();
+    }
     if (usage->running >= running_max)
         return rate_limited(msg("the application already has %1 calls in progress; try again when one has ended", running_max));
     if (polls && usage->polling >= polling_max)

@@ -16,7 +16,7 @@ namespace indoubt::operators {
 
 CallHeaders headers_of(const grpc::ServerContextBase& context) {
     const auto& metadata = context.client_metadata();
-    CallHeaders headers{.forwarded = metadata.contains(forwarded_header)};
+    CallHeaders headers{.forwarded = metadata.contains(forwarded_header), .delayed = metadata.contains(delayed_header)};
     if (const auto token = metadata.find({security::token_header.data(), security::token_header.size()}); token != metadata.end())
         headers.authorization.emplace(token->second.data(), token->second.size());
     // W3C Trace Context says to ignore a repeated header.
@@ -53,9 +53,9 @@ Admission Gate::admit(const CallHeaders& headers) const {
 }
 
 // The limits come first, so that denied calls count too.
-Admission Gate::admit_application(Admission admission, const google::protobuf::Message& request) const {
+Admission Gate::admit_application(Admission admission, const google::protobuf::Message& request, bool delayed) const {
     const rpcs::Policy* policy = rpcs::policy_of_request(request.GetDescriptor()->name());
-    auto slot = m_limits.enter(*admission.caller.application, policy && policy->method == "ListEvents");
+    auto slot = m_limits.enter(*admission.caller.application, policy && policy->method == "ListEvents", delayed);
     if (!slot) return {to_status(slot.error()), std::move(admission.caller)};
     if (const auto allowed = policy && policy->for_applications ? check_application_fields(request) : not_for_applications(); !allowed) {
         m_refusals.write(attempt_of(request), admission.caller.person.name, false, allowed.error().message);
@@ -67,7 +67,7 @@ Admission Gate::admit_application(Admission admission, const google::protobuf::M
 
 Admission Gate::admit(const CallHeaders& headers, const google::protobuf::Message& request) const {
     Admission admission = identify(headers);
-    if (admission.caller.application) return admit_application(std::move(admission), request);
+    if (admission.caller.application) return admit_application(std::move(admission), request, headers.delayed);
     if (request.GetDescriptor() == v1::AcceptInvitationRequest::descriptor()) {
         if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid) return {to_status(valid.error()), {}};
         const auto invited = m_users.with_invitation(static_cast<const v1::AcceptInvitationRequest&>(request).secret());

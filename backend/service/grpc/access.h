@@ -24,6 +24,7 @@ using transport::CallHeaders;
 using transport::UnaryCallPtr;
 
 inline constexpr const char* forwarded_header = "indoubt-forwarded";  // marks a relayed call
+inline constexpr const char* delayed_header = "indoubt-delayed";      // CallHeaders::delayed
 
 struct Admission {
     grpc::Status status;  // OK, or UNAUTHENTICATED or PERMISSION_DENIED with what to do
@@ -43,7 +44,7 @@ class Gate {
     const Users& users() const { return m_users; }
 
   private:
-    Admission admit_application(Admission admission, const google::protobuf::Message& request) const;
+    Admission admit_application(Admission admission, const google::protobuf::Message& request, bool delayed) const;
 
     Users& m_users;
     Refusals& m_refusals;

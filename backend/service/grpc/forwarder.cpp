@@ -46,6 +46,7 @@ void pass_on(const CallHeaders& headers, grpc::ClientContext& context) {
     if (const std::string trace = events::parse_traceparent(headers.traceparent); !trace.empty())
         context.AddMetadata(events::traceparent_header, trace);
     context.AddMetadata(forwarded_header, "1");
+    if (headers.delayed) context.AddMetadata(delayed_header, "1");
 }
 
 // On the wire, every kind of call is a pair of streams. Each direction has one message in flight, which preserves flow control.
@@ -219,6 +220,7 @@ bool Forwarder::wait(const Attempt& failed) {
         return call.hand_back();
     }
     if (!is_worthwhile) return false;
+    call.note_delay();
     m_waiting.push_back(failed);
     m_task.wake(std::chrono::milliseconds(50));
     return true;

@@ -6,8 +6,10 @@
 
 #include "base/check.h"
 #include "indoubt/v1/settlement.pb.h"
+#include "net/transport/status.h"
 #include "service/convert/application_fields.h"
 #include "service/convert/attempts.h"
+#include "service/grpc/forwarder.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rejected_calls.h"
 
@@ -16,7 +18,8 @@ namespace indoubt::operators {
 void UnaryCalls::serve(const UnaryCallPtr& call) {
     Admission admitted = m_components.gate.admit(call->headers(), call->request());
     count_rejected_call(m_components.host.requests(), call->request(), admitted.status);
-    if (!admitted.status.ok()) return call->finish(admitted.status);
+    if (!admitted.status.ok())
+        return call->finish(is_inconclusive(*call, admitted.status) ? transport::to_status(lost_attempt()) : admitted.status);
     if (call->method().input_type() == v1::SubmitRequest::descriptor())
         return submit_payment(m_components.host, *m_components.admission, m_components.statuses, call, std::move(admitted));
     const Route& route = m_routes.at(call->method().input_type());
