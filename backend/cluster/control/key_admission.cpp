@@ -135,7 +135,7 @@ bool KeyAdmission::bypasses_group(const std::optional<events::ProtocolChoice>& p
     return protocol && m_members.replicated(m_members.shape().protocol.name) && !m_members.replicated(protocol->name);
 }
 
-base::Result<> KeyAdmission::submit(Submission submission) {
+base::Result<> KeyAdmission::submit(RoutedPayment submission) {
     const auto day = events::day_of(submission.payment->execution_date);
     const base::Digest128 key = runtime::key_digest(submission.payment->idempotency_key);
     const bool scheduled = events::is_stored_first(*submission.payment) || (day && *day > m_clock.today());
@@ -174,7 +174,7 @@ base::Result<> KeyAdmission::submit(Submission submission) {
 }
 
 base::Result<> KeyAdmission::pass_on(const Request& request) {
-    Submission watched = request.submission;
+    RoutedPayment watched = request.submission;
     watched.progress = [this, key = request.key, payment = watched.payment, progress = std::move(watched.progress),
                         ended = std::make_shared<bool>(false)](const operators::Progress& step) {
         if (step.stage != operators::Progress::Stage::accepted && !std::exchange(*ended, true)) record_outcome(key, *payment, step);

@@ -33,7 +33,7 @@
 
 namespace indoubt::cluster {
 
-struct Submission {
+struct RoutedPayment {
     events::PaymentPtr payment;
     std::optional<events::ProtocolChoice> protocol;
     operators::ProgressCallback progress;
@@ -49,7 +49,7 @@ std::vector<bool> keys_are_unused_at(const Member& coordinator, const std::vecto
 class KeyAdmission {
   public:
     // Hands a submission to its coordinator. After an error no progress is reported.
-    using Begin = std::function<base::Result<>(Submission)>;
+    using Begin = std::function<base::Result<>(RoutedPayment)>;
 
     // The nodes must be running. `members` and `clock` must outlive this object, and this object must outlive the nodes' incarnations.
     KeyAdmission(const Roster& members, const HostClock& clock, Begin begin);
@@ -58,7 +58,7 @@ class KeyAdmission {
     KeyAdmission& operator=(const KeyAdmission&) = delete;
 
     // Does not block. After an error no progress is reported.
-    base::Result<> submit(Submission submission);
+    base::Result<> submit(RoutedPayment submission);
     bool is_unused(const std::string& key) const;  // false: it may have been used
     // Reports keys that `node` has received through another gateway. Report those of the managers first.
     void add_keys(base::NodeId node, const std::vector<base::Digest128>& keys);
@@ -66,7 +66,7 @@ class KeyAdmission {
 
   private:
     struct Request {
-        Submission submission;
+        RoutedPayment submission;
         base::Digest128 key;
         bool scheduled = false;         // it is a queued request, or its execution date is in the future
         std::size_t interruptions = 0;  // of its claim when it arrived

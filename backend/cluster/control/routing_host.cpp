@@ -12,8 +12,8 @@ namespace indoubt::cluster {
 void RoutingHost::start_routing() {
     m_leaders = std::make_unique<LeaderDesk>(m_roster.managers());
     if (m_roster.shape().managers().size() > 1)
-        m_admission =
-            std::make_unique<KeyAdmission>(m_roster, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
+        m_admission = std::make_unique<KeyAdmission>(m_roster, m_clock,
+                                                     [this](RoutedPayment admitted) { return begin_or_count(std::move(admitted)); });
 }
 
 void RoutingHost::stop_routing() {
@@ -41,7 +41,7 @@ base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<eve
     const auto day = events::day_of(payment->execution_date);
     if ((events::is_stored_first(*payment) || (day && *day > today())) && m_roster.replicated(m_roster.shape().protocol.name))
         protocol.reset();
-    Submission submission{std::move(payment), std::move(protocol), std::move(progress)};
+    RoutedPayment submission{std::move(payment), std::move(protocol), std::move(progress)};
     if (m_admission) return m_admission->submit(std::move(submission));
     if (!accepts_only_retries(*submission.payment)) return begin_or_count(std::move(submission));
     // The coordinator must be asked about the key, and the caller must not wait for that.
@@ -120,7 +120,7 @@ base::NodeId RoutingHost::node_below_reserve(const events::Payment& payment) {
     return {};
 }
 
-base::Result<> RoutingHost::begin_or_count(Submission submission) {
+base::Result<> RoutingHost::begin_or_count(RoutedPayment submission) {
     const events::PaymentPtr asked = submission.payment;
     const auto asked_for = submission.protocol;
     // A retry must get the result of the first attempt. Admission has looked up its key already.
@@ -150,7 +150,7 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
     return begun;
 }
 
-base::Result<> RoutingHost::begin(Submission submission) {
+base::Result<> RoutingHost::begin(RoutedPayment submission) {
     events::PaymentPtr& payment = submission.payment;
     std::optional<events::ProtocolChoice>& protocol = submission.protocol;
     const bool is_scheduled = !submission.scheduled_at.empty();

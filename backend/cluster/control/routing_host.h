@@ -71,9 +71,9 @@ class RoutingHost : public ServiceHost {
 
   private:
     void publish_pending() override { m_rejections.report(); }
-    base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
+    base::Result<> begin_or_count(RoutedPayment submission);  // counts it as rejected if no coordinator is up
     bool accepts_only_retries(const events::Payment& payment);
-    base::Result<> begin(Submission submission);
+    base::Result<> begin(RoutedPayment submission);
     void notify_schedule(const runtime::AccountChanged& change) const;
     operators::AnswerCallback notifying_schedule(runtime::AccountChanged change, operators::AnswerCallback answer);
     base::NodeId leader();                                            // of the Raft group, as the view showed it a moment ago; empty: none

@@ -54,7 +54,7 @@ class RejectingNode final : public cluster::Member, public cluster::Endpoint {
 };
 
 struct MirroredCluster {
-    explicit MirroredCluster(cluster::KeyAdmission::Begin begin = [](const cluster::Submission&) { return base::Ok{}; }) {
+    explicit MirroredCluster(cluster::KeyAdmission::Begin begin = [](const cluster::RoutedPayment&) { return base::Ok{}; }) {
         auto shape = std::make_shared<events::ClusterShape>();
         shape->coordinator = base::NodeId::of("T");
         shape->protocol.name = "etcd-2pc";
@@ -122,7 +122,7 @@ class GatewayKeysTest : public QObject {
         operators::ProgressCallback first;
         bool committed = false;
         std::promise<std::string> second;
-        MirroredCluster cluster([&](const cluster::Submission& submission) {
+        MirroredCluster cluster([&](const cluster::RoutedPayment& submission) {
             if (first)
                 second.set_value(submission.paid && submission.paid->xid == xid ? "a duplicate" : "a new payment");
             else
