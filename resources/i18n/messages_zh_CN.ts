@@ -4428,8 +4428,8 @@
         <translation>--bench-accounts 会开立余额为虚构的账户，因此不能用于生产环境</translation>
     </message>
     <message>
-        <source>this production cluster has demo accounts with invented balances; close them with `indoubtctl account close`</source>
-        <translation>此生产集群含有余额为虚构的演示账户；请用 `indoubtctl account close` 关闭它们</translation>
+        <source>this production cluster has demo accounts with invented balances; pay each balance out with `indoubtctl submit --type cash`, and then use `indoubtctl account close`</source>
+        <translation>此生产集群含有余额为虚构的演示账户；请先用 `indoubtctl submit --type cash` 转出各账户的余额，再用 `indoubtctl account close` 销户</translation>
     </message>
     <message>
         <source>the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory</source>
@@ -6638,6 +6638,10 @@
     <message>
         <source>it could not start on its execution date or within the next %1 days; submit it again if it is still required</source>
         <translation>在执行日期及其后 %1 天内均未能开始；如仍需支付，请重新发起</translation>
+    </message>
+    <message>
+        <source>its application was removed, or may no longer make this payment</source>
+        <translation>其应用已被移除，或已无权发起这笔支付</translation>
     </message>
     <message>
         <source>the bank no longer permits this payment</source>
@@ -12544,6 +12548,30 @@
         <translation>该预授权已过期，只能解除</translation>
     </message>
     <message>
+        <source>node %1 did not respond; retry the call, which opens only the missing accounts</source>
+        <translation>节点 %1 无响应；请重试，重试只会开立缺少的账户</translation>
+    </message>
+    <message>
+        <source>what settlement needs</source>
+        <translation>结算所需的账户</translation>
+    </message>
+    <message>
+        <source>the payment cannot be cleared between its banks, so it was not started: %1</source>
+        <translation>这笔支付无法在银行之间清算，因此未开始：%1</translation>
+    </message>
+    <message>
+        <source>no bank is up</source>
+        <translation>没有银行在运行</translation>
+    </message>
+    <message>
+        <source>the name %1 is reserved for an internal account, but a customer account uses it</source>
+        <translation>名称 %1 是为银行内部账户保留的，但已被客户账户占用</translation>
+    </message>
+    <message>
+        <source>the settlement agent is not up</source>
+        <translation>结算代理行未运行</translation>
+    </message>
+    <message>
         <source>%1 is repaid by instalments; to repay it early, use `indoubtctl loan payoff %2`</source>
         <translation>%1 按分期偿还；如需提前还款，请使用 `indoubtctl loan payoff %2`</translation>
     </message>
@@ -12608,16 +12636,16 @@
         <translation>%1 也有同名账户，因此支付必须指明银行</translation>
     </message>
     <message>
+        <source>the account of the loan %1</source>
+        <translation>贷款 %1 的账户</translation>
+    </message>
+    <message>
         <source>an account of the bank itself, for the first payment that needs it</source>
         <translation>银行内部账户，首次使用时自动开立</translation>
     </message>
     <message>
         <source>the name %1 is reserved for an internal account, but one of another kind uses it</source>
         <translation>名称 %1 保留给内部账户，但已被另一类账户使用</translation>
-    </message>
-    <message>
-        <source>the name %1 is reserved for an internal account, but a customer account uses it</source>
-        <translation>名称 %1 是为银行内部账户保留的，但已被客户账户占用</translation>
     </message>
     <message>
         <source>node %1 has not yet opened its account %1/%2; try again</source>
@@ -12676,6 +12704,22 @@
         <translation>节点 %1 未能启动，其中可能有账号或别名相同的账户；请先启动该节点</translation>
     </message>
     <message>
+        <source>bank: %1 already has the account %2, which has no bank; set its bank first: %3</source>
+        <translation>bank：%1 已有账户 %2，但未设置开户行；请先设置其开户行：%3</translation>
+    </message>
+    <message>
+        <source>the bank of its participant</source>
+        <translation>依据其参与者所属的银行</translation>
+    </message>
+    <message>
+        <source>the banks that its payments have named</source>
+        <translation>依据其支付中指明的银行</translation>
+    </message>
+    <message>
+        <source>node %1 has not yet logged the bank of account %2; try again</source>
+        <translation>节点 %1 尚未记录账户 %2 所属的银行；请重试</translation>
+    </message>
+    <message>
         <source>posted_minor: the opening balance of a clearing account is 0</source>
         <translation>posted_minor：清算账户的期初余额为 0</translation>
     </message>
@@ -12698,10 +12742,6 @@
     <message>
         <source>lines: at most %1</source>
         <translation>lines：最多 %1 行</translation>
-    </message>
-    <message>
-        <source>node %1 did not respond; retry the call, which opens only the missing accounts</source>
-        <translation>节点 %1 无响应；请重试，重试只会开立缺少的账户</translation>
     </message>
     <message>
         <source>alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, limit_minor, aliases: specify at least one setting</source>
@@ -14800,6 +14840,10 @@
         <translation>视图处理滞后：已丢弃 %1 个跟踪事件</translation>
     </message>
     <message>
+        <source>account %1 at %2 is not known to belong to the bank %3; if it does, set its bank: %4</source>
+        <translation>无法确认 %2 的账户 %1 属于银行 %3；如确属该行，请设置其开户行：%4</translation>
+    </message>
+    <message>
         <source>payment.legs: account %1 at %2 would pay itself; specify another creditor</source>
         <translation>payment.legs：%2 的账户 %1 不能向自己付款；请指定其他收款方</translation>
     </message>
@@ -14808,64 +14852,16 @@
         <translation>payment.legs：%2 的账户 %1 不能向自己支付手续费；请指定其他手续费账户</translation>
     </message>
     <message>
-        <source>the first payment that names its bank</source>
-        <translation>依据首笔指明其银行的支付</translation>
-    </message>
-    <message>
-        <source>the banks that its payments have named</source>
-        <translation>依据其支付中指明的银行</translation>
-    </message>
-    <message>
-        <source>node %1 has not yet logged the bank of account %2; try again</source>
-        <translation>节点 %1 尚未记录账户 %2 所属的银行；请重试</translation>
-    </message>
-    <message>
-        <source>%1; this submission was not accepted. If the key has not been paid since, use another key to pay</source>
-        <translation>%1；本次未受理。如果该幂等键此后未被支付，请使用另一个幂等键支付</translation>
-    </message>
-    <message>
         <source>payment.legs: %1; nothing was paid</source>
         <translation>payment.legs：%1；未支付任何款项</translation>
     </message>
     <message>
-        <source>%1, so the account %2 cannot be checked; the payment was not accepted</source>
-        <translation>%1，因此无法检查账户 %2；该支付未被受理</translation>
+        <source>the authorisation expired</source>
+        <translation>预授权已过期</translation>
     </message>
     <message>
-        <source>node %1 is not up, so the account %2 cannot be checked; the payment was not accepted. Try again when the node is up</source>
-        <translation>节点 %1 未运行，无法核对账户 %2；该支付未受理。请在节点恢复后重试</translation>
-    </message>
-    <message>
-        <source>payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2</source>
-        <translation>payment.legs：加上清算分录后共有 %1 条分录，上限为 %2 条</translation>
-    </message>
-    <message>
-        <source>payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice</source>
-        <translation>payment.idempotency_key：必填；请为每笔支付使用唯一的键，以免重试时重复付款</translation>
-    </message>
-    <message>
-        <source>a loan must be in a currency; securities cannot be lent</source>
-        <translation>贷款必须以货币计价；不能出借证券</translation>
-    </message>
-    <message>
-        <source>payment.follows: specify the type and omit the legs; they are derived from the remaining amount of the original payment</source>
-        <translation>payment.follows：请指定类型，不要填写分录；分录按原支付的剩余金额生成</translation>
-    </message>
-    <message>
-        <source>payment.amount: must be greater than zero; a follow-up without an amount uses the full remaining amount</source>
-        <translation>payment.amount：必须大于零；后续支付不填金额时使用全部剩余金额</translation>
-    </message>
-    <message>
-        <source>payment.expires_at_ns: only an authorisation that can be released may have an expiry</source>
-        <translation>payment.expires_at_ns：只有可解除的预授权才能设置到期时间</translation>
-    </message>
-    <message>
-        <source>payment.legs: only the service may mark a leg as exempt</source>
-        <translation>payment.legs：只有服务端可以将分录标记为豁免</translation>
-    </message>
-    <message>
-        <source>payment.execution_date: "%1" is not a valid date; use YYYY-MM-DD, such as 2026-12-31</source>
-        <translation>payment.execution_date：“%1”不是有效的日期；请使用 YYYY-MM-DD 格式，例如 2026-12-31</translation>
+        <source>no coordinator is up, so the payment was not started; try again later</source>
+        <translation>没有协调者在运行，因此支付未开始；请稍后重试</translation>
     </message>
     <message>
         <source>an account of the payment cannot be checked now; try again</source>
@@ -14894,10 +14890,6 @@
     <message>
         <source>the daily total is unknown, because %1; try again</source>
         <translation>当日累计金额未知，因为%1；请重试</translation>
-    </message>
-    <message>
-        <source>the service is stopping, so this call was not executed; repeat it with the same key</source>
-        <translation>服务正在停止，因此本次调用未执行；请用同一个键重复调用</translation>
     </message>
     <message>
         <source>%1 was draining</source>
@@ -14976,6 +14968,46 @@
         <translation>账号和金额相同，且两者中只有一笔指定了银行</translation>
     </message>
     <message>
+        <source>payment.debtor.account: must be omitted, because the type %1 has no debtor</source>
+        <translation>payment.debtor.account：不能填写，类型 %1 没有付款方</translation>
+    </message>
+    <message>
+        <source>payment.creditor.account: must be omitted, because the type %1 has no creditor</source>
+        <translation>payment.creditor.account：不能填写，类型 %1 没有收款方</translation>
+    </message>
+    <message>
+        <source>payment.expires_at_ns: only an authorisation that can be released may have an expiry</source>
+        <translation>payment.expires_at_ns：只有可解除的预授权才能设置到期时间</translation>
+    </message>
+    <message>
+        <source>payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry</source>
+        <translation>payment.expires_at_ns：预授权不能同时设置执行日期和到期时间</translation>
+    </message>
+    <message>
+        <source>there is no payment type "%1"; `indoubtctl type list` shows all types</source>
+        <translation>没有支付类型“%1”；`indoubtctl type list` 可列出所有类型</translation>
+    </message>
+    <message>
+        <source>there is no payment type "%1"; did you mean %2?</source>
+        <translation>没有支付类型“%1”；您是指 %2 吗？</translation>
+    </message>
+    <message>
+        <source>reason_code: must be four letters or digits, such as AC04</source>
+        <translation>reason_code：必须为四个字母或数字，例如 AC04</translation>
+    </message>
+    <message>
+        <source>%1 is not a follow-up type</source>
+        <translation>%1 不是后续支付类型</translation>
+    </message>
+    <message>
+        <source>%1 is a follow-up type: specify the original payment</source>
+        <translation>%1 是后续支付类型：请指定原支付</translation>
+    </message>
+    <message>
+        <source>%1 debits %2, but does not follow a payment that reserved funds there</source>
+        <translation>%1 要从 %2 扣款，但没有在该账户冻结资金的原支付</translation>
+    </message>
+    <message>
         <source>retry of a payment that was not paid on %1: %2</source>
         <translation>重试 %1 未成功的支付：%2</translation>
     </message>
@@ -15020,8 +15052,96 @@
         <translation>疑似与 %2 支付的 %1 重复（来自 %3）：%4</translation>
     </message>
     <message>
+        <source>the original payment is scheduled, and has not started yet</source>
+        <translation>原支付已预约，尚未开始</translation>
+    </message>
+    <message>
+        <source>payment.idempotency_key: the next follow-up of this payment must use the key "%1"</source>
+        <translation>payment.idempotency_key：这笔支付的下一笔后续支付必须使用键“%1”</translation>
+    </message>
+    <message>
+        <source>payment.follows: a follow-up uses the accounts of the original payment, not %1</source>
+        <translation>payment.follows：后续支付使用原支付的账户，而不是 %1</translation>
+    </message>
+    <message>
+        <source>try again when it is reachable</source>
+        <translation>请在其恢复可达后重试</translation>
+    </message>
+    <message>
+        <source>try again in a few seconds</source>
+        <translation>请几秒后重试</translation>
+    </message>
+    <message>
+        <source>%1, and may be running another follow-up of this payment; %2</source>
+        <translation>%1，且可能正在执行该支付的另一笔后续支付；%2</translation>
+    </message>
+    <message>
+        <source>execution_date: a follow-up is executed immediately; omit the date</source>
+        <translation>execution_date：后续支付会立即执行；请去掉日期</translation>
+    </message>
+    <message>
+        <source>an earlier follow-up of this payment is still waiting for the coordinator; try again</source>
+        <translation>此支付的上一笔后续支付仍在等待协调者；请重试</translation>
+    </message>
+    <message>
+        <source>follows: no payment has the idempotency key "%1"</source>
+        <translation>follows：没有幂等键为“%1”的支付</translation>
+    </message>
+    <message>
+        <source>a payment of a loan cannot have a follow-up, because the schedule would no longer repay the loan</source>
+        <translation>贷款的支付不能有后续支付，否则还款计划将无法还清贷款</translation>
+    </message>
+    <message>
+        <source>another follow-up of this payment was submitted concurrently; check the remaining amount, then try again</source>
+        <translation>这笔支付同时有另一笔后续支付提交；请查看剩余金额后重试</translation>
+    </message>
+    <message>
+        <source>idempotency_key: "%1" belongs to a different payment of another user, %2, which has failed; no new payment was made. Use another key</source>
+        <translation>idempotency_key：“%1”属于其他用户的另一笔支付 %2，该支付已失败；未发起新的支付。请使用另一个键</translation>
+    </message>
+    <message>
         <source>the account %1 cannot be compared with that of the earlier payment while %2 is down; try again</source>
         <translation>%2 宕机期间，无法将账户 %1 与较早支付的账户进行比较；请重试</translation>
+    </message>
+    <message>
+        <source>a top-up must credit a wallet, and account %1 is not a wallet; use a transfer</source>
+        <translation>充值只能充入钱包，而账户 %1 不是钱包；请改用转账</translation>
+    </message>
+    <message>
+        <source>a withdrawal must debit a wallet, and account %1 is not a wallet; use a transfer</source>
+        <translation>提现只能从钱包提出，而账户 %1 不是钱包；请改用转账</translation>
+    </message>
+    <message>
+        <source>%1: required for the type %2</source>
+        <translation>%1：类型 %2 必须填写此项</translation>
+    </message>
+    <message>
+        <source>payment.expires_at_ns: the expiry is in the past</source>
+        <translation>payment.expires_at_ns：到期时间已过</translation>
+    </message>
+    <message>
+        <source>payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice</source>
+        <translation>payment.idempotency_key：必填；请为每笔支付使用唯一的键，以免重试时重复付款</translation>
+    </message>
+    <message>
+        <source>a loan must be in a currency; securities cannot be lent</source>
+        <translation>贷款必须以货币计价；不能出借证券</translation>
+    </message>
+    <message>
+        <source>payment.follows: specify the type and omit the legs; they are derived from the remaining amount of the original payment</source>
+        <translation>payment.follows：请指定类型，不要填写分录；分录按原支付的剩余金额生成</translation>
+    </message>
+    <message>
+        <source>payment.amount: must be greater than zero; a follow-up without an amount uses the full remaining amount</source>
+        <translation>payment.amount：必须大于零；后续支付不填金额时使用全部剩余金额</translation>
+    </message>
+    <message>
+        <source>payment.legs: only the service may mark a leg as exempt</source>
+        <translation>payment.legs：只有服务端可以将分录标记为豁免</translation>
+    </message>
+    <message>
+        <source>payment.execution_date: "%1" is not a valid date; use YYYY-MM-DD, such as 2026-12-31</source>
+        <translation>payment.execution_date：“%1”不是有效的日期；请使用 YYYY-MM-DD 格式，例如 2026-12-31</translation>
     </message>
     <message>
         <source>the coordinator has not confirmed that the request is stored</source>
@@ -15120,6 +15240,18 @@
         <translation>仍在读取历史支付</translation>
     </message>
     <message>
+        <source>%1; this submission was not accepted. If the key has not been paid since, use another key to pay</source>
+        <translation>%1；本次未受理。如果该幂等键此后未被支付，请使用另一个幂等键支付</translation>
+    </message>
+    <message>
+        <source>%1, so the account %2 cannot be checked; the payment was not accepted</source>
+        <translation>%1，因此无法检查账户 %2；该支付未被受理</translation>
+    </message>
+    <message>
+        <source>node %1 is not up, so the account %2 cannot be checked; the payment was not accepted. Try again when the node is up</source>
+        <translation>节点 %1 未运行，无法核对账户 %2；该支付未受理。请在节点恢复后重试</translation>
+    </message>
+    <message>
         <source>the name of a loan must have 1 to %1 ASCII letters, digits, hyphens or underscores</source>
         <translation>贷款名称须由 1 至 %1 个 ASCII 字母、数字、连字符或下划线组成</translation>
     </message>
@@ -15144,10 +15276,6 @@
         <translation>账户 %1 属于另一笔贷款；请另选名称</translation>
     </message>
     <message>
-        <source>the account of the loan %1</source>
-        <translation>贷款 %1 的账户</translation>
-    </message>
-    <message>
         <source>payment.idempotency_key: keys that end in /from-DATE/no-NUMBER are reserved for standing orders and loans</source>
         <translation>payment.idempotency_key：以 /from-DATE/no-NUMBER 结尾的键保留给定期支付和贷款</translation>
     </message>
@@ -15162,6 +15290,14 @@
     <message>
         <source>payment.execution_date: a standing order or a loan needs a start date, and cannot run past the year 2200</source>
         <translation>payment.execution_date：定期支付或贷款需要开始日期，且不能超过 2200 年</translation>
+    </message>
+    <message>
+        <source>payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2</source>
+        <translation>payment.legs：加上清算分录后共有 %1 条分录，上限为 %2 条</translation>
+    </message>
+    <message>
+        <source>the service is stopping, so this call was not executed; repeat it with the same key</source>
+        <translation>服务正在停止，因此本次调用未执行；请用同一个键重复调用</translation>
     </message>
     <message>
         <source>the settlement date %1 is in the past; to settle the trade now, specify today's date</source>
@@ -15196,116 +15332,12 @@
         <translation>类型 %1：%2</translation>
     </message>
     <message>
-        <source>the original payment is scheduled, and has not started yet</source>
-        <translation>原支付已预约，尚未开始</translation>
-    </message>
-    <message>
-        <source>payment.debtor.account: must be omitted, because the type %1 has no debtor</source>
-        <translation>payment.debtor.account：不能填写，类型 %1 没有付款方</translation>
-    </message>
-    <message>
-        <source>payment.creditor.account: must be omitted, because the type %1 has no creditor</source>
-        <translation>payment.creditor.account：不能填写，类型 %1 没有收款方</translation>
-    </message>
-    <message>
-        <source>payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry</source>
-        <translation>payment.expires_at_ns：预授权不能同时设置执行日期和到期时间</translation>
-    </message>
-    <message>
-        <source>a top-up must credit a wallet, and account %1 is not a wallet; use a transfer</source>
-        <translation>充值只能充入钱包，而账户 %1 不是钱包；请改用转账</translation>
-    </message>
-    <message>
-        <source>a withdrawal must debit a wallet, and account %1 is not a wallet; use a transfer</source>
-        <translation>提现只能从钱包提出，而账户 %1 不是钱包；请改用转账</translation>
-    </message>
-    <message>
         <source>the payment types in %1 cannot be read: %2; load a valid file with `indoubtctl type load`</source>
         <translation>无法读取 %1 中的支付类型：%2；请用 `indoubtctl type load` 加载有效的文件</translation>
     </message>
     <message>
         <source>load types: %1</source>
         <translation>加载支付类型：%1</translation>
-    </message>
-    <message>
-        <source>there is no payment type "%1"; `indoubtctl type list` shows all types</source>
-        <translation>没有支付类型“%1”；`indoubtctl type list` 可列出所有类型</translation>
-    </message>
-    <message>
-        <source>there is no payment type "%1"; did you mean %2?</source>
-        <translation>没有支付类型“%1”；您是指 %2 吗？</translation>
-    </message>
-    <message>
-        <source>reason_code: must be four letters or digits, such as AC04</source>
-        <translation>reason_code：必须为四个字母或数字，例如 AC04</translation>
-    </message>
-    <message>
-        <source>%1 is not a follow-up type</source>
-        <translation>%1 不是后续支付类型</translation>
-    </message>
-    <message>
-        <source>%1 is a follow-up type: specify the original payment</source>
-        <translation>%1 是后续支付类型：请指定原支付</translation>
-    </message>
-    <message>
-        <source>the payment types have just changed; try again</source>
-        <translation>支付类型刚刚更改；请重试</translation>
-    </message>
-    <message>
-        <source>payment.expires_at_ns: the expiry is in the past</source>
-        <translation>payment.expires_at_ns：到期时间已过</translation>
-    </message>
-    <message>
-        <source>%1: required for the type %2</source>
-        <translation>%1：类型 %2 必须填写此项</translation>
-    </message>
-    <message>
-        <source>the authorisation expired</source>
-        <translation>预授权已过期</translation>
-    </message>
-    <message>
-        <source>try again when it is reachable</source>
-        <translation>请在其恢复可达后重试</translation>
-    </message>
-    <message>
-        <source>try again in a few seconds</source>
-        <translation>请几秒后重试</translation>
-    </message>
-    <message>
-        <source>%1, and may be running another follow-up of this payment; %2</source>
-        <translation>%1，且可能正在执行该支付的另一笔后续支付；%2</translation>
-    </message>
-    <message>
-        <source>execution_date: a follow-up is executed immediately; omit the date</source>
-        <translation>execution_date：后续支付会立即执行；请去掉日期</translation>
-    </message>
-    <message>
-        <source>an earlier follow-up of this payment is still waiting for the coordinator; try again</source>
-        <translation>此支付的上一笔后续支付仍在等待协调者；请重试</translation>
-    </message>
-    <message>
-        <source>follows: no payment has the idempotency key "%1"</source>
-        <translation>follows：没有幂等键为“%1”的支付</translation>
-    </message>
-    <message>
-        <source>a payment of a loan cannot have a follow-up, because the schedule would no longer repay the loan</source>
-        <translation>贷款的支付不能有后续支付，否则还款计划将无法还清贷款</translation>
-    </message>
-    <message>
-        <source>another follow-up of this payment was submitted concurrently; check the remaining amount, then try again</source>
-        <translation>这笔支付同时有另一笔后续支付提交；请查看剩余金额后重试</translation>
-    </message>
-    <message>
-        <source>payment.idempotency_key: the next follow-up of this payment must use the key "%1"</source>
-        <translation>payment.idempotency_key：这笔支付的下一笔后续支付必须使用键“%1”</translation>
-    </message>
-    <message>
-        <source>payment.follows: a follow-up uses the accounts of the original payment, not %1</source>
-        <translation>payment.follows：后续支付使用原支付的账户，而不是 %1</translation>
-    </message>
-    <message>
-        <source>%1 debits %2, but does not follow a payment that reserved funds there</source>
-        <translation>%1 要从 %2 扣款，但没有在该账户冻结资金的原支付</translation>
     </message>
     <message>
         <source>settle the dismissed payment %1 as paid</source>
@@ -15394,10 +15426,6 @@
     <message>
         <source>its payment is not decided yet</source>
         <translation>其支付尚未决定</translation>
-    </message>
-    <message>
-        <source>what settlement needs</source>
-        <translation>结算所需的账户</translation>
     </message>
     <message>
         <source>the settlement accounts are already at %1 and hold funds</source>
@@ -20962,6 +20990,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the first payment that names its bank</source>
+        <translation type="vanished">依据首笔指明其银行的支付</translation>
     </message>
     <message>
         <source>Payment %1 had been posted by only some of its banks.</source>

@@ -32,7 +32,8 @@ events::Payment payment_to(const std::string& key, const std::string& bank, std:
 struct Banks : tests::LiveCluster {
     // Opens the payer, and an account with the number but no bank, as earlier versions did.
     bool begin() {
-        return start().ok() && client().open_accounts(NodeId::of("A"), {{"PAYER-1", "Payer", usd, 1'000'000, -1}}, "test").ok() &&
+        return start().ok() &&
+               client().open_accounts(NodeId::of("A"), {{"PAYER-1", "Payer", usd, 1'000'000, -1, "PAYRUS33"}}, "test").ok() &&
                client().open_accounts(at_b, {{one_number, "Ann Able", usd, 0, -1}}, "test").ok();
     }
     events::Refusal pay(const std::string& key, const std::string& bank, std::string* why = nullptr) {
@@ -94,7 +95,7 @@ class BanksTest : public QObject {
         Banks live;
         QVERIFY(live.start().ok());
         auto& client = live.client();
-        QVERIFY(client.open_accounts(NodeId::of("A"), {{"PAYER-1", "Payer", usd, 1'000'000, -1}}, "test").ok());
+        QVERIFY(client.open_accounts(NodeId::of("A"), {{"PAYER-1", "Payer", usd, 1'000'000, -1, "PAYRUS33"}}, "test").ok());
         const auto opened = client.open_accounts(
             at_b, {{one_number, "Ann Able", usd, 0, -1, "CHASUS33XXX"}, {one_number, "Bob Baker", usd, 0, -1, "BOFAUS3N"}}, "test");
         QVERIFY2(opened.ok() && *opened == 2, opened.ok() ? "" : opened.error().message.c_str());
@@ -125,7 +126,7 @@ class BanksTest : public QObject {
     void a_number_alone_finds_the_only_account_that_has_it() {
         Banks live;
         QVERIFY(live.start().ok());
-        QVERIFY(live.client().open_accounts(NodeId::of("A"), {{"PAYER-1", "Payer", usd, 1'000'000, -1}}, "test").ok());
+        QVERIFY(live.client().open_accounts(NodeId::of("A"), {{"PAYER-1", "Payer", usd, 1'000'000, -1, "PAYRUS33"}}, "test").ok());
         QVERIFY(live.client().open_accounts(at_b, {{one_number, "Ann Able", usd, 0, -1, "CHASUS33"}}, "test").ok());
         QCOMPARE(live.pay("1", ""), events::Refusal::none);
         QCOMPARE(live.posted(one_number), std::int64_t{100});

@@ -116,7 +116,7 @@ def deleting_the_file_restored_accepts_the_restore(bank):
     bank.set_day(1)
     bank.restart("copy")
     equal(bank.open_items()["restore"]["sums"], [{"amount_minor": 73200, "currency": "EUR"}])
-    bank.schedule("cancelled")  # An automatic retry does not release it.
+    equal(bank.schedule("cancelled").json["outcome"], "parked")  # An automatic retry does not release it.
     bank.ctl("scheduled", "cancel", "cancelled", *WHY)
     bank.check_balances()
     (bank.data / "restored").unlink()

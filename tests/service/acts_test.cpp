@@ -173,7 +173,7 @@ class ActsTest : public QObject {
                 line->set_account(field.endsWith("account") ? text : "A-2");
                 line->set_holder(field.endsWith("holder") ? text : "Mara");
                 line->set_currency("EUR");
-                return status_of(operators::open_accounts(host, request, reply));
+                return status_of(operators::open_accounts(host, request.actor(), request, reply));
             }
             if (act == "set") {
                 v1::SetAccountRequest request;
@@ -256,7 +256,7 @@ class ActsTest : public QObject {
                 request.add_lines()->set_account(account);
                 request.mutable_lines()->rbegin()->set_currency("EUR");
             }
-            return status_of(operators::open_accounts(host, request, reply));
+            return status_of(operators::open_accounts(host, request.actor(), request, reply));
         };
         const Status second = open("B", {"4711", iban});
         QCOMPARE(static_cast<int>(second.error_code()), static_cast<int>(StatusCode::FAILED_PRECONDITION));  // importers leave it out then

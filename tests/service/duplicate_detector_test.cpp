@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The result of each row with concurrent imports, older clients and unavailable logs. The host only simulates payments.
-#include "service/payments/duplicate_detector.h"
-
 #include <future>
 
 #include "service/fake_host.h"
+#include "service/payments/admission.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -16,6 +15,7 @@ namespace {
 // Its payments are decided when the test says so.
 class Bank : public tests::FakeHost {
   public:
+    Bank() { feed({tests::opened("A", "DE24900000010000990001"), tests::opened("C", "LU479990000000990002")}); }
     Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice>, ProgressCallback progress) override {
         std::lock_guard lock(m_mutex);
         Progress accepted;
@@ -38,7 +38,7 @@ class Bank : public tests::FakeHost {
         }
         for (auto& one : open) {
             Progress decided;
-            decided.stage = Progress::Stage::decided;
+            decided.stage = Progress::Stage::applied;
             decided.xid = one.xid;
             decided.outcome = outcome;
             one.progress(decided);
@@ -135,44 +135,69 @@ std::vector<events::Event> committed(const events::PaymentPtr& payment) {
     return written;
 }
 
+struct FileRow {
+    PaymentRequest request;
+    ProgressCallback progress;
+};
+using Rows = std::vector<FileRow>;  // in braces, for arguments are evaluated in any order
+
 // The result of each row, in order, as one word each.
 class ProgressLog {
   public:
-    FileRow row(events::PaymentPtr payment, bool allow = false) {
-        const qsizetype place = m_words.size();
-        m_words.push_back("-");
-        return file_row(std::move(payment), {}, allow, [this, place](const Progress& progress) {
-            std::lock_guard lock(m_mutex);
-            if (progress.stage == Progress::Stage::accepted) return;
-            m_text = QString::fromStdString(progress.text);
-            m_words[place] = progress.stage == Progress::Stage::failed                  ? "failed"
-                             : progress.duplicate                                       ? "before"
-                             : progress.refusal == events::Refusal::suspected_duplicate ? "suspected"
-                             : progress.outcome == Outcome::commit                      ? "paid"
-                             : progress.outcome == Outcome::abort                       ? "aborted"
-                                                                                        : "new";
-        });
+    FileRow row(const events::PaymentPtr& payment, bool allow = false) {
+        const std::lock_guard adding(m_shared->mutex);
+        const qsizetype place = m_shared->words.size();
+        m_shared->words.push_back("-");
+        return {{.payment = *payment, .allow_duplicate = allow}, [shared = m_shared, place](const Progress& progress) {
+                    std::lock_guard lock(shared->mutex);
+                    if (progress.stage == Progress::Stage::accepted) return;
+                    shared->text = QString::fromStdString(progress.text);
+                    shared->words[place] = progress.stage == Progress::Stage::failed                  ? "failed"
+                                           : progress.duplicate                                       ? "before"
+                                           : progress.refusal == events::Refusal::suspected_duplicate ? "suspected"
+                                           : progress.outcome == Outcome::commit                      ? "paid"
+                                           : progress.outcome == Outcome::abort                       ? "aborted"
+                                                                                                      : "new";
+                }};
     }
     QString words() {
-        std::lock_guard lock(m_mutex);
-        return m_words.join(' ');
+        std::lock_guard lock(m_shared->mutex);
+        return m_shared->words.join(' ');
     }
     QString text() {  // of the newest answer
-        std::lock_guard lock(m_mutex);
-        return m_text;
+        std::lock_guard lock(m_shared->mutex);
+        return m_shared->text;
     }
 
   private:
-    std::mutex m_mutex;
-    QStringList m_words;
-    QString m_text;
+    struct Shared {  // An undecided row is answered when its host is destroyed.
+        std::mutex mutex;
+        QStringList words;
+        QString text;
+    };
+    const std::shared_ptr<Shared> m_shared = std::make_shared<Shared>();
 };
 
-DuplicateDetector detector_for(Bank& bank) {
-    return {bank, std::bind_front(&Bank::submit, &bank), [](const auto&) {}};
-}
+// Each import is a session of payment admission.
+class Imports {
+  public:
+    using Import = std::shared_ptr<PaymentAdmission::Session>;
+    explicit Imports(Bank& bank) : m_admission(bank) {}
 
-using Rows = std::vector<FileRow>;  // in braces, for arguments are evaluated in any order
+    Import begin() { return std::make_shared<PaymentAdmission::Session>(m_admission); }
+    void compare(const Import& import, Rows file) {
+        for (FileRow& row : file) import->preview(std::move(row.request), std::move(row.progress));
+        import->end_preview();
+    }
+    void pay(const Import& import, Rows rows) {
+        for (FileRow& row : rows) import->submit(std::move(row.request), std::move(row.progress));
+        import->flush();
+    }
+    void stop() { m_admission.stop(); }
+
+  private:
+    PaymentAdmission m_admission;
+};
 
 }  // namespace
 
@@ -181,23 +206,23 @@ class DuplicateDetectorTest : public QObject {
   private slots:
     void a_whole_file_is_checked_before_any_of_it_is_paid() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         bank.in_the_log = {earlier(invoice("E-2"), bank, 900)};
-        const auto import = duplicate_detector.begin();
+        const auto import = imports.begin();
         ProgressLog compared, paid;
-        duplicate_detector.compare(import, Rows{compared.row(invoice("E-1", "second.csv")), compared.row(invoice("E-2", "second.csv"))});
+        imports.compare(import, Rows{compared.row(invoice("E-1", "second.csv")), compared.row(invoice("E-2", "second.csv"))});
         QTRY_COMPARE(compared.words(), QString("new before"));
         QCOMPARE(bank.open(), QString());
-        duplicate_detector.pay(import, Rows{paid.row(invoice("E-1", "second.csv")), paid.row(invoice("E-2", "second.csv"))});
+        imports.pay(import, Rows{paid.row(invoice("E-1", "second.csv")), paid.row(invoice("E-2", "second.csv"))});
         QTRY_COMPARE(bank.open(), QString("E-1"));  // although the other was submitted too
         bank.decide(Outcome::commit);
         QTRY_COMPARE(paid.words(), QString("paid before"));
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     void a_scheduled_payment_is_not_accepted_twice() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         const auto due_soon = [](const std::string& id, const std::string& file) {
             auto payment = std::make_shared<events::Payment>(*invoice(id, file));
             payment->execution_date = "2023-11-17";
@@ -205,16 +230,16 @@ class DuplicateDetectorTest : public QObject {
         };
         bank.feed({scheduled(due_soon("E-1", "first.csv")), scheduled(due_soon("E-2", "first.csv"))});
         ProgressLog delivered;
-        duplicate_detector.compare(duplicate_detector.begin(),
-                                   Rows{delivered.row(due_soon("E-1", "corrected.csv")), delivered.row(due_soon("E-9", "corrected.csv"))});
+        imports.compare(imports.begin(),
+                        Rows{delivered.row(due_soon("E-1", "corrected.csv")), delivered.row(due_soon("E-9", "corrected.csv"))});
         QTRY_COMPARE(delivered.words(), QString("before suspected"));
         QCOMPARE(bank.open(), QString());
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     void a_withdrawn_payment_is_accepted_again_only_if_allowed() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         const auto rent = [](const std::string& file) {
             auto payment = std::make_shared<events::Payment>(*invoice("E-1", file));
             payment->execution_date = "2023-11-17";
@@ -223,31 +248,31 @@ class DuplicateDetectorTest : public QObject {
         bank.feed({scheduled(rent("first.csv")), scheduled(rent("first.csv"), events::ParkedEnd::withdrawn)});
         for (const char* file : {"first.csv", "corrected.csv"}) {
             ProgressLog compared, paid;
-            const auto import = duplicate_detector.begin();
-            duplicate_detector.compare(import, Rows{compared.row(rent(file))});
+            const auto import = imports.begin();
+            imports.compare(import, Rows{compared.row(rent(file))});
             QTRY_COMPARE(compared.words(), QString("suspected"));
             QVERIFY2(compared.text().contains("cancelled by ana on 2023-11-14: paid in cash"), qPrintable(compared.text()));
-            duplicate_detector.pay(import, Rows{paid.row(rent(file))});
+            imports.pay(import, Rows{paid.row(rent(file))});
             QTRY_COMPARE(paid.words(), QString("suspected"));
             ProgressLog older;  // a client that sends no file to compare
-            duplicate_detector.pay(duplicate_detector.begin(), Rows{older.row(rent(file))});
+            imports.pay(imports.begin(), Rows{older.row(rent(file))});
             QTRY_COMPARE(older.words(), QString("suspected"));
             QCOMPARE(bank.open(), QString());
         }
         ProgressLog delivered;  // today, three days before the execution date of the withdrawn payment
-        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1"))});
+        imports.pay(imports.begin(), Rows{delivered.row(invoice("E-1"))});
         QTRY_COMPARE(delivered.words(), QString("suspected"));
-        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1"), true)});
+        imports.pay(imports.begin(), Rows{delivered.row(invoice("E-1"), true)});
         QTRY_COMPARE(bank.open(), QString("E-1"));
         bank.decide(Outcome::commit);
         QTRY_COMPARE(delivered.words(), QString("suspected paid"));
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     // A corrected list is imported again. The row is paid, although the payment that it corrects was paid too.
     void a_corrected_amount_reports_the_earlier_payment() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         const auto of = [](const char* reference, std::int64_t minor, const char* day, const char* file) {
             auto payment = std::make_shared<events::Payment>(*invoice(std::string(reference) + std::to_string(minor), file));
             payment->refs.reference = reference;
@@ -263,8 +288,8 @@ class DuplicateDetectorTest : public QObject {
         const auto delivered = [&](std::vector<events::PaymentPtr> file) {
             ProgressLog answers;
             Rows rows;
-            for (auto& payment : file) rows.push_back(answers.row(std::move(payment)));
-            duplicate_detector.compare(duplicate_detector.begin(), std::move(rows));
+            for (auto& payment : file) rows.push_back(answers.row(payment));
+            imports.compare(imports.begin(), std::move(rows));
             while (answers.words().contains('-')) QTest::qWait(1);
             return answers.words() + ": " + answers.text();
         };
@@ -277,43 +302,42 @@ class DuplicateDetectorTest : public QObject {
         // The earlier payment belongs to another row, so it is not replaced.
         QCOMPARE(delivered({of("Invoice 17", 7500, "2023-11-14", "longer.csv"), of("Invoice 17", 5700, "2023-11-14", "longer.csv")}),
                  QString("before new: "));
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     void rows_of_an_older_client_are_judged_as_they_come() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         bank.in_the_log = {earlier(invoice("E-1"), bank, 900)};
-        const auto import = duplicate_detector.begin();
+        const auto import = imports.begin();
         ProgressLog delivered;
-        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-1", "second.csv"))});
+        imports.pay(import, Rows{delivered.row(invoice("E-1", "second.csv"))});
         QTRY_COMPARE(delivered.words(), QString("before"));
-        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-2", "second.csv"))});  // the earlier payment has already matched a row
+        imports.pay(import, Rows{delivered.row(invoice("E-2", "second.csv"))});  // the earlier payment has already matched a row
         QTRY_COMPARE(bank.open(), QString("E-2"));
         // the import's own payments do not count as duplicates
-        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-3", "second.csv"))});
+        imports.pay(import, Rows{delivered.row(invoice("E-3", "second.csv"))});
         QTRY_COMPARE(bank.open(), QString("E-2 E-3"));
         bank.decide(Outcome::commit);
         QTRY_COMPARE(delivered.words(), QString("before paid paid"));
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     // Guarantee: A suspected duplicate is paid only if you confirm it.
     void a_suspected_duplicate_is_paid_only_where_it_is_allowed() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         bank.in_the_log = {earlier(invoice("E-1"), bank, 900)};
         ProgressLog delivered;
-        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-9", "second.csv"))});
+        imports.pay(imports.begin(), Rows{delivered.row(invoice("E-9", "second.csv"))});
         QTRY_COMPARE(delivered.words(), QString("suspected"));
-        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-9", "second.csv"), true)});
+        imports.pay(imports.begin(), Rows{delivered.row(invoice("E-9", "second.csv"), true)});
         QTRY_COMPARE(bank.open(), QString("E-9"));
-        duplicate_detector.pay(
-            duplicate_detector.begin(),
-            Rows{delivered.row(invoice("E-1", "third.csv"), true)});  // it waits for the payment in progress, and is then not suspected
+        imports.pay(imports.begin(), Rows{delivered.row(invoice("E-1", "third.csv"),
+                                                        true)});  // it waits for the payment in progress, and is then not suspected
         bank.decide(Outcome::commit);
         QTRY_COMPARE(delivered.words(), QString("suspected paid before"));
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     // Both imports are checked before either has paid anything.
@@ -327,78 +351,78 @@ class DuplicateDetectorTest : public QObject {
         QFETCH(bool, commits);
         QFETCH(QString, second);
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
-        const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
+        Imports imports(bank);
+        const auto one = imports.begin(), other = imports.begin();
         ProgressLog compared, first, then, barrier;
-        duplicate_detector.compare(one, Rows{compared.row(invoice("E-1"))});
-        duplicate_detector.compare(other, Rows{compared.row(invoice("E-1", "corrected.csv"))});
+        imports.compare(one, Rows{compared.row(invoice("E-1"))});
+        imports.compare(other, Rows{compared.row(invoice("E-1", "corrected.csv"))});
         QTRY_COMPARE(compared.words(), QString("new new"));
-        duplicate_detector.pay(one, Rows{first.row(invoice("E-1"))});
+        imports.pay(one, Rows{first.row(invoice("E-1"))});
         QTRY_COMPARE(bank.open(), QString("E-1"));
-        duplicate_detector.pay(other, Rows{then.row(invoice("E-1", "corrected.csv")), barrier.row(barrier_payment())});
+        imports.pay(other, Rows{then.row(invoice("E-1", "corrected.csv")), barrier.row(barrier_payment())});
         QTRY_COMPARE(bank.open(), QString("E-1 BARRIER"));
         bank.decide(commits ? Outcome::commit : Outcome::abort);
         if (!commits) QTRY_COMPARE(bank.open(), QString("E-1"));
         bank.decide(Outcome::commit);
         QTRY_COMPARE(first.words() + ' ' + then.words(), QString(commits ? "paid " : "aborted ") + second);
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     void two_imports_with_equal_rows_pay_each_its_own() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
-        const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
+        Imports imports(bank);
+        const auto one = imports.begin(), other = imports.begin();
         ProgressLog first, then;
         std::vector<FileRow> rows;
         for (int i = 0; i < 100; ++i) rows.push_back(first.row(invoice("E-" + std::to_string(i))));
-        duplicate_detector.pay(one, std::exchange(rows, {}));
+        imports.pay(one, std::exchange(rows, {}));
         for (int i = 0; i < 100; ++i) rows.push_back(then.row(invoice("E-" + std::to_string(i + 50), "corrected.csv")));
         QTRY_COMPARE(bank.open().split(' ').size(), 100);
-        duplicate_detector.pay(other, std::move(rows));
+        imports.pay(other, std::move(rows));
         bank.decide(Outcome::commit);
         // Half of the rows belong to the first import. The others have the same reference, in a file that repeats it.
         QTRY_COMPARE(then.words().count("before") + then.words().count("suspected"), 100);
         QCOMPARE(then.words().count("before"), 50);
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     void nothing_is_paid_from_accounts_whose_log_is_unavailable() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         bank.down = base::NodeId::of("B");
-        const auto import = duplicate_detector.begin();
+        const auto import = imports.begin();
         ProgressLog compared, paid;
-        duplicate_detector.compare(import, Rows{compared.row(invoice("E-1")), compared.row(invoice("E-2", "first.csv", "B"))});
+        imports.compare(import, Rows{compared.row(invoice("E-1")), compared.row(invoice("E-2", "first.csv", "B"))});
         QTRY_COMPARE(compared.words(), QString("new failed"));
-        duplicate_detector.pay(import, Rows{paid.row(invoice("E-1")), paid.row(invoice("E-2", "first.csv", "B"))});
+        imports.pay(import, Rows{paid.row(invoice("E-1")), paid.row(invoice("E-2", "first.csv", "B"))});
         QTRY_COMPARE(paid.words(), QString("- failed"));
         QCOMPARE(bank.open(), QString("E-1"));
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     void an_undecided_payment_is_neither_repeated_nor_reported_as_paid() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
+        Imports imports(bank);
         bank.in_the_log = {earlier(invoice("E-1"), bank, 900, false)};
         ProgressLog delivered;
-        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1", "second.csv"), true)});
+        imports.pay(imports.begin(), Rows{delivered.row(invoice("E-1", "second.csv"), true)});
         QTRY_COMPARE_WITH_TIMEOUT(delivered.words(), QString("failed"), 10'000);
         QCOMPARE(bank.open(), QString());
-        duplicate_detector.stop();
+        imports.stop();
     }
 
     void nothing_more_is_paid_after_the_client_has_left() {
         Bank bank;
-        DuplicateDetector duplicate_detector = detector_for(bank);
-        const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
+        Imports imports(bank);
+        const auto one = imports.begin(), other = imports.begin();
         ProgressLog first, then;
-        duplicate_detector.pay(one, Rows{first.row(invoice("E-1"))});
+        imports.pay(one, Rows{first.row(invoice("E-1"))});
         QTRY_COMPARE(bank.open(), QString("E-1"));
-        duplicate_detector.pay(other, Rows{then.row(invoice("E-2", "second.csv"), true), then.row(barrier_payment())});
+        imports.pay(other, Rows{then.row(invoice("E-2", "second.csv"), true), then.row(barrier_payment())});
         QTRY_COMPARE(bank.open(), QString("E-1 BARRIER"));  // E-2 waits for its turn.
-        duplicate_detector.leave(other);
+        other->cancel();
         bank.decide(Outcome::abort);
-        duplicate_detector.stop();  // Runs the job that the decision has queued.
+        imports.stop();  // Runs the job that the decision has queued.
         QCOMPARE(bank.open(), QString());
     }
 };

@@ -11,7 +11,7 @@
 #include "net/transport/status.h"
 #include "service/actions/account_actions.h"
 #include "service/fake_service.h"
-#include "service/payments/admission_step.h"
+#include "service/payments/submission.h"
 #include "support/test_main.h"
 #include "wire/codec.h"
 

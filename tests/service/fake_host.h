@@ -99,6 +99,7 @@ class FakeHost : public operators::Host {
         for (const NodeId node : participants)
             m_facts.shape.members.push_back({node, "Bank " + node.name(), "BNK" + node.name() + "DEH0XXX", Shape::participant});
     }
+    void set_environment(const char* environment) { m_facts.shape.environment = environment; }
     // Beside T.
     void add_managers(const std::vector<NodeId>& managers) {
         using Shape = events::ClusterShape;
@@ -118,8 +119,14 @@ class FakeHost : public operators::Host {
     }
     std::int64_t now_ns() const override { return m_now; }
 
+    // Admission answers the caller if the host drops its callback.
+    void keep(operators::ProgressCallback progress) {
+        const std::lock_guard lock(m_reading);
+        m_taken.push_back(std::move(progress));
+    }
     Result<> submit(events::PaymentPtr, std::optional<events::ProtocolChoice>, operators::ProgressCallback progress) override {
         ++payments;
+        keep(progress);
         if (on_payment) on_payment(std::move(progress));  // else it is taken, and never decided
         return base::Ok{};
     }
@@ -209,6 +216,7 @@ class FakeHost : public operators::Host {
     operators::Journal m_journal{*this};
     operators::HubSource& m_source;
     operators::PaymentHistory m_history{*this};
+    std::vector<operators::ProgressCallback> m_taken;
 };
 
 // A FakeHost, or a class derived from it, whose periodic tasks run only in advance(). Its UTC time follows the clock.

@@ -28,6 +28,7 @@ class AcceptingHost : public tests::OnFakeClock<> {
         last = std::move(payment);
         last_thread = std::this_thread::get_id();
         last_protocol = protocol ? protocol->name : "";
+        keep(progress);
         progress({});
         return base::Ok{};
     }
@@ -41,6 +42,7 @@ class AcceptingHost : public tests::OnFakeClock<> {
         auto record = std::make_shared<events::Record>();
         record->kind = events::RecordKind::account;
         record->accounts = {view::own_line(base::NodeId::of(bank), purpose, base::Currency::of("EUR"))};
+        if (purpose == std::string_view("clearing")) record->accounts.front().kind = events::AccountKind::mirror;
         append(bank, std::move(record));
     }
 
@@ -83,21 +85,26 @@ class AcceptingHost : public tests::OnFakeClock<> {
 };
 
 struct Pipeline {
-    ~Pipeline() { admission.stop(); }
+    // The first payment waits until the view is known to be current.
+    Pipeline() {
+        answer_to({.payment = *tests::transfer("first", "A", "A-1", "B", "B-1", 1)});
+        host.payments = 0;
+    }
 
     // Waits for the first answer, and returns it in words.
     QString answer_to(PaymentRequest request, bool preview = false) {
-        const auto first = std::make_shared<std::promise<Progress>>();
+        auto first = std::make_shared<std::promise<Progress>>();
         auto future = first->get_future();
-        const auto on_progress = [first](const Progress& progress) { first->set_value(progress); };
+        const auto on_progress = [first](const Progress& progress) mutable {
+            if (first) std::exchange(first, nullptr)->set_value(progress);
+        };
         PaymentAdmission::Session session(admission);
-        const auto taken = preview ? session.preview(std::move(request), on_progress) : session.submit(std::move(request), on_progress);
-        if (!taken) return "rejected: " + QString::fromStdString(taken.error().message);
+        preview ? session.preview(std::move(request), on_progress) : session.submit(std::move(request), on_progress);
         if (preview) session.end_preview();
         session.flush();
         const Progress answer = future.get();
         if (answer.stage == Progress::Stage::accepted) return "accepted";
-        if (answer.stage == Progress::Stage::failed) return "failed: " + QString::fromStdString(answer.text);
+        if (answer.stage == Progress::Stage::failed) return "rejected: " + QString::fromStdString(answer.text);
         refusal = answer.refusal;
         return answer.outcome == events::Outcome::abort ? "aborted: " + QString::fromStdString(answer.text) : QString("would be paid");
     }
@@ -111,7 +118,7 @@ struct Pipeline {
 
     AcceptingHost host;
     std::atomic<int> overloaded_for = 0;  // so many more checks
-    PaymentAdmission admission{host, [this] { return overloaded_for > 0 && overloaded_for-- > 0; }};
+    PaymentAdmission admission{host, nullptr, {[this] { return overloaded_for > 0 && overloaded_for-- > 0; }, {}}};
     events::Refusal refusal = events::Refusal::none;  // of the last answer
 };
 
@@ -142,7 +149,7 @@ class PaymentAdmissionTest : public QObject {
         PaymentRequest request = transfer_request();
         request.protocol = events::ProtocolChoice{"3pc", false};
         PaymentAdmission::Session session(pipeline.admission);
-        QVERIFY(session.submit(std::move(request), [](const Progress&) {}).ok());
+        session.submit(std::move(request), [](const Progress&) {});
         QVERIFY(pipeline.host.last && *pipeline.host.last == transfer_request().payment);
         QCOMPARE(pipeline.host.last_protocol, std::string("3pc"));
     }
@@ -206,18 +213,18 @@ class PaymentAdmissionTest : public QObject {
         QCOMPARE(pipeline.answer_to(typed_request("transfer")), QString("accepted"));
         QCOMPARE(pipeline.submitted_legs(), QString("A-1 -40, B-1 40"));
         QCOMPARE(pipeline.answer_to(typed_request("tranfer")),
-                 QString("failed: there is no payment type \"tranfer\"; did you mean transfer?"));
+                 QString("rejected: there is no payment type \"tranfer\"; did you mean transfer?"));
     }
 
     void a_transfer_is_admitted_on_the_callers_thread_unless_it_must_keep_its_order() {
-        for (const bool may_overtake : {true, false}) {
+        for (const bool is_call : {true, false}) {
             Pipeline pipeline;
             PaymentRequest request = typed_request("transfer");
-            request.may_overtake = may_overtake;
+            request.is_call = is_call;
             QCOMPARE(pipeline.answer_to(request), QString("accepted"));
             QCOMPARE(pipeline.submitted_legs(), QString("A-1 -40, B-1 40"));
-            QCOMPARE(pipeline.host.last_thread == std::this_thread::get_id(), may_overtake);
-            QCOMPARE(pipeline.host.key_questions == 0, may_overtake);
+            QCOMPARE(pipeline.host.last_thread == std::this_thread::get_id(), is_call);
+            QCOMPARE(pipeline.host.key_questions == 0, is_call);
         }
     }
 
@@ -240,19 +247,40 @@ class PaymentAdmissionTest : public QObject {
         pipeline.host.open_own_account("A", "fees");
         const QString why = "A/fees is an internal account: only payment types and settlement can debit it";
         QCOMPARE(pipeline.answer_to(transfer_request("A/fees")), "rejected: " + why);
-        QCOMPARE(pipeline.answer_to(row_request("A/fees"), true), "failed: " + why);
-        QCOMPARE(pipeline.answer_to(row_request("A/fees")), "failed: " + why);
+        QCOMPARE(pipeline.answer_to(row_request("A/fees"), true), "rejected: " + why);
+        QCOMPARE(pipeline.answer_to(row_request("A/fees")), "rejected: " + why);
         QCOMPARE(pipeline.host.payments.load(), 0);
-        QVERIFY(pipeline.admission.submit_internal(tests::transfer("key", "A", "A/fees", "B", "B-1", 40), {}, [](const Progress&) {}).ok());
+        pipeline.admission.submit_internal(tests::transfer("key", "A", "A/fees", "B", "B-1", 40), [](const Progress&) {});
         QCOMPARE(pipeline.submitted_legs(), QString("A/fees -40, B-1 40"));
     }
 
-    void clearing_legs_are_added_within_a_second_of_the_accounts_being_opened() {
+    void a_customers_account_never_stands_in_for_a_banks_own() {
+        Pipeline pipeline;
+        pipeline.host.feed({tests::opened("A", "A/reserved"), tests::opened("A", "A/reserved-EUR")});
+        for (const bool is_call : {true, false}) {
+            PaymentRequest request = typed_request("card-authorise");
+            request.is_call = is_call;
+            QVERIFY(pipeline.answer_to(request).contains("a customer account uses it"));
+        }
+        QCOMPARE(pipeline.host.payments.load(), 0);
+    }
+
+    void no_payment_between_banks_starts_while_it_is_unknown_whether_they_clear() {
+        tests::FakeHost host;
+        host.add_participants({base::NodeId::of("A"), base::NodeId::of("B")});
+        PaymentAdmission admission(host);
+        const auto submit = [&](operators::ProgressCallback progress) {
+            PaymentAdmission::Session(admission).submit(transfer_request(), std::move(progress));
+        };
+        QCOMPARE(operators::await_payment(submit, std::chrono::minutes(1)).code, base::ErrorCode::unavailable);
+        QCOMPARE(host.payments.load(), 0);
+    }
+
+    void clearing_legs_are_added_as_soon_as_the_accounts_are_open() {
         Pipeline pipeline;
         QCOMPARE(pipeline.answer_to(transfer_request()), QString("accepted"));
         QCOMPARE(pipeline.submitted_legs(), QString("A-1 -40, B-1 40"));
         for (const char* bank : {"A", "B"}) pipeline.host.open_own_account(bank, "clearing");
-        pipeline.host.advance(std::chrono::seconds(1));
         for (const PaymentRequest& request : {transfer_request(), typed_request("transfer"), row_request()}) {
             QCOMPARE(pipeline.answer_to(request), QString("accepted"));
             QCOMPARE(pipeline.submitted_legs(), QString("A-1 -40, B-1 40, A/clearing 40, B/clearing -40"));

@@ -43,6 +43,7 @@ class SettlingHost : public tests::OnFakeClock<> {
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice>,
                           operators::ProgressCallback progress) override {
         last = std::move(payment);
+        keep(progress);
         if (silent) return base::Ok{};
         operators::Progress applied;
         applied.stage = operators::Progress::Stage::applied;

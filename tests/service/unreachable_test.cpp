@@ -62,17 +62,22 @@ class GatewayHost : public tests::OnFakeClock<> {
 
 bool mentions(const Text& text, const char* part) { return text.english().find(part) != std::string::npos; }
 
+Text first_answer_to(operators::PaymentAdmission& admission, const events::Payment& payment) {
+    auto first = std::make_shared<std::promise<Text>>();
+    auto future = first->get_future();
+    operators::PaymentAdmission::Session session(admission);
+    session.submit({payment}, [first](const operators::Progress& step) mutable {
+        if (first) std::exchange(first, nullptr)->set_value(step.text);
+    });
+    session.flush();
+    return future.get();
+}
+
 // The error of a submission; empty if it reaches a coordinator.
 Text submitted(GatewayHost& host, const events::Payment& payment) {
-    std::promise<Text> answer;
     host.on_payment = [](const operators::ProgressCallback& progress) { progress({}); };
     operators::PaymentAdmission admission(host);
-    operators::PaymentAdmission::Session session(admission);
-    const auto taken = session.submit({payment}, [&](const operators::Progress& progress) { answer.set_value(progress.text); });
-    session.flush();
-    Text error = taken ? answer.get_future().get() : taken.error().message;
-    admission.stop();
-    return error;
+    return first_answer_to(admission, payment);
 }
 
 // One primary gateway that has seen a transfer from A to B commit.
@@ -107,11 +112,7 @@ class Returns {
         payment.follows = "original";
         payment.idempotency_key = "return-" + std::to_string(++m_submitted);
         host.on_payment = [answer](const operators::ProgressCallback& progress) { progress(operators::Progress(answer)); };
-        const auto reply = std::make_shared<std::promise<Text>>();
-        auto future = reply->get_future();
-        operators::PaymentAdmission::Session session(*m_admission);
-        const auto taken = session.submit({payment}, [reply](const operators::Progress& step) { reply->set_value(step.text); });
-        return QString::fromStdString((taken ? future.get() : taken.error().message).english());
+        return QString::fromStdString(first_answer_to(*m_admission, payment).english());
     }
 
   private:

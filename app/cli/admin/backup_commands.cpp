@@ -93,7 +93,8 @@ void restore_backup(Context& context, const std::string& directory, const std::s
         say("When every host is restored, start this one with: indoubtd --cluster {} --data {}\n", context.cluster_file, data);
     else
         say("Start it with: indoubtd --data {}\n", data);
-    say("Its scheduled payments, if any, wait until you have reviewed them: indoubtctl recovery show\n");
+    say("Its scheduled payments, if any, wait until you have reviewed them: indoubtctl recovery show\n"
+        "Until then, a production cluster pays nothing and needs --connect.\n");
     std::error_code code;
     if (std::filesystem::exists(std::filesystem::path(directory) / rules::book_file, code))
         say("Notifications are disabled, because the original cluster may still be running. To enable them: indoubtctl channel set "

@@ -33,7 +33,7 @@ void RemovalReport::print(Context& context, Json document, const std::string& se
     else
         say("Its held and scheduled payments end unpaid when they are released or fall due:\n");
     print_scheduled_table(m_left->payments);
-    say("To end one now, use `indoubtctl scheduled cancel` or `indoubtctl review reject`.\n");
+    say("To end one now, use `indoubtctl scheduled cancel`.\n");
 }
 
 }  // namespace indoubt::cli

@@ -258,7 +258,20 @@ class Places {
             !bank.empty() && !banks.empty() && std::find(banks.begin(), banks.end(), bank) == banks.end())
             return Mapping::Place{{}, "", msg("it is an alias of %1, which is not at bank %2", view::full_name(*chosen.row), bank)};
         const auto name = base::parts_of(chosen.row->account);
-        return Mapping::Place{chosen.row->node, name.bank, {}, std::make_shared<const view::AccountRow>(*chosen.row), name.number, true};
+        const std::string bank = banks.empty() ? bank_in_leg(*chosen.row, bank_code(party.bic)) : name.bank;
+        return Mapping::Place{chosen.row->node,
+                              base::is_iban(name.number) ? "" : bank,
+                              {},
+                              std::make_shared<const view::AccountRow>(*chosen.row),
+                              name.number,
+                              true};
+    }
+
+    // An account without a bank belongs to its participant, so the service accepts another bank only under the participant's name.
+    std::string bank_in_leg(const view::AccountRow& account, const std::string& written) const {
+        if (written.empty()) return base::parts_of(account.account).bank;
+        const bool is_mapped = view::banks_of(account).empty() && m_mapping.maps_bank_to(written, account.node);
+        return is_mapped ? view::bic_of(m_mapping.shape(), account.node) : written;
     }
 
     Mapping::Place of_iban(const Named& one, const std::vector<view::AccountRow>& rows) {
@@ -276,10 +289,7 @@ class Places {
         if (const Text fault = base::number_fault(party.account); rows.empty() && bank.empty() && !fault.empty())
             return {{}, "", msg("it looks like an IBAN, but %1; if it is not an IBAN, specify its bank", fault)};
         if (chosen.row)
-            return {chosen.row->node,
-                    bank.empty() ? base::parts_of(chosen.row->account).bank : bank,
-                    {},
-                    std::make_shared<const view::AccountRow>(*chosen.row)};
+            return {chosen.row->node, bank_in_leg(*chosen.row, bank), {}, std::make_shared<const view::AccountRow>(*chosen.row)};
         auto& banks = m_banks[party.account];
         if (auto rejected = reject_if_perhaps_external(party); rejected && (banks.empty() || !bank.empty())) return *rejected;
         if (!bank.empty()) {

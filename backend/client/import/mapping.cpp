@@ -77,6 +77,11 @@ const Mapping::Place* Mapping::placed(const events::Party& party) const {
     return found == m_placed.end() ? nullptr : &found->second;
 }
 
+bool Mapping::maps_bank_to(const std::string& bank, base::NodeId node) const {
+    const auto found = m_banks.find(bank);
+    return found != m_banks.end() && found->second == node;
+}
+
 bool Mapping::has_external_bank(const events::Party& party) const {
     const auto found = m_banks.find(bank_code(party.bic));
     return found != m_banks.end() && is_external(found->second);

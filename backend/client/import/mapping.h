@@ -56,6 +56,7 @@ class Mapping {
     std::optional<base::NodeId> node_of(const events::Party& party) const;
     const std::vector<base::NodeId>& participants() const { return m_participants; }
     bool is_external(base::NodeId node) const { return m_external.contains(node); }
+    bool maps_bank_to(const std::string& bank, base::NodeId node) const;  // by a rule for this bank, and not by the default
     bool has_external_bank(const events::Party& party) const;  // a rule maps its BIC to a participant with external accounts
     // A participant with external accounts that may have the party's account although no rule says so; empty: there is none.
     base::NodeId possible_external(const events::Party& party) const;

@@ -60,7 +60,9 @@ void configure(ClusterOptions& options, const hosts::Configuration& configuratio
 }
 
 Text demo_accounts_warning() {
-    return msg("this production cluster has demo accounts with invented balances; close them with `indoubtctl account close`");
+    return msg(
+        "this production cluster has demo accounts with invented balances; pay each balance out with `indoubtctl submit --type cash`, and "
+        "then use `indoubtctl account close`");
 }
 
 }  // namespace indoubt::cluster

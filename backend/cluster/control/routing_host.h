@@ -24,6 +24,7 @@ class RoutingHost : public ServiceHost {
         m_rejections.add(node.empty() ? m_roster.coordinator().id() : node, why, std::move(payment), m_roster.shape().protocol);
     }
     operators::Availability availability() override;
+    base::NodeId node_below_reserve(const events::Payment& payment) override;
     void retry_stored_payments() override { notify_schedule({m_roster.coordinator().id(), {}}); }
     base::Result<> withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
                                       operators::AnswerCallback answer) override;
@@ -76,8 +77,7 @@ class RoutingHost : public ServiceHost {
     base::Result<> begin(RoutedPayment submission);
     void notify_schedule(const runtime::AccountChanged& change) const;
     operators::AnswerCallback notifying_schedule(runtime::AccountChanged change, operators::AnswerCallback answer);
-    base::NodeId leader();                                            // of the Raft group, as the view showed it a moment ago; empty: none
-    base::NodeId node_below_reserve(const events::Payment& payment);  // one that would have to log the payment; empty: none
+    base::NodeId leader();  // of the Raft group, as the view showed it a moment ago; empty: none
 
     const LogQueries m_queries{m_roster, m_clock, m_options.index_wait_ms};
     ControlCopier m_copier{m_roster, m_hub, m_clock};

@@ -11,6 +11,7 @@
 #include "events/order_record.h"
 #include "engine/runtime/account_change.h"
 #include "engine/runtime/digest.h"
+#include "events/clearing_leg.h"
 #include "engine/runtime/lost_branch.h"
 
 namespace indoubt::runtime {
@@ -192,7 +193,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         return tell(std::move(answer));
     }
     if (submit.scheduled && (end_unpayable(digest, screening, token, outputs) || hold_for_review(digest, screening, token, outputs))) return;
-    const bool may_start = !screening.review && !screening.bank_is_away && screening.lists == BlockLists::passed && (screening.forced == ForcedOutcomes::none || screening.forced == ForcedOutcomes::unknown);
+    const bool may_start = !screening.review && !screening.postponed && !screening.grant_lost && screening.lists == BlockLists::passed && (screening.forced == ForcedOutcomes::none || screening.forced == ForcedOutcomes::unknown);
     if (!may_start) {
         answer.code = base::ErrorCode::unavailable;
         return tell(std::move(answer));
@@ -202,11 +203,22 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         return tell(std::move(answer));
     }
     events::PaymentPtr payment = submit.payment;
+    if (!screening.clearing_legs.empty()) {
+        auto cleared = std::make_shared<events::Payment>(*payment);
+        std::erase_if(cleared->legs, events::keeps_position);
+        cleared->legs.insert(cleared->legs.end(), screening.clearing_legs.begin(), screening.clearing_legs.end());
+        INDOUBT_CHECK(payment_digest(*cleared) == payment_digest(*payment), "clearing legs do not make it another payment");
+        if (auto valid = events::validate(*cleared); !valid) {
+            answer.reject(valid.error());
+            return tell(std::move(answer));
+        }
+        payment = std::move(cleared);
+    }
     const auto* scheduled = m_scheduled.find(digest);
     const bool is_due = scheduled && scheduled->waits();
     if (is_due) {
         m_scheduled.set_step(digest, ScheduledPayments::Step::begins);
-        if (!scheduled->queued()) m_due.start(ScheduledPayments::place(digest, *scheduled), *payment, m_host_ns);
+        if (!scheduled->queued()) m_due.start(ScheduledPayments::place(digest, *scheduled), *submit.payment, m_host_ns);
     } else if (!payment->execution_date.empty() && events::made_by_hand(*payment)) {
         // The audit lists a dated payment when it is scheduled, not when it begins (events/order_record.h). This one was never scheduled,
         // so it is recorded without its date.

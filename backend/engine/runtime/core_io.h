@@ -38,7 +38,9 @@ struct Screening {
     ForcedOutcomes forced = ForcedOutcomes::none;
     Xid attempt = {};                                            // if `forced` is `booked`
     std::shared_ptr<const events::Assessment> review = nullptr;  // the sum rules hold this payment of a standing order
-    bool bank_is_away = false;                                   // It is absent or draining, so the payment is offered again later.
+    bool postponed = false;                                      // It cannot start now, and is offered again later.
+    bool grant_lost = false;                                     // Its application may no longer make it.
+    std::vector<events::Leg> clearing_legs = {};                 // Unless it is empty, they replace those of the stored payment.
 };
 struct Submit {                 // coordinator
     std::uint64_t request = 0;  // who asked; the answer names it

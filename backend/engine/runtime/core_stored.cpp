@@ -93,7 +93,7 @@ bool Core::is_unpayable(const ScheduledPayments::Entry& entry) const {
 bool Core::end_unpayable(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs) {
     const auto* entry = m_scheduled.find(key);
     const bool blocked = screening.lists == BlockLists::blocked, loan_unpaid = screening.forced == ForcedOutcomes::loan_unpaid;
-    if (!entry || (!blocked && !loan_unpaid && !is_unpayable(*entry)) || may_be_paid(key)) return false;
+    if (!entry || (!blocked && !loan_unpaid && !screening.grant_lost && !is_unpayable(*entry)) || may_be_paid(key)) return false;
     const bool may_be_booked = screening.forced == ForcedOutcomes::pending || screening.forced == ForcedOutcomes::unknown;
     const bool awaits_settings = screening.lists == BlockLists::unavailable && !entry->queued() && !entry->stopped_by_rules();
     if (may_be_booked || awaits_settings) {
@@ -123,6 +123,10 @@ bool Core::end_unpayable(const base::Digest128& key, const Screening& screening,
         over.outcome = events::Outcome::none;
         over.text = msg("it could not start on its execution date or within the next %1 days; submit it again if it is still required",
                         events::scheduled_late_days);
+    } else if (screening.grant_lost) {
+        expired = false;
+        over.refusal = events::Refusal::declined;
+        over.text = msg("its application was removed, or may no longer make this payment");
     } else if (blocked) {
         expired = false;
         over.refusal = events::Refusal::risk_control;

@@ -11,6 +11,8 @@ using events::AccountKind;
 
 std::vector<std::pair<NodeId, std::vector<events::AccountLine>>> missing_accounts(const view::View& view, NodeId agent) {
     std::vector<std::pair<NodeId, std::vector<events::AccountLine>>> missing;
+    auto sums = view.sums();
+    if (sums.empty()) sums[Currency::of("EUR")] = 0;
     for (const NodeId node : banks_of(view)) {
         std::vector<events::AccountLine> lines;
         const auto need = [&](const std::string& account, Currency currency, AccountKind kind) {
@@ -22,7 +24,7 @@ std::vector<std::pair<NodeId, std::vector<events::AccountLine>>> missing_account
             line.kind = kind;
             lines.push_back(line);
         };
-        for (const auto& [currency, sum] : view.sums()) {
+        for (const auto& [currency, sum] : sums) {
             need(events::clearing_account(node, currency), currency, AccountKind::mirror);
             need(events::mirror_account(agent, node, currency), currency, AccountKind::mirror);
             if (node != agent) continue;

@@ -8,7 +8,8 @@
 
 namespace indoubt::clearing {
 
-// Covers every bank and every currency that has an account. The result is grouped by the node that must open them, the agent first.
+// Covers every bank and every currency that has an account. The agent exists only as accounts, so a cluster without any gets those for
+// euros. The result is grouped by the node that must open them, the agent first.
 std::vector<std::pair<base::NodeId, std::vector<events::AccountLine>>> missing_accounts(const view::View& view, base::NodeId agent);
 
 }  // namespace indoubt::clearing

@@ -57,6 +57,7 @@ Text permissions_text(const view::Person& person) {
 void Users::restore(State state) {
     const std::scoped_lock lock(m_change_mutex, m_mutex);
     m_state = std::move(state);
+    m_loaded = true;
 }
 
 std::optional<Caller> Users::with_token(std::string_view token) const {

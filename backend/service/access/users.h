@@ -6,6 +6,7 @@
 // request gives. In a sandbox or a drill each such name counts as a separate user, so that one person can practise alone. Elsewhere the
 // owner is one user.
 #pragma once
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -66,6 +67,8 @@ class Users {
 
     explicit Users(std::string environment, Save save = {}) : m_environment(std::move(environment)), m_save(std::move(save)) {}
     void restore(State state);
+    // The background work starts before the users are read, and must not take an application for removed meanwhile.
+    bool is_loaded() const { return m_loaded; }
 
     static Caller owner() { return {{{}, true, true, true}, true}; }
     std::optional<Caller> with_token(std::string_view token) const;  // never an application
@@ -106,6 +109,7 @@ class Users {
     const Save m_save;
     std::mutex m_change_mutex;  // It is held while a change is saved, so that readers need not wait for the disk.
     mutable std::shared_mutex m_mutex;
+    std::atomic<bool> m_loaded = false;
     State m_state;  // written with both mutexes, and read with either
 };
 

@@ -5,7 +5,7 @@
 //     if (!fees) return fees.error();                                          // C is not up: UNAVAILABLE
 //     payment.legs.push_back({NodeId::of("C"), events::LegKind::fee, *fees, {fee_minor, currency}});
 //
-// Waits for the participant where it has to open one: call it on a Worker, as account_resolver.cpp does, or ask view::own_account first,
+// Waits for the participant where it has to open one: call it on a Worker, or ask view::own_account first,
 // which never waits. Any number of callers at once get the same account.
 #pragma once
 #include <optional>

@@ -15,8 +15,7 @@
 #include "service/actions/account_closing.h"
 #include "service/host/barrier.h"
 #include "service/host/safeguard_logs.h"
-#include "service/payments/account_resolver.h"
-#include "view/fold/accounts/account_choice.h"
+#include "view/fold/accounts/account_identity.h"
 #include "view/fold/accounts/account_line.h"
 #include "view/queries/instruments.h"
 
@@ -75,6 +74,31 @@ Result<> other_accounts_are_known(const view::View& view, NodeId node) {
     return base::Ok{};
 }
 
+// An account with the same number is to be opened at `bank`, so the one that has no bank must get one. Otherwise either could be meant.
+Result<> store_bank(Host& host, const view::AccountRow& account, const std::string& bank) {
+    if (auto heard = require_reachable(host, account.node); !heard) return heard;
+    const auto named = host.banks_named(account.node, account.account);
+    if (!named) return named.error();
+    host.hub().refresh();
+    const auto now = host.hub().with_view([&](const view::View& view) { return view.account(account.node, account.account); });
+    if (!now || !view::banks_of(*now).empty()) return base::Ok{};  // An operator has set it meanwhile.
+    if (named->empty() && bank != view::bic_of(host.facts().shape, account.node))
+        return base::failed_precondition(msg("bank: %1 already has the account %2, which has no bank; set its bank first: %3",
+                                             account.node.name(), account.account,
+                                             "indoubtctl account set " + account.account + " --bank BIC"));
+    events::AccountSettings settings;
+    settings.bank = named->empty() ? bank : "";
+    for (const std::string& one : *named) *settings.bank += (settings.bank->empty() ? "" : " ") + one;
+    const auto note = daemon_note(msg("set account"),
+                                  named->empty() ? msg("the bank of its participant") : msg("the banks that its payments have named"));
+    auto first = first_answer();
+    if (auto sent = host.set_account(account.node, account.account, settings, note, std::move(first.callback)); !sent) return sent;
+    const Text late = msg("node %1 has not yet logged the bank of account %2; try again", account.node.name(), account.account);
+    if (const auto answer = await_answer(first.future, order_answer_most, base::unavailable(late)); !answer) return answer.error();
+    host.hub().refresh();
+    return base::Ok{};
+}
+
 // Normalises the lines, and rejects mistyped numbers and names that are already in use. Existing accounts pass.
 Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& lines) {
     if (auto current = await_barrier(host); !current) return current;
@@ -100,7 +124,8 @@ Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& 
             return in_line(i, base::failed_precondition(msg("account: %1 cannot be opened: %2", line.account.substr(0, 40), fault)));
         const auto alone = line.bank.empty() ? std::nullopt : view.account(node, line.account);
         if (!alone || !view::banks_of(*alone).empty() || view.account(node, line.name())) continue;
-        if (auto settled = settle_bank(host, *alone, line.bank); !settled) return settled;
+        if (auto stored = store_bank(host, *alone, line.bank); !stored)
+            return stored.error().code == base::ErrorCode::failed_precondition ? in_line(i, stored.error()) : stored;
     }
     return check_new_names(view, node, lines);
 }

@@ -158,7 +158,7 @@ Result<Xid> transfer_balance(Host& host, PaymentAdmission& admission, const Call
     payment.by = by.actor;
     if (!caller.owner) request.user = by.actor;
     const Progress paid = await_payment(
-        [&](ProgressCallback progress) { return PaymentAdmission::Session(admission).submit(std::move(request), std::move(progress)); },
+        [&](ProgressCallback progress) { PaymentAdmission::Session(admission).submit(std::move(request), std::move(progress)); },
         2 * order_answer_most);
     if (paid.outcome == events::Outcome::commit) return paid.xid;
     if (paid.held) return transfer_is_held(row, to.account);

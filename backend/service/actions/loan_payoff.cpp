@@ -108,8 +108,8 @@ events::Payment payoff_payment(const QuotedLoan& loan, std::int64_t now_ns) {
 Result<Xid> submit_payoff(PaymentAdmission& admission, events::Payment payment) {
     if (auto balanced = events::validate(payment); !balanced) return balanced.error();
     const auto made = std::make_shared<const events::Payment>(std::move(payment));
-    const Progress paid = await_payment([&](ProgressCallback progress) { return admission.submit_internal(made, {}, std::move(progress)); },
-                                        2 * order_answer_most);
+    const Progress paid =
+        await_payment([&](ProgressCallback progress) { admission.submit_internal(made, std::move(progress)); }, 2 * order_answer_most);
     if (paid.outcome == events::Outcome::commit) return paid.xid;
     if (paid.outcome == events::Outcome::abort) return base::failed_precondition(msg("the loan was not paid off: %1", paid.text));
     if (paid.stage == Progress::Stage::failed) return paid.error();

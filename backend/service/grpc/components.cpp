@@ -35,14 +35,12 @@ Result<> Components::load_users() {
     if (!state) return state.error();
     host.settings().reread(storage::users_file);
     users.restore(std::move(state).value());
-    users_loaded = true;
     lasting.end_of_who_is_gone();
     return base::Ok{};
 }
 
-// The background work starts before the users are read, and must not take an application for removed meanwhile.
 Result<std::int64_t> Components::application_added_ns(const std::string& name) const {
-    if (!users_loaded) return base::unavailable(msg("the applications are still being read; try again in a moment"));
+    if (!users.is_loaded()) return base::unavailable(msg("the applications are still being read; try again in a moment"));
     if (const auto application = users.application(name)) return application->added_ns;
     return base::not_found(msg("application %1 does not exist; `indoubtctl application list` shows all applications", name));
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The state and the background work of one OperatorService, as its handlers see them.
 #pragma once
-#include <atomic>
 #include <chrono>
 #include <optional>
 
@@ -35,7 +34,6 @@ struct Components {
     Host& host;
     const std::optional<OperatorServer::Gateway> gateway;
     Users users;
-    std::atomic<bool> users_loaded = false;
     Refusals refusals{host};
     CallLimits call_limits{host.clock()};
     const Gate gate;

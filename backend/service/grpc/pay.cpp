@@ -134,12 +134,12 @@ class SubmitCall : public std::enable_shared_from_this<SubmitCall> {
         m_is_follow_up = !request.payment().follows().empty();
         if (!asked) return progress(rejected_with(asked.error()));
         m_key = asked->payment.idempotency_key;
-        asked->may_overtake = true;
+        asked->is_call = true;
+        if (m_slot) asked->on_bank_wait = std::bind_front(&SubmitCall::release_slot, shared_from_this());
         if (asked->payment.traceparent.empty()) asked->payment.traceparent = events::parse_traceparent(m_call->headers().traceparent);
         PaymentAdmission::Session session(payments);
-        const auto accepted = session.submit(std::move(asked).value(), std::bind_front(&SubmitCall::progress, shared_from_this()));
+        session.submit(std::move(asked).value(), std::bind_front(&SubmitCall::progress, shared_from_this()));
         session.flush();
-        if (!accepted) progress(rejected_with(accepted.error()));
     }
     void cancel() {
         if (const std::lock_guard lock(m_mutex); !m_answered) m_counted.abandoned(m_start);
@@ -148,6 +148,10 @@ class SubmitCall : public std::enable_shared_from_this<SubmitCall> {
 
   private:
     v1::SubmitReply& reply() { return static_cast<v1::SubmitReply&>(m_call->reply()); }
+    void release_slot() {
+        const std::lock_guard lock(m_mutex);
+        m_slot.reset();
+    }
 
     void progress(const Progress& progress) {
         {
@@ -199,7 +203,7 @@ class SubmitCall : public std::enable_shared_from_this<SubmitCall> {
 
     std::mutex m_mutex;   // guards what follows, once the payment is submitted
     UnaryCallPtr m_call;  // null: finished
-    CallSlot m_slot;      // A cancelled call keeps it until the payment has left admission.
+    CallSlot m_slot;      // A cancelled call keeps it until the payment has left admission, or waits for a bank.
     CountedRequest m_counted;
     bool m_answered = false, m_has_progress = false;
     std::int64_t m_decided_us = 0;
@@ -310,7 +314,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         m_request = google::protobuf::Arena::CreateMessage<v1::PayRequest>(&m_arena);
         StartRead(m_request);
     }
-    void take(const v1::PayItem& item, Result<> (PaymentAdmission::Session::*admit)(PaymentRequest&&, ProgressCallback)) {
+    void take(const v1::PayItem& item, void (PaymentAdmission::Session::*admit)(PaymentRequest&&, ProgressCallback)) {
         {
             std::lock_guard lock(m_shared->mutex);
             ++m_shared->open;
@@ -319,13 +323,8 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         const Clock::time_point start = Clock::now();
         CountedRequest counted = submits ? CountedRequest(m_counter, requested_amount(item.payment())) : CountedRequest();
         auto asked = payment_request(item, m_caller, m_request->allow_duplicates());
-        const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item, with_status, counted, start)) : asked.error();
-        if (accepted) return;
-        counted.progress(rejected_with(accepted.error()), item.wait(), start);
-        v1::PayResult result;
-        result.set_id(item.id());
-        set_failure(result, accepted.error());
-        m_shared->answer(std::move(result), true);
+        ProgressCallback answer = answer_to(item, with_status, counted, start);
+        asked ? (m_session.*admit)(std::move(asked).value(), std::move(answer)) : answer(rejected_with(asked.error()));
     }
     static void set_failure(v1::PayResult& result, const base::Error& error) {
         result.set_code(static_cast<std::uint32_t>(error.code));

@@ -41,12 +41,13 @@ bool is_key_or_id(const view::PaymentStory& story, const std::string& text) {
 
 }  // namespace
 
-grpc::Status get_payment(Host& host, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply, const GivenUp& given_up) {
+grpc::Status get_payment(Host& host, const Caller& caller, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply,
+                         const GivenUp& given_up) {
     const bool by_key = !request.idempotency_key().empty(), by_id = !request.id().empty(), by_text = !request.text().empty();
     if (std::ranges::count(std::array{by_key, by_id, by_text, request.has_xid()}, true) != 1)
         return to_status(base::invalid_argument(msg("specify exactly one of idempotency_key, id, xid and text")));
     if (const auto current = await_barrier(host); !current) return to_status(current.error());
-    const auto story = by_key    ? story_of_key(host, request.idempotency_key(), given_up)
+    const auto story = by_key    ? story_of_key(host, request.idempotency_key(), given_up, caller.person.name)
                        : by_id   ? story_of_id(host, request.id(), given_up)
                        : by_text ? story_of_text(host, request.text(), given_up)
                                  : story_of_row(host, request.xid(), given_up);

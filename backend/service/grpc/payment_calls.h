@@ -9,7 +9,8 @@
 
 namespace indoubt::operators {
 
-grpc::Status get_payment(Host& host, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply, const GivenUp& given_up);
+grpc::Status get_payment(Host& host, const Caller& caller, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply,
+                         const GivenUp& given_up);
 Result<> resolve_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ResolvePaymentRequest& request,
                          v1::ResolvePaymentReply& reply);
 Result<> close_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ClosePaymentRequest& request,

@@ -109,7 +109,7 @@ void add_payment_routes(UnaryCalls& calls, Components& c) {
     calls.add_query<v1::GetTransactionRequest, v1::GetTransactionReply>(
         c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_transaction(c.host, request, reply); });
     calls.add<v1::GetPaymentRequest, v1::GetPaymentReply>(c.searches, [&c](const auto& request, auto& reply, const Call& call) {
-        return get_payment(c.host, request, reply, call.cancelled);
+        return get_payment(c.host, call.caller, request, reply, call.cancelled);
     });
     calls.add_change<v1::ResolvePaymentRequest, v1::ResolvePaymentReply>(
         c.orders,

@@ -248,14 +248,19 @@ Result<view::PaymentStory> story_of(Host& host, const Xid& row, const GivenUp& g
     return with_incident(host, StoryReader(host, *reading).read(*found), given_up);
 }
 
-Result<view::PaymentStory> story_of_key(Host& host, const std::string& key, const GivenUp& given_up) {
+Result<view::PaymentStory> story_of_key(Host& host, const std::string& key, const GivenUp& given_up, const std::string& user) {
     auto reading = read_payments(host, given_up);
     if (!reading) return reading.error();
     const auto rows = reading->related(key);
     if (!rows) return rows.error();
     const auto is_unpaid = [](const view::TransactionPtr& row) { return !row || view::is_unpaid(view::status_of(*row, 0)); };
     view::TransactionPtr meant;
-    for (const view::PaymentGroup& payment : view::payments_with_key(*rows, key))
+    auto payments = view::payments_with_key(*rows, key);
+    const auto is_of_others = [&](const view::PaymentGroup& payment) {
+        return std::ranges::none_of(payment.rows, [&](const view::TransactionPtr& row) { return row->payment->by == user; });
+    };
+    if (!user.empty() && !std::ranges::all_of(payments, is_of_others)) std::erase_if(payments, is_of_others);
+    for (const view::PaymentGroup& payment : payments)
         if (is_unpaid(meant) || !is_unpaid(payment.lead)) meant = payment.lead;
     const std::string_view shown = base::beginning(key, base::limits::text_bytes_max);
     if (!meant) return no_story(*reading, msg("no payment has the idempotency key \"%1\"", shown));

@@ -10,8 +10,9 @@ namespace indoubt::operators {
 
 // `row` is the XID of an attempt, or the id of a request.
 Result<view::PaymentStory> story_of(Host& host, const Xid& row, const GivenUp& given_up);
-// Of different payments with exactly this key, the newest one that may have moved money is meant.
-Result<view::PaymentStory> story_of_key(Host& host, const std::string& key, const GivenUp& given_up);
+// Of different payments with exactly this key, the newest one that may have moved money is meant. If `user` has submitted any of them,
+// only those count.
+Result<view::PaymentStory> story_of_key(Host& host, const std::string& key, const GivenUp& given_up, const std::string& user = {});
 // `text` is a key, a reference, or words that match one payment. Of similar payments, the newest is meant.
 Result<view::PaymentStory> story_of(Host& host, const std::string& text, const GivenUp& given_up);
 

@@ -128,6 +128,7 @@ class Host {
     // Quick. Counts a payment that the service has rejected because of an outage, before it could reach submit().
     virtual void count_rejected(events::PaymentPtr /*payment*/, const Text& /*why*/, NodeId /*node*/ = {}) {}
     virtual Availability availability() { return {}; }     // quick
+    virtual NodeId node_below_reserve(const events::Payment& /*payment*/) { return {}; }  // quick; one that would have to log it, and whose disk is nearly full
     virtual void retry_stored_payments() {}                // quick; call it when a bank for which they were postponed has returned
     virtual bool expects_primary() const { return false; }  // quick; a host is restarting in order, so a missing primary will return soon
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The stored payments that coordinators want to start. Each waits here until risk control has compared it with the block lists in
-// force, so none starts while risk control is not running. Thread-safe. The callbacks run under its lock, and must only enqueue.
+// The stored payments that coordinators want to start. Each waits here until payment admission has checked it again, so none starts
+// while admission is not running. Thread-safe. The callbacks run under its lock, and must only enqueue.
 #pragma once
 #include <cstdint>
 #include <deque>

@@ -11,6 +11,7 @@
 #include "base/give_way.h"
 #include "base/prng.h"
 #include "base/text.h"
+#include "events/clearing_leg.h"
 #include "events/fetch_ahead.h"
 #include "view/fold/causes/rejections.h"
 #include "view/queries/request_rows.h"
@@ -262,6 +263,11 @@ void Hub::fold(const events::Event& event) {
     m_view.fold(event);
     if (event.record() && event.record()->kind == events::RecordKind::heuristic)
         if (const auto forced = m_view.find(event.record()->xid)) m_forced_keys.add(*forced);
+    if (event.record() && event.record()->outcome == events::Outcome::abort)
+        if (const auto failed = m_view.find(event.record()->xid)) m_failed_keys.add(*failed);
+    if (event.record() && !m_clearing_seen)
+        for (const events::AccountLine& line : event.record()->accounts)
+            if (line.kind == events::AccountKind::mirror && line.account == events::clearing_account(event.node, line.currency)) m_clearing_seen = true;
     if (m_record_observer && event.record()) m_record_observer(m_view, event);
     for (auto& abort : presumed_aborts(m_view, event, std::move(unsynced)))
         if (m_lost_records.size() < node_events_max) m_lost_records.push_back(std::move(abort));

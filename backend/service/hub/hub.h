@@ -14,6 +14,7 @@
 #include <thread>
 #include <vector>
 
+#include "service/hub/failed_keys.h"
 #include "service/hub/forced_keys.h"
 #include "service/hub/history.h"
 #include "view/fold/view.h"
@@ -79,6 +80,8 @@ class Hub {
     bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
     ForcedKeys& forced_keys() { return m_forced_keys; }
     bool has_seen_scheduled_payments() const { return m_scheduled_seen; }  // likewise
+    bool has_clearing_accounts() const { return m_clearing_seen; }  // likewise
+    FailedKeys& failed_keys() { return m_failed_keys; }
     // Reads the view as of the last fold. `read` must be quick and must not call the hub.
     template <class Read>
     auto with_view(Read&& read) const {
@@ -184,7 +187,8 @@ class Hub {
     mutable std::mutex m_view_mutex;
     view::View m_view;
     ForcedKeys m_forced_keys;
-    std::atomic<bool> m_other_names{false}, m_scheduled_seen{false}, m_behind{false};
+    FailedKeys m_failed_keys;
+    std::atomic<bool> m_other_names{false}, m_scheduled_seen{false}, m_clearing_seen{false}, m_behind{false};
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
     std::vector<events::Event> m_rejections;           // m_view_mutex
     std::vector<events::Event> m_lost_records;          // m_view_mutex

@@ -5,15 +5,13 @@
 
 #include "base/account_number.h"
 #include "base/text.h"
+#include "payments/types/contradictions.h"
 #include "service/accounts/aliases.h"
-#include "service/host/act_parts.h"
-#include "service/host/barrier.h"
+#include "service/accounts/chain.h"
 #include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::operators {
 namespace {
-
-constexpr auto answer_most = std::chrono::seconds(10);
 
 struct NamedBank {
     std::string code;
@@ -25,9 +23,7 @@ NamedBank bank_of(const events::Leg& leg, const events::Payment& payment, const 
     const events::Party& party = leg.kind == events::LegKind::debit ? payment.debtor : payment.creditor;
     if (party.account != leg.account || party.bic.empty()) return {};
     const std::string code = base::bank_code(party.bic);
-    const bool own = std::ranges::any_of(
-        shape.members, [&](const auto& member) { return member.node == leg.node && base::bank_code(member.bic) == code; });
-    return {code, !own || !payment.refs.file.empty()};
+    return {code, code != view::bic_of(shape, leg.node) || !payment.refs.file.empty()};
 }
 
 // An IBAN identifies the account, so no lookup is needed.
@@ -122,10 +118,11 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
             leg.account = number;
         }
         const auto banks = view::banks_of(*chosen.row);
+        // A follow-up uses the accounts of its original payment, whatever bank that has named.
+        if (banks.empty() && bank.certain && bank.code != view::bic_of(shape, leg.node) && changed->follows.empty())
+            named.foreign_banks.push_back({*chosen.row, bank.code});
         if (const std::string in_name = base::parts_of(chosen.row->account).bank; !in_name.empty())
             leg.bank = in_name;
-        else if (banks.empty() && bank.certain)
-            named.unowned.emplace_back(*chosen.row, bank.code);
         else if (banks.size() < 2)
             leg.bank.clear();
     }
@@ -134,28 +131,14 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
     return named;
 }
 
-Result<> settle_bank(Host& host, const view::AccountRow& account, const std::string& named) {
-    const auto still_open = [&] {
-        host.hub().refresh();
-        const auto now = host.hub().with_view([&](const view::View& view) { return view.account(account.node, account.account); });
-        return now && view::banks_of(*now).empty();
-    };
-    if (!still_open()) return base::Ok{};
-    if (auto heard = require_reachable(host, account.node); !heard) return heard;
-    auto found = host.banks_named(account.node, account.account);
-    if (!found) return found.error();
-    if (!still_open()) return base::Ok{};  // an operator has set the bank meanwhile
-    events::AccountSettings settings;
-    settings.bank = found->empty() ? named : "";
-    for (const auto& bank : *found) *settings.bank += (settings.bank->empty() ? "" : " ") + bank;
-    const auto note = daemon_note(
-        msg("set account"), found->empty() ? msg("the first payment that names its bank") : msg("the banks that its payments have named"));
-    auto first = first_answer();
-    if (auto sent = host.set_account(account.node, account.account, settings, note, std::move(first.callback)); !sent) return sent;
-    const Text late = msg("node %1 has not yet logged the bank of account %2; try again", account.node.name(), account.account);
-    if (const auto answer = await_answer(first.future, answer_most, base::unavailable(late)); !answer) return answer.error();
-    host.hub().refresh();
-    return base::Ok{};
+// `named` has the ledger's names for the accounts, but its parties have lost the banks that the client wrote after their numbers.
+Result<> check_parties(Host& host, const events::Payment& written, const events::Payment& named) {
+    const Text contradiction = types::contradiction_in(named, [&](const events::Party& party, const events::Leg& leg) {
+        const events::Party& original = &party == &named.debtor ? written.debtor : written.creditor;
+        return is_account_of(host, base::parts_of(original.account).bank.empty() ? party : original, leg);
+    });
+    if (contradiction.empty()) return base::Ok{};
+    return base::invalid_argument(msg("payment.legs: %1; nothing was paid", contradiction));
 }
 
 }  // namespace indoubt::operators

@@ -41,6 +41,11 @@ std::optional<view::AccountRow> booked_account(const view::View& view, const eve
     return named ? named : view.account(leg.node, leg.account);
 }
 
+// A type's parties exist, so a missing account with such a name is one that will be opened for the bank.
+bool belongs_to_bank(Host& host, const view::View& view, const events::Leg& leg) {
+    return is_internal(host, leg) || (!types::purpose_of(leg.node, leg.account).empty() && !booked_account(view, leg));
+}
+
 bool has_granted_account(const rpcs::Application& application, const rpcs::ApplicationAccount& account) {
     return std::ranges::find(application.accounts, account) != application.accounts.end();
 }
@@ -56,8 +61,8 @@ bool has_external_lookalike(const rpcs::Application& application, const events::
 Result<> check_collected_from(Host& host, const Users& users, const view::View& view, const events::Leg& leg) {
     const bool external = host.facts().shape.has_external_accounts(leg.node);
     const auto row = booked_account(view, leg);
+    if (belongs_to_bank(host, view, leg) || (row && !is_grantable(row->kind))) return outside_grant();
     if (!external && !row) return base::unavailable(msg("an account of the payment cannot be checked now; try again"));
-    if (is_internal(host, leg) || (row && !is_grantable(row->kind))) return outside_grant();
     for (const ApplicationPtr& other : users.applications())
         if (is_granted(view, *other, leg) || (external && has_external_lookalike(*other, leg))) return outside_grant();
     return base::Ok{};
@@ -71,7 +76,7 @@ Result<> check_collection(Host& host, const Users& users, const view::View& view
             if (auto allowed = check_collected_from(host, users, view, leg); !allowed) return allowed;
         } else if (is_granted(view, application, leg)) {
             pays_application = true;
-        } else if (!is_internal(host, leg)) {
+        } else if (!belongs_to_bank(host, view, leg)) {
             return outside_grant();
         }
     }
@@ -151,6 +156,15 @@ base::Error reserved_key_error(std::string_view key) {
 bool is_granted(const view::View& view, const rpcs::Application& application, const events::Leg& leg) {
     const auto row = booked_account(view, leg);
     return has_granted_account(application, {leg.node, row ? row->account : leg.name()});
+}
+
+bool is_of_application(const events::Payment& payment) {
+    return payment.by_authenticated && !payment.by.empty() && events::application_of_key(payment.idempotency_key) == payment.by;
+}
+
+Result<ApplicationPtr> application_of(const Users* users, const events::Payment& payment) {
+    if (auto found = users ? users->application(events::application_of_key(payment.idempotency_key)) : nullptr) return found;
+    return base::Error{base::ErrorCode::unauthenticated, msg("the token of this application was revoked or rotated")};
 }
 
 Result<> check_own_side(Host& host, const rpcs::Application& application, const events::Payment& request) {

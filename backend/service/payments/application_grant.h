@@ -21,11 +21,16 @@ Result<> check_reserved_keys(const Users& users, const events::Payment& payment)
 bool is_reserved_key(const Users& users, std::string_view key);
 base::Error reserved_key_error(std::string_view key);
 
+// Whether an application has submitted this payment. Anybody may use such a key while no application has that name.
+bool is_of_application(const events::Payment& payment);
+// The application whose prefix the key has, as it is now. `users` may be null.
+Result<ApplicationPtr> application_of(const Users* users, const events::Payment& payment);
+
 // Checks the type and the application's own side of a new original payment before anything else is looked up, so that the answer says
 // nothing about an account that the application does not have.
 Result<> check_own_side(Host& host, const rpcs::Application& application, const events::Payment& request);
 
-// Checks the resolved legs, because a loaded type can give any legs to a built-in name.
+// Checks the resolved legs, without the clearing legs, because a loaded type can give any legs to a built-in name.
 Result<> check_grant(Host& host, const Users& users, const rpcs::Application& application, const events::Payment& payment);
 
 // Whether a resolved leg is on one of its accounts.

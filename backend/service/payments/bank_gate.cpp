@@ -5,23 +5,13 @@
 #include <utility>
 
 #include "base/reason_code.h"
-#include "events/likeness.h"
 
 namespace indoubt::operators {
-namespace {
-
-base::Error stopped_before_start() {
-    return base::unavailable(msg("the service is stopping, so this call was not executed; repeat it with the same key"),
-                             base::ReasonCode::no_primary);
-}
-
-}  // namespace
-
 // An earlier primary may have postponed stored payments.
-BankGate::BankGate(Host& host) : m_host(host) {
+BankGate::BankGate(Host& host) : SubmissionQueue(Awaited::bank), m_host(host) {
     Availability now = host.availability();
-    m_awaited = std::move(now.absent);
-    m_awaited.merge(now.draining);
+    now.absent.merge(now.draining);
+    for (const NodeId bank : now.absent) m_awaited.emplace(bank, nullptr);
     if (!m_awaited.empty()) m_task.wake();
 }
 
@@ -30,8 +20,8 @@ void BankGate::stop() {
     if (std::exchange(m_stopped, true)) return;
     lock.unlock();
     m_task.stop();
-    m_waiting.splice(m_waiting.end(), m_added);
-    for (const Waiting& request : std::exchange(m_waiting, {})) request.progress(rejected_with(stopped_before_start()));
+    m_waiting.clear();
+    m_added.clear();
     m_size = 0;
 }
 
@@ -54,19 +44,20 @@ bool BankGate::would_lock_rows(const events::Payment& payment, NodeId absent) co
     return !m_host.facts().faults_allowed && std::ranges::any_of(payment.legs, locks);
 }
 
-bool BankGate::must_wait(const events::Payment& payment, bool is_call) {
+bool BankGate::must_wait(const Submission& submission) {
+    if (submission.passes_bank_gate) return false;
+    const events::Payment& payment = *submission.payment;
     const Obstacle obstacle = obstacle_of(payment, m_host.availability());
-    if (obstacle.is_draining || (is_call && !obstacle.node.empty())) return true;
-    if (is_call || m_size == 0) return false;
+    if (obstacle.is_draining) return true;
+    if (submission.request.is_call) return !obstacle.node.empty() && !(submission.bank_place && submission.absent_bank == obstacle.node);
+    if (m_size == 0 || submission.has_waited_for(awaited)) return false;
     const std::lock_guard lock(m_mutex);
-    if (events::comes_from_file(payment) && m_by_bank[{}] > 0) return true;
     return std::ranges::any_of(payment.legs, [this](const events::Leg& leg) { return m_by_bank[leg.node] > 0; });
 }
 
 // Requires m_mutex.
 void BankGate::count(const events::Payment& payment, int change) {
     for (const events::Leg& leg : payment.legs) m_by_bank[leg.node] += change;
-    if (events::comes_from_file(payment)) m_by_bank[{}] += change;
     if ((m_by_key[payment.idempotency_key] += change) == 0) m_by_key.erase(payment.idempotency_key);
     change > 0 ? ++m_size : --m_size;
 }
@@ -77,13 +68,12 @@ int BankGate::waiting_with(const std::string& key) const {
     return found == m_by_key.end() ? 0 : found->second;
 }
 
-Result<> BankGate::add(Request request) {
+void BankGate::add(SubmissionPtr submission) {
     const std::lock_guard lock(m_mutex);
-    if (m_stopped) return stopped_before_start();
-    count(*request.payment, 1);
-    m_added.push_back({std::move(request), m_host.clock().now() + hold_time_max});
+    if (m_stopped) return;
+    count(*submission->payment, 1);
+    m_added.push_back(std::move(submission));
     m_task.wake();
-    return base::Ok{};
 }
 
 std::shared_ptr<void> BankGate::take_place(NodeId bank) {
@@ -98,15 +88,34 @@ std::shared_ptr<void> BankGate::take_place(NodeId bank) {
             }};
 }
 
-void BankGate::reject(const Waiting& request, const Obstacle& obstacle) {
+Progress BankGate::rejection_of(const events::PaymentPtr& payment, const Obstacle& obstacle) {
     const std::string name = obstacle.node.name();
-    if (!request.payment->queued)
-        m_host.count_rejected(request.payment, obstacle.is_draining ? msg("%1 was draining", name) : msg("%1 was unavailable", name),
+    if (!payment->queued)
+        m_host.count_rejected(payment, obstacle.is_draining ? msg("%1 was draining", name) : msg("%1 was unavailable", name),
                               obstacle.node);
     if (const std::lock_guard lock(m_mutex); obstacle.is_draining) m_rejected_ns[obstacle.node] = m_host.now_ns();
     const Text why = obstacle.is_draining ? msg("node %1 is draining, so the payment was not started; try again later", name)
                                           : msg("bank %1 is unavailable, so the payment was not started; try again later", name);
-    request.progress(rejected_with(base::unavailable(why, base::ReasonCode::bank_unavailable)));
+    return rejected_with(base::unavailable(why, base::ReasonCode::bank_unavailable));
+}
+
+// Whether the submission stays at the gate. If it does not, `obstacle` is left only if it must be rejected.
+bool BankGate::holds(Submission& submission, Obstacle& obstacle) {
+    const bool is_call = submission.request.is_call;
+    const auto gets_place = [&](NodeId absent) {
+        if (!submission.bank_place || submission.absent_bank != absent) {
+            submission.bank_place.reset();
+            submission.bank_place = take_place(absent);
+            submission.absent_bank = absent;
+        }
+        if (submission.bank_place && submission.request.on_bank_wait) std::exchange(submission.request.on_bank_wait, nullptr)();
+        return submission.bank_place != nullptr;
+    };
+    if (obstacle.is_draining) return m_host.clock().now() < submission.first_wait.value() + hold_time_max && (!is_call || gets_place({}));
+    if (obstacle.node.empty()) submission.bank_place.reset();
+    if (obstacle.node.empty() || !is_call || (!would_lock_rows(*submission.payment, obstacle.node) && gets_place(obstacle.node)))
+        obstacle = {};
+    return false;
 }
 
 void BankGate::release() {
@@ -116,64 +125,56 @@ void BankGate::release() {
     }
     const Availability now = m_host.availability();
     struct Leaving {
-        Waiting request;
+        SubmissionPtr submission;
         Obstacle rejected_for;
         bool has_twin;  // Another submission of its key is at the gate, and may still be paid.
     };
     std::vector<Leaving> leaving;
     std::vector<std::string> keys;
-    bool row_is_held = false;
-    for (auto next = m_waiting.begin(); next != m_waiting.end();) {
-        Waiting& request = *next;
-        Obstacle obstacle = obstacle_of(*request.payment, now);
-        const bool is_row = events::comes_from_file(*request.payment);
-        if (obstacle.is_draining && request.is_call && !request.place) request.place = take_place({});
-        const bool is_held = obstacle.is_draining && m_host.clock().now() < request.until && (request.place || !request.is_call);
-        if (is_held || (is_row && row_is_held)) {
-            row_is_held = row_is_held || is_row;
-            ++next;
-            continue;
-        }
-        request.place.reset();
-        if (!obstacle.node.empty() && !obstacle.is_draining) {
-            if (request.is_call && !would_lock_rows(*request.payment, obstacle.node)) request.place = take_place(obstacle.node);
-            if (request.place || !request.is_call) obstacle = {};
-        }
-        if (!obstacle.node.empty()) keys.push_back(request.payment->idempotency_key);
-        const bool has_twin = waiting_with(request.payment->idempotency_key) > 1;
-        leaving.push_back({std::move(request), obstacle, has_twin});
-        next = m_waiting.erase(next);
-    }
+    m_waiting.remove_if([&](const SubmissionPtr& submission) {
+        Obstacle obstacle = obstacle_of(*submission->payment, now);
+        if (holds(*submission, obstacle)) return false;
+        if (!obstacle.node.empty()) keys.push_back(submission->key());
+        leaving.push_back({submission, obstacle, waiting_with(submission->key()) > 1});
+        return true;
+    });
     const std::vector<bool> unused = keys.empty() ? std::vector<bool>() : m_host.keys_are_unused(keys);
     std::size_t asked = 0;
-    for (const auto& [request, rejected_for, has_twin] : leaving) {
-        const auto keeping_place = [place = request.place, progress = request.progress](const Progress& step) { progress(step); };
+    for (const auto& [submission, rejected_for, has_twin] : leaving) {
+        const events::PaymentPtr payment = submission->payment;
         const bool is_rejected = !rejected_for.node.empty() && unused.at(asked++);
+        if (!rejected_for.node.empty()) submission->bank_place.reset();
+        submission->passes_bank_gate = !rejected_for.node.empty() && !is_rejected;
         if (is_rejected && has_twin)
-            request.progress(failed_with(base::unavailable(
+            submission->resume(fail(base::unavailable(
                 msg("another call with this idempotency key is waiting for node %1; repeat this one later", rejected_for.node.name()))));
-        else if (is_rejected)
-            reject(request, rejected_for);
-        else if (const auto sent = request.admit(keeping_place); !sent)
-            request.progress(rejected_with(sent.error()));
+        else
+            submission->resume(is_rejected ? StageResult(Answer{rejection_of(payment, rejected_for)}) : StageResult());
         const std::lock_guard lock(m_mutex);
-        count(*request.payment, -1);
+        count(*payment, -1);
     }
     notify_schedule(now);
     if (!m_waiting.empty()) m_task.wake(std::chrono::milliseconds(20));
 }
 
-bool BankGate::postpones(const events::Payment& payment) {
-    const Availability now = m_host.availability();
+NodeId BankGate::awaited_by_due(const events::Payment& payment, const Availability& now) {
     const auto away = std::ranges::find_if_not(payment.legs, [&now](const events::Leg& leg) { return now.has(leg.node); });
-    if (away == payment.legs.end()) return false;
-    if (const std::lock_guard lock(m_mutex); m_awaited.insert(away->node).second && !m_stopped) m_task.wake();
+    return away == payment.legs.end() ? m_host.node_below_reserve(payment) : away->node;
+}
+
+bool BankGate::postpones(const events::PaymentPtr& payment) {
+    const NodeId node = awaited_by_due(*payment, m_host.availability());
+    if (node.empty()) return false;
+    if (const std::lock_guard lock(m_mutex); m_awaited.insert_or_assign(node, payment).second && !m_stopped) m_task.wake();
     return true;
 }
 
 void BankGate::notify_schedule(const Availability& now) {
     std::unique_lock lock(m_mutex);
-    const bool returned = std::erase_if(m_awaited, [&now](NodeId bank) { return now.has(bank); }) > 0;
+    const auto has_returned = [&](const auto& one) {
+        return now.has(one.first) && (!one.second || m_host.node_below_reserve(*one.second) != one.first);
+    };
+    const bool returned = std::erase_if(m_awaited, has_returned) > 0;
     if (!m_awaited.empty()) m_task.wake(std::chrono::milliseconds(250));
     lock.unlock();
     if (returned) m_host.retry_stored_payments();

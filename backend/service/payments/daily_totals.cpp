@@ -2,7 +2,6 @@
 #include "service/payments/daily_totals.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <limits>
@@ -16,7 +15,6 @@
 #include "service/host/authorisation_bounds.h"
 #include "service/host/barrier.h"
 #include "service/host/day_starts.h"
-#include "service/payments/admission_step.h"
 #include "service/payments/application_history.h"
 
 namespace indoubt::operators {
@@ -46,7 +44,7 @@ std::size_t count_nodes_up(Host& host) {
 // The total of one application in one currency. A coordinator may answer after the service is gone, so answers use no host.
 class DailyTotals::Total : public std::enable_shared_from_this<Total> {
   public:
-    enum class Fit : std::uint8_t { reserved, exceeds_total, unknown, exceeds_bound };
+    enum class Fit : std::uint8_t { fits, exceeds_total, unknown, exceeds_bound };
 
     Total(Host& host, base::Currency currency) : m_clock(host.clock()), m_currency(currency), m_stores_bound(!host.hosts().empty()) {}
     base::Currency currency() const { return m_currency; }
@@ -133,40 +131,27 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
         return base::Ok{};
     }
 
-    // Counts the payment if it fits. It must then be passed to submit().
+    // Counts the payment if it fits. Its answers must then be passed to reservation_of().
     Fit reserve(const events::Payment& payment, std::int64_t daily_minor) {
-        INDOUBT_CHECK(payment.amount.currency == m_currency && payment.amount.minor > 0, "a counted payment is within the grant");
         const std::string& key = payment.idempotency_key;
         const std::lock_guard lock(m_mutex);
-        if (!m_day) return Fit::unknown;
-        const auto earlier = m_open.find(key);
-        const std::int64_t added_minor = payment.amount.minor - (earlier == m_open.end() ? 0 : earlier->second.counted_minor());
-        if (added_minor > 0 && !is_paid(key)) {
-            std::int64_t total_minor = m_paid_minor;
-            for (const auto& [other, open] : m_open)
-                if (!open.is_paid && !base::add_minor(total_minor, open.counted_minor())) return Fit::exceeds_total;
-            if (!base::add_minor(total_minor, added_minor) || total_minor > daily_minor) return Fit::exceeds_total;
-            if (m_hidden_minor > daily_minor - total_minor) return Fit::unknown;
-        }
-        if (m_stores_bound && authorises_money(payment) && !is_paid(key) && authorised_with(payment) > m_bound_minor)
-            return Fit::exceeds_bound;
+        if (const Fit fit = judge(payment, daily_minor); fit != Fit::fits) return fit;
         Open& open = m_open[key];
         open.authorises = open.authorises || authorises_money(payment);
         open.is_paid = is_paid(key);
         open.submitted.insert(payment.amount.minor);
-        return Fit::reserved;
+        return Fit::fits;
     }
 
-    Result<> submit(const events::PaymentPtr& payment, ProgressCallback progress, const Next& next) {
-        const auto end_once = [self = shared_from_this(), payment, ended = std::make_shared<std::atomic<bool>>()](const Progress& answer) {
-            if (answer.stage != Progress::Stage::accepted && !ended->exchange(true)) self->end(payment, answer);
+    Fit fit_of(const events::Payment& payment, std::int64_t daily_minor) {
+        const std::lock_guard lock(m_mutex);
+        return judge(payment, daily_minor);
+    }
+
+    ProgressCallback reservation_of(const events::PaymentPtr& payment) {
+        return [self = shared_from_this(), payment](const Progress& answer) {
+            if (answer.stage != Progress::Stage::accepted) self->end(payment, answer);
         };
-        auto sent = next(std::nullopt, [end_once, progress = std::move(progress)](const Progress& answer) {
-            end_once(answer);  // first, so that the client's next payment does not count an aborted one
-            progress(answer);
-        });
-        if (!sent) end_once(rejected_with(sent.error()));
-        return sent;
     }
 
   private:
@@ -197,6 +182,24 @@ class DailyTotals::Total : public std::enable_shared_from_this<Total> {
     }
 
     // These require m_mutex.
+    Fit judge(const events::Payment& payment, std::int64_t daily_minor) const {
+        INDOUBT_CHECK(payment.amount.currency == m_currency && payment.amount.minor > 0, "a counted payment is within the grant");
+        const std::string& key = payment.idempotency_key;
+        if (!m_day) return Fit::unknown;
+        const auto earlier = m_open.find(key);
+        const std::int64_t added_minor = payment.amount.minor - (earlier == m_open.end() ? 0 : earlier->second.counted_minor());
+        if (added_minor > 0 && !is_paid(key)) {
+            std::int64_t total_minor = m_paid_minor;
+            for (const auto& [other, open] : m_open)
+                if (!open.is_paid && !base::add_minor(total_minor, open.counted_minor())) return Fit::exceeds_total;
+            if (!base::add_minor(total_minor, added_minor) || total_minor > daily_minor) return Fit::exceeds_total;
+            if (m_hidden_minor > daily_minor - total_minor) return Fit::unknown;
+        }
+        if (m_stores_bound && authorises_money(payment) && !is_paid(key) && authorised_with(payment) > m_bound_minor)
+            return Fit::exceeds_bound;
+        return Fit::fits;
+    }
+
     bool is_paid(const std::string& key) const { return m_paid.contains(runtime::key_digest(key)); }
     // The most that today's authorisations can amount to, with this one.
     std::int64_t authorised_with(const events::Payment& payment) const {
@@ -251,50 +254,55 @@ void DailyTotals::stop() {
     std::unique_lock lock(m_mutex);
     m_stopped = true;
     lock.unlock();
-    for (auto& [name, worker] : m_workers) worker.stop();
+    for (auto& [name, queue] : m_queues) queue.stop();
 }
 
-Result<> DailyTotals::count(const ApplicationPtr& application, const events::PaymentPtr& payment, ProgressCallback progress, Next next) {
-    const base::Amount daily = application->daily;
-    std::unique_lock lock(m_mutex);
-    if (m_stopped) return cluster_stopping();
-    if (daily.currency.empty()) {
-        m_totals.erase(application->name);  // If it gets a daily total again, that is read from the history.
-        lock.unlock();
-        return next(std::nullopt, std::move(progress));
+std::shared_ptr<DailyTotals::Total> DailyTotals::total_of(const rpcs::Application& application) {
+    const std::lock_guard lock(m_mutex);
+    if (application.daily.currency.empty()) {
+        m_totals.erase(application.name);  // If it gets a daily total again, that is read from the history.
+        return nullptr;
     }
-    std::shared_ptr<Total>& known = m_totals[application->name];
-    if (!known || known->currency() != daily.currency) known = std::make_shared<Total>(m_host, daily.currency);
-    const std::shared_ptr<Total> total = known;
-    Worker& worker = m_workers.try_emplace(application->name, "operator-daily").first->second;
-    lock.unlock();
+    std::shared_ptr<Total>& known = m_totals[application.name];
+    if (!known || known->currency() != application.daily.currency) known = std::make_shared<Total>(m_host, application.daily.currency);
+    return known;
+}
 
+StageResult DailyTotals::reserve(Submission& submission) {
     using Fit = Total::Fit;
-    if (total->is_current(m_host) && total->reserve(*payment, daily.minor) == Fit::reserved)
-        return total->submit(payment, std::move(progress), next);
-    const bool queued = worker.run([&host = m_host, total, application, payment, progress = std::move(progress), next = std::move(next)] {
-        const auto reserve = [&]() -> Result<> {
-            if (!total->is_current(host))
-                if (auto read = total->read(host, *application); !read) return base::unavailable(read.error().message);
-            Fit fit = total->reserve(*payment, application->daily.minor);
-            if (fit == Fit::exceeds_total || fit == Fit::unknown) {
-                total->resolve_doubts(host);
-                fit = total->reserve(*payment, application->daily.minor);
-            }
-            // Concurrent payments may use up the new room, but only until the daily total is reached.
-            for (; fit == Fit::exceeds_bound; fit = total->reserve(*payment, application->daily.minor))
-                if (auto raised = total->raise_bound(host, *application, *payment); !raised)
-                    return base::unavailable(raised.error().message);
-            if (fit == Fit::reserved) return base::Ok{};
-            if (fit == Fit::unknown) return base::unavailable(msg("the daily total is unknown while a bank is unreachable; try again"));
-            return base::Error{base::ErrorCode::permission_denied, msg("the payment would exceed the application's daily total"),
-                               base::ReasonCode::daily_total_exceeded};
-        };
-        const Result<> reserved = reserve();
-        const Result<> sent = reserved ? total->submit(payment, progress, next) : next(reserved.error(), progress);
-        if (!sent) progress(rejected_with(sent.error()));
-    });
-    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+    const rpcs::Application& application = *submission.application;
+    const std::shared_ptr<Total> total = total_of(application);
+    if (!total) return Continue{};
+    if (total->is_current(m_host)) {
+        const Fit fit = total->reserve(*submission.payment, application.daily.minor);
+        if (fit == Fit::fits) {
+            submission.reservations.push_back(total->reservation_of(submission.payment));
+            return Continue{};
+        }
+        // Concurrent payments may use up the room of a new bound, but only until the daily total is reached.
+        if (fit != Fit::exceeds_bound && submission.has_waited_for(Awaited::daily_total))
+            return refuse(fit == Fit::unknown ? base::unavailable(msg("the daily total is unknown while a bank is unreachable; try again"))
+                                              : base::Error{base::ErrorCode::permission_denied,
+                                                            msg("the payment would exceed the application's daily total"),
+                                                            base::ReasonCode::daily_total_exceeded});
+    }
+    const std::lock_guard lock(m_mutex);
+    if (m_stopped) return fail(cluster_stopping());
+    const auto read = std::bind_front(&DailyTotals::read_total, this);
+    return Wait{&m_queues.try_emplace(application.name, Awaited::daily_total, "operator-daily", read).first->second};
+}
+
+// It reserves nothing, because the earlier stages run again first.
+StageResult DailyTotals::read_total(const Submission& submission) {
+    using Fit = Total::Fit;
+    const rpcs::Application& application = *submission.application;
+    const events::Payment& payment = *submission.payment;
+    const std::shared_ptr<Total> total = total_of(application);
+    Result<> done = total->is_current(m_host) ? base::Ok{} : total->read(m_host, application);
+    const auto fit = [&] { return total->fit_of(payment, application.daily.minor); };
+    if (const Fit first = fit(); done && (first == Fit::exceeds_total || first == Fit::unknown)) total->resolve_doubts(m_host);
+    if (done && fit() == Fit::exceeds_bound) done = total->raise_bound(m_host, application, payment);
+    return done ? StageResult() : refuse(base::unavailable(done.error().message));
 }
 
 }  // namespace indoubt::operators

@@ -61,35 +61,53 @@ base::Result<> add_partly_booked(Host& host, base::NodeId payer, const std::func
     return base::Ok{};
 }
 
-std::vector<Likeness> likes_of(const std::vector<FileRow>& rows) {
+}  // namespace
+
+DuplicateDetector::FileRow::FileRow(SubmissionPtr row) : submission(std::move(row)) {
+    events::Payment& request = submission->request.payment;
+    const bool lacks_date = events::made_before_dates(request.idempotency_key);
+    payment = std::make_shared<const events::Payment>(lacks_date ? events::with_date(request) : std::move(request));
+    like = events::likeness_of(*payment);
+    submission->expanded = payment;
+    submission->has_client_legs = true;
+    submission->import.reset();
+}
+
+std::vector<Likeness> DuplicateDetector::likes_of(const std::vector<FileRow>& rows) {
     std::vector<Likeness> likes;
     likes.reserve(rows.size());
     for (const FileRow& row : rows) likes.push_back(row.like);
     return likes;
 }
 
-}  // namespace
-
-FileRow file_row(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, bool allow_duplicate,
-                 ProgressCallback progress) {
-    if (events::made_before_dates(payment->idempotency_key)) payment = std::make_shared<const events::Payment>(events::with_date(*payment));
-    Likeness like = events::likeness_of(*payment);
-    return {std::move(payment), std::move(like), std::move(protocol), allow_duplicate, std::move(progress)};
-}
-
-class DuplicateDetector::Import {
+class DuplicateDetector::Import final : public SubmissionQueue, public std::enable_shared_from_this<Import> {
   public:
+    explicit Import(DuplicateDetector& detector) : SubmissionQueue(Awaited::duplicates), m_detector(detector) {}
+
+    // A refused row returns from the lookup of its key after its session has flushed.
+    void add(SubmissionPtr submission) override {
+        const auto self = shared_from_this();
+        const bool is_late = submission->refusal.has_value();
+        FileRow row(std::move(submission));
+        const std::lock_guard lock(m_detector.m_mutex);
+        is_late ? m_detector.add_job(self, false, {std::move(row)}) : collected.push_back(std::move(row));
+    }
+
     struct Job {
         bool whole_file = false;
         std::vector<FileRow> rows;
     };
     // Guarded by the detector's mutex.
+    std::vector<FileRow> collected;
     std::deque<Job> jobs;
     bool working = false, gone = false;
     bool alone = true;  // no other import has paid anything so far
     Earlier inbox;      // payments of other imports, not yet passed on
 
     FileImport rows;  // used only by the thread that runs its jobs
+
+  private:
+    DuplicateDetector& m_detector;
 };
 
 // A payment of an import, until it is decided.
@@ -97,8 +115,6 @@ struct DuplicateDetector::Flight {
     std::shared_ptr<Import> import;
     Likeness like;
     std::string file;
-    ProgressCallback progress;
-    bool over = false;
 };
 
 DuplicateDetector::~DuplicateDetector() {
@@ -107,12 +123,14 @@ DuplicateDetector::~DuplicateDetector() {
 }
 
 std::shared_ptr<DuplicateDetector::Import> DuplicateDetector::begin() {
-    auto import = std::make_shared<Import>();
+    auto import = std::make_shared<Import>(*this);
     std::lock_guard lock(m_mutex);
     std::erase_if(m_imports, [](const auto& other) { return other.expired(); });
     m_imports.push_back(import);
     return import;
 }
+
+std::shared_ptr<SubmissionQueue> DuplicateDetector::queue_of(const std::shared_ptr<Import>& import) { return import; }
 
 void DuplicateDetector::leave(const std::shared_ptr<Import>& import) {
     std::lock_guard lock(m_mutex);
@@ -126,14 +144,20 @@ bool DuplicateDetector::others_at_work(const Import& import) const {
     });
 }
 
-void DuplicateDetector::compare(const std::shared_ptr<Import>& import, std::vector<FileRow> file) {
+void DuplicateDetector::compare(const std::shared_ptr<Import>& import, std::vector<SubmissionPtr> file) {
+    std::vector<FileRow> rows;
+    rows.reserve(file.size());
+    for (SubmissionPtr& row : file) rows.emplace_back(std::move(row));
     std::lock_guard lock(m_mutex);
-    add_job(import, true, std::move(file));
+    add_job(import, true, std::move(rows));
 }
 
-void DuplicateDetector::pay(const std::shared_ptr<Import>& import, std::vector<FileRow> rows) {
-    if (pay_at_once(import, rows)) return;
-    std::lock_guard lock(m_mutex);
+void DuplicateDetector::flush(const std::shared_ptr<Import>& import) {
+    std::unique_lock lock(m_mutex);
+    std::vector<FileRow> rows = std::exchange(import->collected, {});
+    lock.unlock();
+    if (rows.empty() || pay_at_once(import, rows)) return;
+    lock.lock();
     add_job(import, false, std::move(rows));
 }
 
@@ -143,6 +167,7 @@ void DuplicateDetector::add_job(const std::shared_ptr<Import>& import, bool whol
     Import& own = *import;
     own.jobs.push_back({whole_file, std::move(rows)});
     if (!own.working) own.working = m_worker.run([this, import] { work(import); });
+    if (!own.working) own.jobs.clear();  // It has stopped.
 }
 
 void DuplicateDetector::work(const std::shared_ptr<Import>& import) {
@@ -168,7 +193,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     const Earlier remapped = file.empty() ? Earlier() : look_up_remapped(file.front().like.source, found);
     std::erase_if(file, [&](const FileRow& row) {
         const auto unknown = found.unknown.find(payer_of(*row.payment));
-        if (unknown != found.unknown.end()) row.progress(failed_with(unknown->second));
+        if (unknown != found.unknown.end()) row.submission->resume(fail(unknown->second));
         return unknown != found.unknown.end();
     });
     for (const FileRow& row : file) import.rows.looked_up(row.like.money, payer_of(*row.payment));
@@ -185,7 +210,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
             payable.push_back(row);
     }
     m_check(std::move(payable));
-    for (std::size_t i = 0; i < file.size(); ++i) file[i].progress(answers[i]);
+    for (std::size_t i = 0; i < file.size(); ++i) file[i].submission->resume(Answer{std::move(answers[i])});
 }
 
 void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::vector<FileRow> all) {
@@ -203,7 +228,7 @@ void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::v
         import->rows.heard_of(std::move(found.earlier));
     }
     std::vector<bool> allowed;
-    for (const FileRow& row : rows) allowed.push_back(row.allow_duplicate);
+    for (const FileRow& row : rows) allowed.push_back(row.submission->request.allow_duplicate);
     const auto judged = import->rows.judge(likes_of(rows), allowed, m_host.today());
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const bool known = import->rows.knows(rows[i].like.money, payer_of(*rows[i].payment));
@@ -215,7 +240,8 @@ void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::v
             std::lock_guard lock(m_mutex);
             leave_group(*import, rows[i].like.money);
         }
-        rows[i].progress(known ? booked_answer_of(m_host, judged[i]) : failed_with(found.unknown.at(payer_of(*rows[i].payment))));
+        rows[i].submission->resume(known ? StageResult(Answer{booked_answer_of(m_host, judged[i])})
+                                         : fail(found.unknown.at(payer_of(*rows[i].payment))));
     }
 }
 
@@ -225,7 +251,7 @@ bool DuplicateDetector::pay_at_once(const std::shared_ptr<Import>& import, std::
         std::lock_guard lock(m_mutex);
         if (import->working || !import->alone || others_at_work(*import)) return false;
         for (const FileRow& row : rows)
-            if (!import->rows.may_be_paid(row.payment->idempotency_key, row.allow_duplicate)) return false;
+            if (!import->rows.may_be_paid(row.payment->idempotency_key, row.submission->request.allow_duplicate)) return false;
         for (const FileRow& row : rows) ++m_groups[row.like.money].under_way[import.get()];
     }
     for (FileRow& row : rows) submit(import, std::move(row));
@@ -236,7 +262,8 @@ bool DuplicateDetector::pay_at_once(const std::shared_ptr<Import>& import, std::
 
 // Returns the rows that may proceed. The inbox has the matching payments of other imports, because an import reports them before it leaves
 // a group.
-std::vector<FileRow> DuplicateDetector::take_groups(const std::shared_ptr<Import>& import, std::vector<FileRow> rows, Earlier& news) {
+std::vector<DuplicateDetector::FileRow> DuplicateDetector::take_groups(const std::shared_ptr<Import>& import, std::vector<FileRow> rows,
+                                                                       Earlier& news) {
     std::vector<FileRow> taken;
     std::lock_guard lock(m_mutex);
     for (FileRow& row : rows) {
@@ -265,21 +292,15 @@ void DuplicateDetector::leave_group(const Import& import, const std::string& mon
 }
 
 void DuplicateDetector::submit(const std::shared_ptr<Import>& import, FileRow row) {
-    auto flight = std::make_shared<Flight>(Flight{import, std::move(row.like), row.payment->refs.file, std::move(row.progress)});
-    const ProgressCallback on_progress = [this, flight, lifetime = m_lifetime](const Progress& progress) {
-        std::unique_lock alive(lifetime->mutex);
+    row.submission->watcher = [this, flight = Flight{import, std::move(row.like), row.payment->refs.file},
+                               lifetime = m_lifetime](const Progress& progress) mutable {
+        const std::lock_guard alive(lifetime->mutex);
         if (lifetime->ended) return;
-        if (progress.stage == Progress::Stage::accepted) {
-            std::lock_guard lock(m_mutex);
-            m_under_way.insert(progress.xid);
-        } else if (!std::exchange(flight->over, true)) {
-            ended(*flight, progress);
-        }
-        alive.unlock();
-        flight->progress(progress);
+        if (progress.stage != Progress::Stage::accepted) return ended(flight, progress);
+        const std::lock_guard lock(m_mutex);
+        m_under_way.insert(progress.xid);
     };
-    if (auto accepted = m_next(std::move(row.payment), std::move(row.protocol), on_progress); !accepted)
-        on_progress(failed_with(accepted.error()));
+    row.submission->resume();
 }
 
 void DuplicateDetector::ended(Flight& flight, const Progress& progress) {

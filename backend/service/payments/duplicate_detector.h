@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The step of payment admission that compares rows of payment files with earlier payments (duplicates.h).
+// The stage of payment admission that compares rows of payment files with earlier payments (duplicates.h).
 //
 // An import is the rows of one session. If the client sends the whole file first, every row is compared before any is paid; rows from
 // older clients are compared as they arrive. A row is never a duplicate of another row of its own import. Concurrent imports take turns
@@ -12,41 +12,39 @@
 #include <mutex>
 
 #include "service/host/worker.h"
-#include "service/payments/admission_step.h"
 #include "service/payments/file_import.h"
+#include "service/payments/preview.h"
 #include "service/payments/scheduled_lookalikes.h"
+#include "service/payments/submission.h"
 
 namespace indoubt::operators {
-
-struct FileRow {
-    events::PaymentPtr payment;
-    events::Likeness like;
-    std::optional<events::ProtocolChoice> protocol = {};
-    bool allow_duplicate = false;    // pay it even if it is a suspected duplicate
-    ProgressCallback progress = {};  // as for any payment; see answer_of() for a row that is not paid now
-};
-// Computes the likeness from the payment. A row from an older importer is converted to the current form.
-FileRow file_row(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, bool allow_duplicate,
-                 ProgressCallback progress);
 
 class DuplicateDetector {
   public:
     class Import;
-    // Adds to a preview what the next steps would do with its rows.
+    // Adds to a preview what the later stages would do with its rows.
     using PreviewCheck = std::function<void(std::vector<PreviewedRow>)>;
-    DuplicateDetector(Host& host, NextStep next, PreviewCheck check) : m_host(host), m_next(std::move(next)), m_check(std::move(check)) {}
+    DuplicateDetector(Host& host, PreviewCheck check) : m_host(host), m_check(std::move(check)) {}
     ~DuplicateDetector();
 
     std::shared_ptr<Import> begin();
+    static std::shared_ptr<SubmissionQueue> queue_of(const std::shared_ptr<Import>& import);  // It collects rows until flush().
     // Checks a whole file and answers each row, but pays nothing. Call it at most once per import, before any other call.
-    void compare(const std::shared_ptr<Import>& import, std::vector<FileRow> file);
-    void pay(const std::shared_ptr<Import>& import, std::vector<FileRow> rows);
+    void compare(const std::shared_ptr<Import>& import, std::vector<SubmissionPtr> file);
+    void flush(const std::shared_ptr<Import>& import);
     // The client has disconnected. Rows that have not started are dropped.
     void leave(const std::shared_ptr<Import>& import);
     void stop() { m_worker.stop(); }
 
   private:
     using Earlier = FileImport::Earlier;
+    struct FileRow {
+        explicit FileRow(SubmissionPtr row);  // A row from an older importer is converted to the current form.
+        SubmissionPtr submission;
+        events::PaymentPtr payment;
+        events::Likeness like;
+    };
+    static std::vector<events::Likeness> likes_of(const std::vector<FileRow>& rows);
     // Payments with the same accounts and amount: the imports that have some in flight, and those that wait.
     struct Group {
         std::unordered_map<const Import*, std::size_t> under_way;
@@ -79,7 +77,6 @@ class DuplicateDetector {
     bool others_at_work(const Import& import) const;                   // requires m_mutex
 
     Host& m_host;
-    const NextStep m_next;
     const PreviewCheck m_check;
     const std::shared_ptr<Lifetime> m_lifetime = std::make_shared<Lifetime>();
     ScheduledLookalikes m_scheduled;

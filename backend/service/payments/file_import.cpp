@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/file_import.h"
 
-#include "service/payments/admission_step.h"
+#include "service/payments/submission.h"
 
 namespace indoubt::operators {
 

@@ -2,9 +2,13 @@
 #include "service/payments/key_guard.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "base/account_number.h"
+#include "base/reason_code.h"
 #include "engine/runtime/digest.h"
+#include "events/likeness.h"
+#include "events/loan.h"
 #include "service/accounts/chain.h"
 #include "service/history/forced_attempts.h"
 #include "service/history/forgotten_branches.h"
@@ -22,50 +26,101 @@ static void scan_history(Host& host) {
     if (!load_forced_keys(host, &deviating) || !std::ranges::all_of(deviating, witness)) host.hub().forced_keys().request_scan();
 }
 
-struct KeyGuard::Request {
-    events::PaymentPtr payment;
-    ProgressCallback progress;
-    bool in_review = false;  // Its later answers must take the worker too. Guarded by Lifetime::mutex.
-    bool corrected = false;  // It has had its final answer. Used by the worker only.
-};
+// Returns true if a later call would add nothing.
+static bool load_failed_keys(Host& host, const GivenUp& given_up) {
+    std::size_t count = 0;
+    const auto add = [&](const view::TransactionPtr& attempt) {
+        host.hub().failed_keys().add(*attempt);
+        return ++count < FailedKeys::remembered_min;
+    };
+    return search_history(host, view::Filter::parse("state:aborted").value(), given_up, add) || count == FailedKeys::remembered_min;
+}
 
-KeyGuard::KeyGuard(Host& host, NextStep next)
+// No user has chosen such a key, so a colleague may correct its payment.
+static bool has_derived_key(const events::Payment& payment) {
+    const std::string& key = payment.idempotency_key;
+    return types::is_numbered_key(key) || !events::row_of(key).empty() || events::is_of_loan(payment) || events::is_margin(payment) ||
+           payment.trade;
+}
+
+KeyGuard::KeyGuard(Host& host)
     : m_host(host),
-      m_next(std::move(next)),
-      m_loader(host.clock(), "forced-keys", std::chrono::seconds(2), [this] { scan_history(m_host); }) {
-    m_lifetime->guard = this;
+      m_queue(Awaited::key, "operator-keys", std::bind_front(&KeyGuard::look_up, this)),
+      m_loader(host.clock(), "forced-keys", std::chrono::seconds(2), [this, runs = 0U] mutable {
+          scan_history(m_host);
+          if (std::has_single_bit(++runs)) load_keys();  // The pauses double while the history is incomplete.
+      }) {
     m_loader.wake();
 }
 
 void KeyGuard::stop() {
     m_loader.stop();
-    m_worker.stop();
-    const std::lock_guard lock(m_lifetime->mutex);
-    m_lifetime->guard = nullptr;
+    m_queue.stop();
 }
 
-Result<> KeyGuard::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                          std::optional<base::Error> refusal) {
-    if (!refusal && !m_host.hub().forced_keys().contains(payment->idempotency_key))
-        return m_next(payment, std::move(protocol), reviewing(payment, std::move(progress)));
-    const bool queued = m_worker.run(
-        [this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress), refusal = std::move(refusal)] {
-            if (auto answer = early_answer(*payment, refusal)) {
-                answer->unsent = answer->stage == Progress::Stage::failed;
-                return progress(*answer);
-            }
-            if (const auto sent = m_next(payment, protocol, reviewing(payment, progress)); !sent) progress(rejected_with(sent.error()));
-        });
-    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+void KeyGuard::load_keys() {
+    m_has_failed_keys = m_has_failed_keys || load_failed_keys(m_host, [this] { return m_loader.stopping(); });
 }
 
-std::optional<Progress> KeyGuard::early_answer(const events::Payment& payment, const std::optional<base::Error>& refusal) {
+StageResult KeyGuard::check(Submission& submission) {
+    const events::Payment& payment = *submission.payment;
+    if (submission.due) {
+        const runtime::Screening found = screen_forced_outcomes(m_host, payment);
+        submission.due->forced = found.forced;
+        submission.due->attempt = found.attempt;
+        return Continue{};
+    }
+    const bool is_users_key =
+        submission.origin == Origin::user || submission.origin == Origin::file_row || submission.origin == Origin::queue;
+    if (is_users_key && !submission.refusal)
+        if (const auto failed = m_host.hub().failed_keys().attempt_of_another_user(payment); failed && !has_derived_key(payment))
+            return refuse(base::invalid_argument(
+                msg("idempotency_key: \"%1\" belongs to a different payment of another user, %2, which has failed; no new payment was "
+                    "made. Use another key",
+                    payment.idempotency_key, failed->short_text()),
+                base::ReasonCode::key_reused));
+    const bool needs_look_up = submission.refusal || m_host.hub().forced_keys().contains(payment.idempotency_key);
+    return needs_look_up && !submission.key_is_checked ? StageResult(Wait{&m_queue}) : StageResult();
+}
+
+StageResult KeyGuard::look_up(Submission& submission) {
+    if (submission.payment)
+        if (auto answer = answer_if_forced(*submission.payment)) return Answer{std::move(*answer)};
+    submission.key_is_checked = submission.payment != nullptr;
+    return submission.refusal ? require_retry(submission) : StageResult();
+}
+
+// It continues only if the coordinator will answer from the key, and cannot start an attempt.
+StageResult KeyGuard::require_retry(Submission& submission) {
+    const std::string& key = submission.key();
+    const Answer refused{*submission.refusal};
+    if (m_host.key_is_unused(key)) {
+        submission.presumes_new_key = false;  // It is known now.
+        return refused;
+    }
+    if (const auto holder = forced_holder(m_host, key); !holder || *holder) return holder ? StageResult() : fail(holder.error());
+    const auto stored = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
+    if (stored && (stored->payment()->queued || (!stored->over && events::is_stored_first(*stored->payment())))) return Continue{};
+    if (stored && !stored->over) {                   // Submitting it again could start it, so the schedule answers.
+        if (!submission.payment) return Continue{};  // The Key stage asks again, with the legs.
+        const base::Error different = runtime::key_stored_for(*stored->scheduled);
+        if (!runtime::repeats_stored(*stored->payment(), *submission.payment)) return fail(different);
+        if (const auto same = require_same_accounts(*submission.payment, *stored->payment(), different); !same) return fail(same.error());
+        const std::string& due = stored->scheduled->parking->due;
+        return Answer{
+            {.stage = Progress::Stage::applied, .xid = {}, .text = msg("scheduled for %1", due), .duplicate = true, .parked_until = due}};
+    }
+    const auto first = payment_with_key(m_host, key);
+    if (!first) return fail(first.error());
+    if (*first && view::is_unresolved(**first))
+        return fail(base::unavailable(msg("the idempotency key is in use by %1, which has not finished", (*first)->xid.short_text())));
+    return *first && view::is_paid(**first) ? StageResult() : refused;
+}
+
+std::optional<Progress> KeyGuard::answer_if_forced(const events::Payment& payment) {
     const auto holder = forced_holder(m_host, payment.idempotency_key);
     if (!holder) return failed_with(holder.error());
-    if (!*holder) {
-        const auto stored = refusal ? require_stored(payment, *refusal) : base::Ok{};
-        return stored ? std::nullopt : std::optional(failed_with(stored.error()));
-    }
+    if (!*holder) return std::nullopt;
     const view::Transaction& first = **holder;
     const base::Error different = runtime::key_used_by(payment.idempotency_key, first.xid);
     if (!runtime::is_payment(runtime::payment_digest(*first.payment), payment, first.begun_hlc / 1'000'000'000))
@@ -77,32 +132,6 @@ std::optional<Progress> KeyGuard::early_answer(const events::Payment& payment, c
     return Progress{.stage = Progress::Stage::applied, .xid = first.xid, .text = {}, .duplicate = true};
 }
 
-Result<> KeyGuard::require_stored(const events::Payment& payment, const base::Error& refusal) {
-    const std::string& key = payment.idempotency_key;
-    if (m_host.key_is_unused(key)) return refusal;
-    const auto scheduled = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
-    if (scheduled && (!scheduled->over || scheduled->payment()->queued)) return base::Ok{};
-    const auto first = payment_with_key(m_host, key);
-    if (!first) return first.error();
-    if (*first && view::is_unresolved(**first))
-        return base::unavailable(msg("the idempotency key is in use by %1, which has not finished", (*first)->xid.short_text()));
-    return *first && view::is_paid(**first) ? Result<>(base::Ok{}) : refusal;
-}
-
-ProgressCallback KeyGuard::reviewing(events::PaymentPtr payment, ProgressCallback progress) {
-    return [lifetime = m_lifetime,
-            request = std::make_shared<Request>(Request{std::move(payment), std::move(progress)})](const Progress& answer) {
-        std::unique_lock lock(lifetime->mutex);
-        KeyGuard* const guard = lifetime->guard;
-        request->in_review = request->in_review || (guard ? guard->needs_review(*request->payment, answer) : answer.duplicate);
-        if (request->in_review && guard && guard->m_worker.run([guard, request, answer] { guard->review(*request, answer); })) return;
-        const bool unreviewed = request->in_review;
-        lock.unlock();
-        const bool is_final = answer.stage == Progress::Stage::applied || answer.stage == Progress::Stage::failed;
-        if (!unreviewed || is_final) request->progress(unreviewed ? failed_with(cluster_stopping()) : answer);
-    };
-}
-
 bool KeyGuard::needs_review(const events::Payment& payment, const Progress& answer) const {
     if (answer.stage == Progress::Stage::accepted) return false;
     const ForcedKeys& forced = m_host.hub().forced_keys();
@@ -110,13 +139,11 @@ bool KeyGuard::needs_review(const events::Payment& payment, const Progress& answ
     return forced.contains(payment.idempotency_key) || (answer.duplicate && (!has_history || names_banks(payment)));
 }
 
-void KeyGuard::review(Request& request, const Progress& answer) {
-    if (request.corrected) return;
-    auto correction = correction_of(*request.payment, answer);
+Progress KeyGuard::reviewed(const events::Payment& payment, const Progress& answer) {
+    auto correction = correction_of(payment, answer);
     // The caller that started the attempt learns its XID, with an unknown outcome.
     if (correction && correction->code == base::ErrorCode::unavailable && !answer.duplicate) correction->xid = answer.xid;
-    request.corrected = correction.has_value();
-    request.progress(correction.value_or(answer));
+    return correction.value_or(answer);
 }
 
 std::optional<Progress> KeyGuard::correction_of(const events::Payment& payment, const Progress& answer) {
@@ -136,7 +163,7 @@ std::optional<Progress> KeyGuard::correction_of(const events::Payment& payment, 
         if (!original && !found.complete && names_banks(payment)) return failed_with(not_all_asked(m_host));
         if (original && original->heuristic != events::Heuristic::none) forced.add(*original);
     }
-    if (auto by_bookings = early_answer(payment, {})) return by_bookings;
+    if (auto by_bookings = answer_if_forced(payment)) return by_bookings;
     if (!answer.duplicate) return std::nullopt;
     Result<> same = base::Ok{};
     const std::string& key = payment.idempotency_key;

@@ -7,6 +7,7 @@
 #include <future>
 
 #include "base/limits.h"
+#include "base/reason_code.h"
 #include "base/utf8.h"
 #include "engine/runtime/digest.h"
 #include "events/likeness.h"
@@ -15,7 +16,7 @@
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
 #include "service/host/request_counter.h"
-#include "service/payments/admission_step.h"
+#include "service/host/restored_copy.h"
 #include "service/payments/application_grant.h"
 
 namespace indoubt::operators {
@@ -73,7 +74,8 @@ Result<> admit_queued(PaymentAdmission& admission, const QueuedPayment& queued, 
         return base::invalid_argument(msg("expires_at: the request expires before its execution date"));
     PaymentRequest request = queued.request;
     request.queued = std::make_shared<const events::QueuedRequest>(marker_of(queued));
-    return PaymentAdmission::Session(admission).submit(std::move(request), progress);
+    PaymentAdmission::Session(admission).submit(std::move(request), progress);
+    return base::Ok{};
 }
 
 // Only the coordinator reports duplicates, and it starts no transaction for the caller, so any other abort comes from admission.
@@ -136,11 +138,12 @@ std::vector<Result<StoredRequest>> store_queued(Host& host, PaymentAdmission& ad
         pending[i] = {};
         if (!requests[i] || !rejected_by_admission(answer)) continue;
         // A rejection that is stored under the key of a standing order's next payment would end that order. Under an application's
-        // key, it would take that key from the application, and appear in its events.
+        // key, it would take that key from the application, and appear in its events. The same holds for another user's key.
         if (const std::string& key = requests[i]->request.payment.idempotency_key;
-            events::series_key(key) != key || admission.is_reserved(key))
+            events::series_key(key) != key || admission.is_reserved(key) || answer.reason == base::ReasonCode::key_reused)
             continue;
         pending[i] = first_result([&](const ProgressCallback& progress) -> Result<> {
+            if (auto accepted = require_accepted_restore(host); !accepted) return accepted;
             if (answer.code == base::ErrorCode::not_found && !accounts_known) return accounts_known.error();
             // The feed must not report a key as refused if a bank has booked money under it.
             const std::string& key = requests[i]->request.payment.idempotency_key;

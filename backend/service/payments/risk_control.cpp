@@ -9,7 +9,6 @@
 #include "payments/risk/file_forecast.h"
 #include "payments/risk/warnings.h"
 #include "payments/types/file.h"
-#include "service/history/forced_attempts.h"
 #include "service/history/past.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
@@ -28,16 +27,9 @@ struct RiskControl::Loaded {
     std::optional<base::Error> damage = {};          // the file is unreadable, so payments are rejected instead of passing unchecked
 };
 
-RiskControl::RiskControl(Host& host, std::function<Result<types::Book>()> payment_types,
-                         std::function<bool(const events::Payment&)> awaits_bank)
-    : m_host(host),
-      m_payment_types(std::move(payment_types)),
-      m_awaits_bank(std::move(awaits_bank)),
-      m_loaded(std::make_shared<const Loaded>()) {
+RiskControl::RiskControl(Host& host, std::function<Result<types::Book>()> payment_types)
+    : m_host(host), m_payment_types(std::move(payment_types)), m_loaded(std::make_shared<const Loaded>()) {
     read_file();
-    const auto wake = [this] { m_screener.run([this] { screen_waiting(); }); };
-    host.screening().set_listener(wake);
-    wake();
 }
 
 void RiskControl::read_file() {
@@ -60,9 +52,7 @@ void RiskControl::reload() {
 
 void RiskControl::stop() {
     if (std::exchange(m_stopped, true)) return;
-    m_host.screening().set_listener({});
     m_reassessor.stop();
-    m_screener.stop();
     m_queue.stop();
     if (const auto history = loaded()->history) history->stop();
 }
@@ -82,26 +72,15 @@ void RiskControl::activate(Loaded next) {
         next.history = previous ? previous : std::make_shared<RiskHistory>(m_host);
     }
     if (next.history && !previous) {
-        ++m_queued;
-        m_queue.run([this, history = next.history] {
-            history->await_loaded();
-            --m_queued;
-        });
+        m_queue.run([history = next.history] { history->await_loaded(); });
         m_reassessor.start();
     }
     const std::lock_guard lock(m_mutex);
     m_loaded = std::make_shared<const Loaded>(std::move(next));
 }
 
-Result<> RiskControl::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
-    if (m_queued == 0 || !risk::observe(*payment, 0))
-        return assess_and_submit(std::move(payment), std::move(protocol), std::move(progress));
-    ++m_queued;
-    const bool queued = m_queue.run([this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress)] {
-        if (const auto sent = assess_and_submit(payment, protocol, progress); !sent) progress(rejected_with(sent.error()));
-        --m_queued;
-    });
-    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+bool RiskControl::lacks_history_for(const Submission& submission) const {
+    return m_queue.is_ahead_of(submission) && risk::observe(*submission.payment, 0);
 }
 
 risk::Observation RiskControl::with_names(risk::Observation seen, const events::Payment& payment, const risk::RuleSet& rules) {
@@ -144,24 +123,16 @@ Result<std::optional<events::Assessment>> RiskControl::assess(const events::Paym
     return result;
 }
 
-Result<> RiskControl::assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
-                                        ProgressCallback progress) {
+Result<> RiskControl::assess(Submission& submission) {
     ProgressCallback answers;
-    auto assessment = assess(*payment, answers);
+    auto assessment = assess(*submission.payment, answers);
+    if (answers) submission.reservations.push_back(std::move(answers));
     if (!assessment) return assessment.error();
-    if (assessment->has_value()) {
-        auto assessed = std::make_shared<events::Payment>(*payment);
-        assessed->assessment = std::make_shared<const events::Assessment>(std::move(**assessment));
-        payment = std::move(assessed);
-    }
-    if (answers)
-        progress = [answers, client = std::move(progress)](const Progress& step) {
-            answers(step);  // first, so that the client's next payment does not count an aborted one
-            client(step);
-        };
-    auto sent = m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
-    if (!sent && answers) answers(failed_with(sent.error()));
-    return sent;
+    if (!assessment->has_value()) return base::Ok{};
+    auto assessed = std::make_shared<events::Payment>(*submission.payment);
+    assessed->assessment = std::make_shared<const events::Assessment>(std::move(**assessment));
+    submission.payment = std::move(assessed);
+    return base::Ok{};
 }
 
 void RiskControl::assess_held() {
@@ -224,16 +195,11 @@ Text RiskControl::holding() {
     return why.empty() ? why : msg("payments are held because the risk rules lack history: %1 (payments: %2)", why, m_held.load());
 }
 
-void RiskControl::screen_waiting() {
-    for (const ScreeningRequest& request : m_host.screening().waiting_after(0)) {
-        runtime::Screening result = screen_forced_outcomes(m_host, *request.payment);
-        if (result.forced == runtime::ForcedOutcomes::none || result.forced == runtime::ForcedOutcomes::unknown) {
-            result.lists = screen(*request.payment);
-            result.bank_is_away = m_awaits_bank && m_awaits_bank(*request.payment);
-            if (result.lists == runtime::BlockLists::passed && !result.bank_is_away) count_in_sums(*request.payment, result);
-        }
-        m_host.screening().answer({request.number, result});
-    }
+void RiskControl::screen_due(Submission& submission) {
+    runtime::Screening& result = *submission.due;
+    if (result.forced != runtime::ForcedOutcomes::none && result.forced != runtime::ForcedOutcomes::unknown) return;
+    result.lists = screen(*submission.payment);
+    if (result.lists == runtime::BlockLists::passed && !result.postponed) count_in_sums(*submission.payment, result);
 }
 
 runtime::BlockLists RiskControl::screen(const events::Payment& payment) {
@@ -263,7 +229,7 @@ void RiskControl::count_in_sums(const events::Payment& payment, runtime::Screeni
     const risk::RuleSet& rules = current->sum_rules;
     const auto seen = risk::observe(payment, m_host.now_ns());
     const bool needs_score = seen && seen->repetition && !payment.assessment && !rules.rules.empty();
-    if (needs_score && m_queued != 0) current->history->await_loaded();
+    if (needs_score && m_queue.is_busy()) current->history->await_loaded();
     current->history->start_stored(payment);  // first, so that a concurrent submission counts it
     if (!needs_score) return;
     const auto scored = current->history->assess(rules, with_names(*seen, payment, rules), nullptr);
@@ -321,7 +287,7 @@ void RiskControl::preview(const view::View& view, const std::vector<PreviewedRow
         return;
     }
     if (!current->history) return;
-    if (m_queued != 0) current->history->await_loaded();
+    if (m_queue.is_busy()) current->history->await_loaded();
     const std::string today = events::date_text(m_host.today());
     std::vector<risk::Observation> observed;
     std::vector<Progress*> answers;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The last step of payment admission: it attaches the assessment of the risk rules. The coordinator enforces the verdict after it has
+// The last check of payment admission: it attaches the assessment of the risk rules. The coordinator enforces the verdict after it has
 // checked the idempotency key, so a retry gets its first answer whatever its new score is. Before a stored payment starts, it is
 // compared with the block lists again (service/host/screening_queue.h). A payment that is held because an outage hides
 // history is assessed again when that history returns. Thread-safe.
@@ -12,24 +12,25 @@
 #include "base/periodic_task.h"
 #include "payments/risk/rule_set.h"
 #include "payments/types/type.h"
-#include "service/host/host.h"
-#include "service/host/worker.h"
-#include "service/payments/admission_step.h"
+#include "service/payments/preview.h"
+#include "service/payments/waiting.h"
 
 namespace indoubt::operators {
 
 class RiskControl {
   public:
-    RiskControl(Host& host, std::function<Result<types::Book>()> payment_types,
-                std::function<bool(const events::Payment&)> awaits_bank = {});
+    RiskControl(Host& host, std::function<Result<types::Book>()> payment_types);
     ~RiskControl() { stop(); }
     RiskControl(const RiskControl&) = delete;
     RiskControl& operator=(const RiskControl&) = delete;
     void stop();
 
-    // The contract is that of Host::submit.
-    Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
-    // Adds the expected verdicts to the answers. `admitted` returns a row as submit() would receive it.
+    // While the history is first read, payments wait in this queue, in their order.
+    bool lacks_history_for(const Submission& submission) const;
+    FetchQueue& queue() { return m_queue; }
+    Result<> assess(Submission& submission);  // An accepted payment is reserved in the history.
+    void screen_due(Submission& submission);  // It may block.
+    // Adds the expected verdicts to the answers. `admitted` returns a row as assess() would receive it.
     void preview(const view::View& view, const std::vector<PreviewedRow>& rows,
                  const std::function<events::PaymentPtr(const events::PaymentPtr&)>& admitted);
 
@@ -62,19 +63,13 @@ class RiskControl {
     bool assess_again(const Loaded& current, const view::ScheduledRow& row);  // false: try again later
     runtime::BlockLists screen(const events::Payment& payment);
     void count_in_sums(const events::Payment& payment, runtime::Screening& result);
-    void screen_waiting();
-    Result<> assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 
     Host& m_host;
     const std::function<Result<types::Book>()> m_payment_types;
-    const std::function<bool(const events::Payment&)> m_awaits_bank;  // for a stored payment that is due
-    std::mutex m_load_mutex;                                          // orders the changes of the rules
+    std::mutex m_load_mutex;  // orders the changes of the rules
     std::mutex m_mutex;
     std::shared_ptr<const Loaded> m_loaded;
-    // While the history is first read, payments wait in this queue, in their order.
-    std::atomic<std::size_t> m_queued = 0;
-    Worker m_queue{"operator-risk"};
-    Worker m_screener{"operator-screen"};
+    FetchQueue m_queue{Awaited::risk_history, "operator-risk", [](Submission&) { return StageResult(); }};
     std::atomic<std::size_t> m_held = 0;  // for missing history
     bool m_stopped = false;
     base::PeriodicTask m_reassessor{m_host.clock(), "risk-held", std::chrono::seconds(1), [this] { assess_held(); }};

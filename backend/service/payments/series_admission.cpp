@@ -9,7 +9,6 @@
 #include "events/loan.h"
 #include "events/series.h"
 #include "service/accounts/aliases.h"
-#include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
 #include "view/fold/accounts/account_identity.h"
@@ -52,7 +51,7 @@ Result<view::AccountRow> borrower_of(const view::View& view, const events::Payme
 }
 
 // An account with the same terms may exist from an earlier attempt. The payout's idempotency key decides whether it is paid.
-Result<std::string> loan_account(Host& host, const events::Payment& payment, const view::AccountRow& borrower) {
+Result<std::string> loan_account(Host& host, const events::Payment& payment, const view::AccountRow& borrower, Openings& planned) {
     const auto name_at = [&](NodeId node) { return events::loan_account_name(node, payment.refs.reference); };
     events::AccountLine line{name_at(borrower.node), borrower.holder, borrower.currency};
     line.kind = events::AccountKind::loan;
@@ -67,11 +66,9 @@ Result<std::string> loan_account(Host& host, const events::Payment& payment, con
         return base::invalid_argument(msg("the account %1 belongs to a different loan; choose another name", row->account));
     }
     if (auto unused = check_new_names(view, borrower.node, {line}); !unused) return unused.error();
-    auto first = first_answer();
-    const auto note = daemon_note(msg("open accounts"), msg("the account of the loan %1", payment.refs.reference));
-    if (auto sent = host.open_accounts(borrower.node, {line}, note, std::move(first.callback)); !sent) return sent.error();
-    if (auto opened = await_answer(first.future, borrower.node, order_answer_most); !opened) return opened.error();
-    if (auto current = await_barrier(host); !current) return current.error();
+    if (events::day_of(payment.execution_date) < host.today())
+        return base::invalid_argument(msg("payment.execution_date: a standing order or a loan cannot start in the past"));
+    planned.push_back({borrower.node, line, {}});
     return line.account;
 }
 
@@ -102,13 +99,13 @@ Result<> start_series(events::Payment& payment) {
     return base::Ok{};
 }
 
-Result<events::PaymentPtr> prepare_payout(Host& host, events::Payment payment) {
+Result<events::PaymentPtr> prepare_payout(Host& host, events::Payment payment, Openings& planned) {
     if (auto current = await_barrier(host); !current) return current.error();
     const auto borrower = host.hub().with_view([&](const view::View& view) { return borrower_of(view, payment); });
     if (!borrower) return borrower.error();
-    const auto account = loan_account(host, payment, *borrower);
+    const auto account = loan_account(host, payment, *borrower, planned);
     if (!account) return account.error();
-    const auto interest = own_account(host, borrower->node, "interest", borrower->currency);
+    const auto interest = plan_own_account(host, borrower->node, "interest", borrower->currency, planned);
     if (!interest) return interest.error();
     auto series = std::make_shared<events::Recurrence>(*payment.recurrence);
     series->loan.interest_account = *interest;

@@ -17,6 +17,7 @@
 #include "payments/types/bank_books.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/chain.h"
+#include "service/accounts/clearing_accounts.h"
 #include "service/accounts/client_legs.h"
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
@@ -93,27 +94,12 @@ void SettlementScheduler::open_missing() {
         const NodeId one = clearing::agent_of(view);
         return clearing::missing_accounts(view, one).empty() ? NodeId{} : one;
     });
-    if (!agent.empty()) (void)open_accounts(agent, daemon_note(msg("open accounts"), msg("what settlement needs")));
+    if (!agent.empty()) (void)open_accounts(agent, note_of_missing_accounts());
 }
 
 Result<> SettlementScheduler::open_accounts(NodeId agent, const events::OperatorNote& by) {
     std::lock_guard turn(m_turn);
-    m_host.hub().refresh();
-    const auto missing = m_host.hub().with_view([&](const view::View& view) { return clearing::missing_accounts(view, agent); });
-    m_admission.cleared().hold(true);
-    Result<> done = base::Ok{};
-    for (const auto& [node, lines] : missing) {
-        auto first = first_answer();
-        done = m_host.open_accounts(node, lines, by, std::move(first.callback));
-        if (!done) break;
-        const Text late = msg("node %1 did not respond; retry the call, which opens only the missing accounts", node.name());
-        if (const auto answer = await_answer(first.future, order_answer_most, base::unavailable(late)); !answer) done = answer.error();
-        if (done) done = await_second_copy(m_host, node);
-        if (!done) break;
-    }
-    m_host.hub().refresh();
-    m_admission.cleared().hold(false);
-    return done;
+    return open_settlement_accounts(m_host, agent, by, [](NodeId) { return true; });
 }
 
 Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNote& by) {
@@ -165,8 +151,8 @@ Result<std::string> SettlementScheduler::unspent_key(const std::string& key, std
 Progress SettlementScheduler::pay(events::Payment payment, const std::string& actor) {
     payment.by = actor;
     const auto made = std::make_shared<const events::Payment>(std::move(payment));
-    Progress last = await_payment([&](ProgressCallback progress) { return m_admission.submit_internal(made, {}, std::move(progress)); },
-                                  m_payment_timeout);
+    Progress last =
+        await_payment([&](ProgressCallback progress) { m_admission.submit_internal(made, std::move(progress)); }, m_payment_timeout);
     if (last.stage == Progress::Stage::accepted && last.xid.empty())
         return failed_with(
             base::unavailable(msg("the coordinator did not respond, so it is unknown whether the settlement payment was made")));
@@ -309,6 +295,7 @@ Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
     if (agent.empty()) return not_set_up();
     const bool cap = order.action == SettlementOrder::Action::set_cap;
     if (!cap && by.reason.empty()) return base::invalid_argument(msg("reason: required; describe the collateral"));
+    open_missing();  // The bound of a new currency must be in force before its first payment.
     const NodeId keeper = cap ? bank : agent;
     const std::string account = cap ? events::clearing_account(bank, *currency) : events::money_account(agent, bank, *currency);
     const auto row = m_host.hub().with_view([&](const view::View& view) { return view.account(keeper, account); });

@@ -194,7 +194,9 @@ void visit_fields(V& v, In<V, operators::ScreeningAnswer>& x) {
     v.word(3, "forced", x.result.forced, any_word);
     v.part(4, "attempt", x.result.attempt);
     v.shared(5, "review", x.result.review);
-    v.flag(6, "bank_is_away", x.result.bank_is_away);
+    v.flag(6, "postponed", x.result.postponed);
+    v.flag(7, "grant_lost", x.result.grant_lost);
+    v.list(8, "clearing_legs", x.result.clearing_legs, any_length);
 }
 
 template <class V>

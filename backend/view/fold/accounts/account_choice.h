@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Resolves an account number to an account. An IBAN identifies one account. Any other number can exist at every bank, and the ledger names
 // such accounts NUMBER@BANK. An account that was opened without a bank is named by its number alone. It belongs to the bank that was set
-// for it or, until one is set, to the first bank that a payment names. Pure functions that read the view's current state.
+// for it or, until one is set, to its participant (service/payments/account_banks.h). Pure functions that read the view's current state.
 #pragma once
 #include <optional>
 #include <string>

@@ -10,11 +10,6 @@ namespace indoubt::view {
 
 namespace {
 
-std::string bic_of(const events::ClusterShape& shape, NodeId node) {
-    const auto member = std::ranges::find(shape.members, node, &events::ClusterShape::Member::node);
-    return member == shape.members.end() ? std::string() : base::bank_code(member->bic);
-}
-
 const events::ClusterShape::Member* external_keeper(const events::ClusterShape& shape, const WrittenAccount& written,
                                                     const base::AccountName& name) {
     if (written.node.empty()) return external_bank(shape, name.bank.empty() ? written.bank : name.bank);
@@ -36,6 +31,11 @@ bool is_whole_name(const events::ClusterShape& shape, const std::function<bool(c
 }
 
 }  // namespace
+
+std::string bic_of(const events::ClusterShape& shape, NodeId node) {
+    const auto member = std::ranges::find(shape.members, node, &events::ClusterShape::Member::node);
+    return member == shape.members.end() ? std::string() : base::bank_code(member->bic);
+}
 
 std::vector<base::AccountName> names_of(const View& view, const events::ClusterShape& shape, const AccountId& account) {
     const base::AccountName name = base::parts_of(account.name);

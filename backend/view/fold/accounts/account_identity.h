@@ -23,6 +23,8 @@ struct AccountId {
 // The leg must be resolved (service/payments/account_resolver.h), as that of every stored payment is.
 inline AccountId identity_of(const events::Leg& leg) { return {leg.node, leg.name()}; }
 
+std::string bic_of(const events::ClusterShape& shape, NodeId node);  // as base::bank_code() gives it; empty if the node has none
+
 // Every number and alias of the account, each without a bank, with the account's own banks and with the BIC of its participant.
 // The BIC of the participant is left out where it would mean another account.
 std::vector<base::AccountName> names_of(const View& view, const events::ClusterShape& shape, const AccountId& account);
