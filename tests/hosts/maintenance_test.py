@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Planned changes while a client pays over HTTP without retries: drains, a database switchover, restarts, and new banks and hosts."""
+"""Planned changes while a client pays over HTTP without retries: drains, a database switchover, restarts, and new banks and hosts.
+
+The steady client pays as the owner and as an application at once. A case with a `prefix` runs once for each of them.
+"""
 import json
 import random
 import shutil
@@ -8,6 +11,7 @@ import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
+from functools import wraps
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
@@ -15,12 +19,14 @@ from accounts.administration.banks import start_server
 from hosts.checker import Books, check_history, verify
 from hosts.harness import Cluster, joined
 from hosts.node_log import read_log
-from hosts.steady_client import SteadyClient, fired_alerts
+from hosts.steady_client import ADD_APPLICATION, APPLICATION_PREFIX, SteadyClient, fired_alerts
 from hosts.workload import DAEMON_OPTIONS, Transfer, Workload, pay
 from support.api import events, operator
 from support.cases import report, run_parts
 from support.checks import equal, eventually, matches
+from support.connect import post
 from support.daemon import Daemon
+from support.failures import UNKNOWN_TOKEN
 
 DONAU, ELBE = ("--bank", "D=DONAATW1:Donau Credit"), ("--bank", "E=ELBEDEH1:Elbe Bank")
 
@@ -42,15 +48,31 @@ def critical_alerts(rules, folders):
 # One process
 
 
-def client_of(daemon, name, **options):
-    return SteadyClient(daemon.ready["http"], daemon.owner_token, name, **options)
+def client_of(daemon, name, rate=100):
+    daemon.ctl(*ADD_APPLICATION, "--rate", rate, "--token-file", "steady.token")
+    return SteadyClient(daemon.ready["http"], daemon.owner_token, daemon.read_token("steady.token"), name)
+
+
+def as_application(case):
+    run = wraps(case)(lambda daemon: case(daemon, APPLICATION_PREFIX))
+    run.__name__ += "_for_an_application"
+    return run
+
+
+def submit_within_limits(client, one):
+    """Repeats a call that the application's limits have rejected."""
+    for _ in range(100):
+        if not (answer := client.submit(one)).detail.startswith("429"):
+            break
+        time.sleep(0.1)
+    return answer
 
 
 def logs_of(daemon):
     return {path.stem: read_log(path) for path in daemon.data.glob("*.db")}
 
 
-def a_drain_holds_payments_and_ends_no_branch(daemon):
+def a_drain_holds_payments_and_ends_no_branch(daemon, prefix=""):
     client, paid = client_of(daemon, "drain"), pay(daemon.client, "before", "AB")
     matches("only a bank can be drained", daemon.error("node", "drain", "T"))
     daemon.ctl("fault", "add", "hold COMMIT from T to B always")
@@ -58,8 +80,8 @@ def a_drain_holds_payments_and_ends_no_branch(daemon):
     with ThreadPoolExecutor(3) as callers:
         draining = callers.submit(daemon.error, "node", "drain", "B")
         eventually(lambda: daemon.client.nodes()["B"].drain_since_ns)
-        late, repeated = callers.submit(client.submit, transfer("late", "AB")), callers.submit(paid.submit, daemon.client)
-        equal(client.submit(transfer("others", "AC")).outcome, "commit")
+        late, repeated = callers.submit(client.submit, transfer(prefix + "late", "AB")), callers.submit(paid.submit, daemon.client)
+        equal(client.submit(transfer(prefix + "others", "AC")).outcome, "commit")
         matches(r"1 open: \w+.*keeps draining", draining.result())
         matches("^503 .*BANK_UNAVAILABLE", late.result().detail)
         equal((repeated.result().outcome, repeated.result().xid), ("commit", paid.answers[0].xid))
@@ -75,9 +97,65 @@ def a_drain_holds_payments_and_ends_no_branch(daemon):
     daemon.ctl("node", "resume", "B")
     eventually(lambda: "held" in Books(logs_of(daemon)).posted)
     booked_once([paid, stuck, held], logs_of(daemon))
-    assert "late" not in Books(logs_of(daemon)).posted
+    assert prefix + "late" not in Books(logs_of(daemon)).posted
     for action in "drain", "resume":
         matches(f"{action} node B", daemon.ctl("audit"))
+
+
+def a_drain_under_load_fails_no_payment(daemon):
+    with client_of(daemon, "load") as client, client.pause("the drain"):
+        client.banks = "AB"
+        daemon.ctl("node", "drain", "B")
+        eventually(lambda: client.waiting(APPLICATION_PREFIX) > 17 or any(answers for _, answers in client.failures()))
+        equal(client.submit(transfer(APPLICATION_PREFIX + "others", "AC")).outcome, "commit")
+        daemon.ctl("node", "resume", "B")
+    equal(client.failures(), [])
+    eventually(lambda: booked_once(client.history, logs_of(daemon)) or True)
+
+
+def a_drain_survives_restarts(daemon):
+    drain = lambda: (daemon.client.nodes()["B"].drain, daemon.client.nodes()["B"].drain_since_ns)
+    running = drain()
+    daemon.ctl("node", "drain", "B")
+    drained = drain()
+    for end in daemon.stop, daemon.kill:
+        end()
+        daemon.start()
+        equal(drain(), drained)
+    held = transfer("held", "AB")
+    equal(held.submit(daemon.client, timeout=0.5).outcome, "unknown")
+    pay(daemon.client, "others", "AC")
+    assert "held" not in Books(logs_of(daemon)).posted
+    daemon.ctl("node", "resume", "B")
+    eventually(lambda: "held" in Books(logs_of(daemon)).posted)
+    daemon.restart()
+    equal(drain(), running)
+
+
+def repeat_paid_calls_in_a_restart(daemon, before_restart=lambda: None):
+    """Returns the answers to four calls of an application that may make one a second. They are committed before the restart."""
+    client, paid = client_of(daemon, "repeated", rate=1), [transfer(f"{APPLICATION_PREFIX}paid-{number}", "AB") for number in range(4)]
+    daemon.ctl("fault", "add", "hold COMMIT from T to B always")
+    with ThreadPoolExecutor(len(paid)) as callers:
+        calls = []
+        for one in paid:
+            time.sleep(1.1)
+            calls.append(callers.submit(client.submit, one, "WAIT_APPLIED"))
+            eventually(lambda: one.key in Books(logs_of(daemon)).posted)
+        before_restart()
+        matches("has restarted", daemon.ctl("cluster", "apply", daemon.data, *DONAU, "--live", "--yes"))
+    eventually(lambda: booked_once(paid, logs_of(daemon)) or True)
+    return [call.result() for call in calls]
+
+
+def repeated_calls_of_an_application_get_their_results(daemon):
+    equal([answer.detail for answer in repeat_paid_calls_in_a_restart(daemon) if answer.outcome != "commit"], [])
+
+
+def the_rejection_of_a_repeated_call_is_inconclusive(daemon):
+    revoke = lambda: daemon.ctl("application", "rotate-token", "steady", "--token-file", "next.token")
+    for answer in repeat_paid_calls_in_a_restart(daemon, revoke):
+        matches("^503 .*unknown whether it took effect", answer.detail)
 
 
 def the_rows_of_a_file_keep_their_order(daemon):
@@ -121,15 +199,15 @@ def a_stored_payment_waits_for_the_resume(daemon):
     equal(len(daemon.json("tx", "list", "--filter", "node:B")["transactions"]), 1)
 
 
-def few_calls_wait_for_one_bank(daemon):
-    client, paid = client_of(daemon, "flood"), pay(daemon.client, "before", "AB")
+def few_calls_wait_for_one_bank(daemon, prefix=""):
+    client, paid = client_of(daemon, "flood", rate=100_000), pay(daemon.client, "before", "AB")
     for action, waiting in ("stop", 16), ("drain", 256):
         daemon.ctl("node", action, "B")
         with ThreadPoolExecutor(300) as callers:
-            calls = [callers.submit(client.submit, transfer(f"{action}-{number}", "AB")) for number in range(300)]
+            calls = [callers.submit(submit_within_limits, client, transfer(f"{prefix}{action}-{number}", "AB")) for number in range(300)]
             eventually(lambda: sum(call.done() for call in calls) >= 300 - waiting)
-            equal(client.submit(transfer(f"others-{action}", "AC")).outcome, "commit")
-            waiting_key = next(f"{action}-{number}" for number, call in enumerate(calls) if not call.done())
+            equal(client.submit(transfer(f"{prefix}others-{action}", "AC")).outcome, "commit")
+            waiting_key = next(f"{prefix}{action}-{number}" for number, call in enumerate(calls) if not call.done())
             assert "BANK_UNAVAILABLE" not in client.submit(transfer(waiting_key, "AB")).detail  # Its first call may still be paid.
             equal(paid.submit(daemon.client).xid, paid.answers[0].xid)  # A retry is never rejected.
             daemon.ctl("node", "start" if action == "stop" else "resume", "B")
@@ -171,7 +249,19 @@ def http_cluster(programs, *options, etcd=True):
 
 
 def client_at(cluster, host, name, **options):
-    return SteadyClient(host.http_url, cluster.token_file.read_text().strip(), name, **options)
+    file = cluster.directory / "steady.token"
+    if not file.exists():
+        cluster.retry(*ADD_APPLICATION, "--token-file", file)
+        if not cluster.has_etcd:  # The operator must copy the settings.
+            primary, standby = cluster.primary(), cluster.standby()
+            standby.stop()
+            shutil.copy(primary.data / "gateway/people.json", standby.data / "gateway")
+            standby.start()
+            cluster.wait_until_healthy()
+    tokens = [path.read_text().strip() for path in (cluster.token_file, file)]
+    for gateway in cluster.gateways:  # A standby learns of a new token a little later.
+        eventually(lambda: post(gateway.http_url, "ListAccounts", {}, f"Bearer {tokens[1]}")[0] == 200, retrying=UNKNOWN_TOKEN)
+    return SteadyClient(host.http_url, *tokens, name, **options)
 
 
 def assert_nothing_failed(cluster, client):
@@ -247,6 +337,15 @@ def restarts_fail_no_payment(cluster):
         restart_each_host(cluster, client)
     assert_nothing_failed(cluster, client)
     verify(cluster, client.history)
+
+    host = next(host for host in cluster.hosts.values() if "B" in host.nodes)
+    cluster.retry("node", "drain", "B")
+    since_ns = eventually(lambda: cluster.primary().client.nodes()["B"].drain_since_ns)
+    host.stop()
+    host.start()
+    eventually(lambda: equal([(row.state, row.drain_since_ns) for row in [cluster.primary().client.nodes()["B"]]], [("up", since_ns)]))
+    cluster.retry("node", "resume", "B")
+    pay(cluster.primary().client, "resumed", "AB")
 
 
 def a_bank_in_postgres_moves_with_its_volume(site):
@@ -383,7 +482,10 @@ if __name__ == "__main__":
     run_parts(__doc__,
               drain=(daemon(), [a_drain_holds_payments_and_ends_no_branch, the_rows_of_a_file_keep_their_order, follow_ups_of_other_banks_pass_held_ones,
                                 a_stored_payment_waits_for_the_resume, few_calls_wait_for_one_bank,
-                                a_stop_leaves_no_branch_prepared]),
+                                a_stop_leaves_no_branch_prepared, a_drain_survives_restarts]),
+              application=(daemon(), [a_drain_under_load_fails_no_payment, as_application(a_drain_holds_payments_and_ends_no_branch),
+                                      as_application(few_calls_wait_for_one_bank), repeated_calls_of_an_application_get_their_results,
+                                      the_rejection_of_a_repeated_call_is_inconclusive]),
               daemon=(daemon("--environment", "test"), [a_bank_joins_and_nodes_restart_under_load]),
               switchover=(cluster_with_postgres, [a_switchover_and_restarts_fail_no_payment]),
               volume=(cluster_with_postgres, [a_bank_in_postgres_moves_with_its_volume]),

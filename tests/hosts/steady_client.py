@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client that starts ten plain transfers a second over HTTP, and repeats none. The alerts that fired are read from the logs."""
+"""A client that starts ten plain transfers a second over HTTP as the owner, and five as an application, and repeats none.
+
+The alerts that fired are read from the logs.
+"""
 import itertools
 import random
 import re
@@ -9,16 +12,25 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from hosts.node_log import read_log
-from hosts.workload import Answer, Transfer, xid_text
+from hosts.workload import ACCOUNTS, Answer, Transfer, xid_text
 from support.api import events
 from support.cases import report
 from support.connect import post
 
+APPLICATION_PREFIX = "app~steady/"
+# The arguments of indoubtctl that add the application. It pays from bank A.
+ADD_APPLICATION = ("application", "add", "steady", "--pay", "--daily", "90000000.00EUR",
+                   "--accounts", ",".join(f"A-{number + 1:06}" for number in range(ACCOUNTS)))
+
 
 class SteadyClient:
-    """Runs for the duration of a `with` block. `url` and `banks` may be changed meanwhile. `suffixes` has the @BIC of external banks."""
+    """Runs for the duration of a `with` block. `url` and `banks` may be changed meanwhile. `suffixes` has the @BIC of external banks.
 
-    def __init__(self, url, token, name, banks="ABC", suffixes=None):
+    The application submits the transfers whose keys have its prefix.
+    """
+
+    def __init__(self, url, token, application_token, name, banks="ABC", suffixes=None):
+        self.application_token = application_token
         self.url, self.token, self.name, self.banks, self.suffixes = url, token, name, banks, suffixes or {}
         self.history, self.longest_s, self.calls, self.long_pauses = [], 0, [], []
         self.stopping, self.pool = threading.Event(), ThreadPoolExecutor(300)
@@ -39,15 +51,22 @@ class SteadyClient:
             if self.stopping.wait(0.1):
                 return
             rng = random.Random(key := f"{self.name}-{count}")
-            self.history.append(Transfer.between(key, rng.sample(self.banks, 2), rng))
-            self.calls.append(self.pool.submit(self.submit, self.history[-1]))
+            self._start(Transfer.between(key, rng.sample(self.banks, 2), rng))
+            if count % 2 == 0:  # At this rate, a busy machine can stall for three seconds before the application has 16 calls in progress.
+                self._start(Transfer.between(APPLICATION_PREFIX + key, "A" + rng.choice(self.banks.replace("A", "")), rng))
 
-    def submit(self, transfer):
+    def _start(self, transfer):
+        self.history.append(transfer)
+        self.calls.append(self.pool.submit(self.submit, transfer))
+
+    def submit(self, transfer, wait="WAIT_DECIDED"):
+        key = transfer.key.removeprefix(APPLICATION_PREFIX)
+        token = self.token if key == transfer.key else self.application_token
         (payer, _), (payee, minor) = (({"account": account + self.suffixes.get(bank, "")}, minor) for (bank, account), minor in transfer.legs.items())
-        payment = {"idempotencyKey": transfer.key, "debtor": payer, "creditor": payee, "amount": {"minor": minor, "currency": "EUR"}}
+        payment = {"idempotencyKey": key, "debtor": payer, "creditor": payee, "amount": {"minor": minor, "currency": "EUR"}}
         began, called_ns = time.monotonic(), time.time_ns()
         try:
-            status, reply = post(self.url, "Submit", {"payment": payment, "wait": "WAIT_DECIDED"}, f"Bearer {self.token}")
+            status, reply = post(self.url, "Submit", {"payment": payment, "wait": wait}, f"Bearer {token}")
         except OSError as error:
             status, reply = 0, repr(error)
         outcome = {"OUTCOME_COMMIT": "commit", "OUTCOME_ABORT": "abort"}.get(reply.get("outcome"), "unknown") if status == 200 else "unknown"
@@ -55,6 +74,10 @@ class SteadyClient:
         transfer.answers.append(Answer(outcome, xid, f"{status} {reply}", called_ns))
         self.longest_s = max(self.longest_s, time.monotonic() - began)
         return transfer.answers[-1]
+
+    def waiting(self, prefix):
+        """The number of unanswered calls whose keys have the prefix."""
+        return sum(one.key.startswith(prefix) and not one.answers for one in list(self.history))
 
     def switch_to(self, url):
         """Returns when the calls to the previous address have been answered."""

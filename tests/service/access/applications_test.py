@@ -233,6 +233,57 @@ def expiries_follow_the_machines_clock_when_the_logs_are_ahead(bank):
     bank.expect_balances({"A/reserved": 4000})
 
 
+def a_wrong_clock_neither_renews_nor_stops_the_daily_total(bank):
+    def start_once_on(date):
+        bank.restart(date)
+        bank.open(f"OPENED-{date}", "A", 0)
+
+    bank.load_rules("rule large 60 amount>=60\n")
+    shop = bank.add(collector())
+    equal(shop.pay("before", 50), "PAID")
+    start_once_on(NEXT_YEAR)
+    bank.restart(TODAY)
+    equal([shop.pay("too-much", 51), shop.pay("after", 50), shop.pay("more", 1)], [OVER_TOTAL, "PAID", OVER_TOTAL])
+
+    bank.restart(TOMORROW)  # The logs are still in the next year.
+    equal([shop.pay("after", 50), shop.pay("second-day", 40), shop.pay("held", 60), shop.pay("more", 1)], ["PAID", "PAID", "HELD", OVER_TOTAL])
+    for date in TOMORROW, "2055-06-01", TOMORROW:
+        bank.restart(date)
+        equal((date, shop.pay("more", 1)), (date, OVER_TOTAL))
+
+    bank.restart("2056-02-02")  # The release precedes the first call of that day.
+    bank.review("release", "app~shop/held")
+    bank.expect_balances({"SHOP": 120_000})
+    equal([shop.pay("too-much", 41), shop.pay("third-day", 40), shop.pay("more", 1)], [OVER_TOTAL, "PAID", OVER_TOTAL])
+    (bank.data / "day-starts.txt").write_text("damaged")
+    bank.restart()
+    equal(shop.pay("more", 1), OVER_TOTAL)
+    bank.expect_balances({"SHOP": 124_000})
+
+
+def a_removal_lists_what_is_left_scheduled_or_held(bank):
+    def removed(*command):
+        left = bank(*command)["left"]
+        return sorted(row["key"] for row in left["payments"]), left["continues"]
+
+    bank.load_rules("rule large 60 amount>=60\n")
+    shop, payouts = bank.add(collector()), bank.add(PAYER)
+    equal([shop.pay("paid", 1), shop.pay("held", 60), payouts.pay("wage", 70, "SHOP", "ANNA")], ["PAID", "HELD", "HELD"])
+    for name in "Cleo", "Dan", "Eva":
+        bank("user", "add", name, "--permissions", "submit,administer", "--token-file", f"{name}.token")
+    cleo, dan = (Caller(bank, bank.read_token(f"{name}.token")) for name in ("Cleo", "Dan"))
+    equal([cleo.pay("later", 1, execution_date=NEXT_WEEK), cleo.pay("large", 80), cleo.pay("cancelled", 1, execution_date=NEXT_WEEK)],
+          ["SCHEDULED", "HELD", "SCHEDULED"])
+    equal(dan.pay("rent", 2, execution_date=TOMORROW, recurrence={"every": "PERIOD_MONTH"}, refs={"reference": "rent"}), "SCHEDULED")
+    bank("scheduled", "cancel", "cancelled", "--reason", "test")
+
+    equal(removed("application", "remove", "shop"), (["app~shop/held"], False))
+    matches(r"(?s)Removed payouts.*end unpaid.*70\.00.*held", bank.ctl("application", "remove", "payouts"))
+    equal(removed("--token-file", "Cleo.token", "user", "remove", "cleo"), (["large", "later"], True))
+    matches(r"(?s)Removed Dan.*standing orders continue.*2\.00.*rent.*every month", bank.ctl("user", "remove", "Dan"))
+    equal(bank.ctl("user", "remove", "Eva"), "Removed Eva and revoked their token.\n")
+
+
 def nobody_else_can_use_the_prefix(bank):
     owner, shop = Caller(bank), bank.add(collector())
     equal([shop.pay("order", 9), owner.pay("order", 1), owner.pay("app~shopping/order", 1)], ["PAID"] * 3)
@@ -387,7 +438,8 @@ if __name__ == "__main__":
         concurrent_payments_and_retries_fill_the_daily_total_exactly, held_and_undecided_payments_count_until_they_are_unpaid,
         capturing_a_held_authorisation_says_so, a_retry_is_answered_after_the_grant_has_shrunk, every_debit_obeys_the_role,
         replies_and_errors_reveal_nothing_about_the_customer, an_authorisation_expires_by_default_and_can_be_captured,
-        expiries_follow_the_machines_clock_when_the_logs_are_ahead, nobody_else_can_use_the_prefix,
+        expiries_follow_the_machines_clock_when_the_logs_are_ahead, a_wrong_clock_neither_renews_nor_stops_the_daily_total,
+        a_removal_lists_what_is_left_scheduled_or_held, nobody_else_can_use_the_prefix,
         a_recreated_application_must_adopt_its_keys, invalid_grants_are_refused,
         an_invited_user_cannot_take_an_applications_token, the_users_file_has_version_2_only_while_it_has_applications,
         one_application_cannot_starve_the_others]))
