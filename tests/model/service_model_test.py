@@ -12,6 +12,7 @@ from functools import partial
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+import settlement
 import trades
 from controls import coverage
 from controls.deployment import Deployment
@@ -68,6 +69,8 @@ def required_outcomes(arguments):
         import applications  # Only some modes need the modules of gRPC.
 
         return applications.OUTCOMES
+    if arguments.settlement:
+        return settlement.OUTCOMES
     return coverage.OUTCOMES if arguments.controls else OUTAGES if arguments.hosts else trades.OUTCOMES if arguments.trades else OUTCOMES
 
 
@@ -76,6 +79,8 @@ def new_sequence(seed, arguments, directory):
         require_modules("grpc", "google.protobuf")  # for the example service
 
         return ControlSequence(seed, partial(Deployment, arguments.bin, directory), arguments.patience, arguments.features)
+    if arguments.settlement:
+        return settlement.SettlementSequence(seed, partial(settlement.LedgerDeployment, arguments.bin, directory), arguments.patience)
     if arguments.hosts:
         require_modules("grpc", "google.protobuf")
         from outages import OutageSequence, ThreeHosts
@@ -103,6 +108,7 @@ def run_sequence(seed, arguments, wanted):
             replay = [sys.executable, "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
             replay += ["--controls"] * arguments.controls + ["--trades"] * arguments.trades + ["--applications"] * arguments.applications
             replay += ["--hosts", arguments.hosts, "--steps", arguments.steps] if arguments.hosts else []  # The outages depend on the steps.
+            replay += ["--settlement", "--steps", arguments.steps] if arguments.settlement else []  # So does the agent's step.
             replay += [] if arguments.features is coverage.FEATURES else ["--features", *arguments.features]
             print("Replay:", shlex.join(map(str, replay + ["--simulated"] * arguments.simulated)))
             return None
@@ -117,6 +123,7 @@ def main():
     mode.add_argument("--controls", action="store_true", help="generate risk rules, reviews, standing orders, loans and external accounts")
     mode.add_argument("--trades", action="store_true", help="generate trades in securities")
     mode.add_argument("--applications", action="store_true", help="pay as two applications and a user, with colliding keys")
+    mode.add_argument("--settlement", action="store_true", help="name a settlement agent, and tally what each bank owes")
     mode.add_argument("--hosts", choices=("etcd-2pc", "raft-2pc"), help="run on three hosts with this protocol, each host dead in turn")
     parser.add_argument(
         "--features", nargs="*", choices=coverage.FEATURES, default=coverage.FEATURES, help="with --controls, leave out the other features"

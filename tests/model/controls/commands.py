@@ -165,7 +165,7 @@ class Commands(Sequence):
 
     def account_rows(self):
         rows = super().account_rows()
-        for bank in EXTERNAL:
+        for bank in self.service.external:
             query = "SELECT name, balance, (SELECT -coalesce(sum(amount), 0) FROM holds WHERE account = name AND amount < 0) FROM accounts"
             for number, balance, held in self.service.sql(bank, query):
                 rows.append(dict(account=f"{number}@{BICS[bank]}", node=bank, currency="EUR", state="open", posted_minor=balance, held_minor=held))

@@ -22,13 +22,15 @@ EXAMPLE = ROOT / "resources/examples/accounts/python/service.py"
 
 
 class Deployment(Service):
+    external, cluster_options = EXTERNAL, ("--participants", "5")
+
     def __init__(self, programs, directory, log):
         super().__init__(programs, directory, log)
         self.environment["TZ"] = "UTC"
         self.first_day = (FIRST_DATE - datetime.date(1970, 1, 1)).days
         self.set_day(0)
-        self.options = ["--participants", "5"]
-        for bank in EXTERNAL:
+        self.options = list(self.cluster_options)
+        for bank in self.external:
             store = self.spawn(bank, [sys.executable, "-B", EXAMPLE, "--listen", "127.0.0.1:0", "--db", directory / bank], env=os.environ)
             self.options.append(f"--accounts={bank}=grpc://{store.wait_for_line('listening').split()[-1]}")
             self.sql(bank, "DELETE FROM accounts")
