@@ -36,7 +36,7 @@ indoubt_label(sources "sources\\..*" "packaging\\.source_checks_test")
 indoubt_label(core
   "model\\.(service_model_test|controls_model_test|simulated_model_test|forced_keys|forced_results)" "forced\\.(closing|settlement|bulk)" "recovery\\.(known_faults|released_steps|sample)"
   "compatibility\\..*" "formats\\.older_data_test"
-  "cluster\\.kill_test" "diagnosis\\.sample" "simulation\\.seeds_nightly_.*"
+  "admission\\.daemon" "cluster\\.kill_test" "diagnosis\\.sample" "simulation\\.seeds_nightly_.*"
   "accounts\\.kills" "xa\\.psycopg\\.postgresql"
   "hosts\\.(jepsen|model)\\.short"
   "packaging\\.(bundle|hidden_packages)_test")
@@ -55,7 +55,7 @@ indoubt_label(backend/storage "(formats|compatibility|recovery)\\..*" "cluster\\
 indoubt_label(backend/storage/backup ".*\\.backup(_test)?" "recovery\\.snapshots\\..*")
 indoubt_label(backend/cluster/repair "recovery\\..*")
 indoubt_label(backend/client "(cli|growth|mapping|securities|series|statements|workbook)\\..*" "files\\.tables")
-indoubt_label(backend/service "(model|forced)\\..*")
+indoubt_label(backend/service "(admission|model|forced)\\..*")
 indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
 indoubt_label(backend/messaging/subscriptions "subscriptions\\..*")
 indoubt_label(backend/messaging/delivery "brokers\\..*" "http\\.(shop|webhook.*)")
