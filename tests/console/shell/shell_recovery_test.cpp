@@ -3,6 +3,7 @@
 #include <QClipboard>
 #include <QFile>
 #include <QPlainTextEdit>
+#include <QProcess>
 #include <QTableView>
 
 #include "client/api/recovery_calls.h"
@@ -10,6 +11,7 @@
 #include "console/support/pictures.h"
 #include "console/support/usability.h"
 #include "support/live_cluster.h"
+#include "support/paths.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -53,6 +55,33 @@ class ShellRecoveryTest : public QObject {
         QVERIFY(console.text("recoveryLifted").startsWith("Accepted feed.key: the event feed continues with this key"));
         QVERIFY(client::get_recovery(live.client(), 1).value().items.empty());
         QTRY_COMPARE(console.text("findings.result"), QString("Nothing is wrong."));
+    }
+
+    // tests/compatibility/deployments/admission_test.py lists the payments of this directory.
+    void payments_that_an_earlier_version_did_not_clear_are_booked_after_an_answer() {
+        tests::LiveCluster live;
+        const QString folder = QFileInfo(QString::fromStdString(live.path())).path();
+        QCOMPARE(QProcess::execute("tar", {"-C", folder, "-xmf", tests::in_source("tests/formats/9/deployments/admission.tar.gz")}), 0);
+        QVERIFY(live.start().ok());
+        tests::ConsoleUnderTest console(QStringList{"--connect", QString::fromStdString(live.cluster().address()), "--token-file",
+                                                    QString::fromStdString(live.cluster().token_file().string())});
+        QVERIFY(console.untilLive());
+        QTRY_VERIFY(console.context().commands->run("recovery.review"));
+        QTRY_VERIFY(console.click("recoveryItems", "uncleared:USD"));
+        QTRY_COMPARE(console.rows("recoveryPayments").size(), 2);
+        tests::keepPicture(console.window().grab().toImage(), "uncleared-page");
+        QVERIFY(console.press("recovery.accept") && tests::appears(console, "recoveryDialog"));
+        QVERIFY(console.type("recoveryReason", "Agreed with the banks"));
+        QVERIFY(!console.find<QAbstractButton>("dialog.act")->isEnabled());  // No answer is preselected.
+        QCOMPARE(console.rows("recoveryDebts").size(), 2);
+        QVERIFY(console.row("recoveryDebts", "A").contains("220.00 USD"));
+        QVERIFY(console.choose("recoveryAnswer", "Book them"));
+        QTRY_COMPARE(tests::pageFaults(*console.find<QWidget>("recoveryDialog")).join('\n'), QString());
+        tests::keepPicture(console.find<QWidget>("recoveryDialog")->grab().toImage(), "uncleared-dialog");
+        const std::int64_t before = live.posted("A/clearing-USD");
+        QVERIFY(console.press("dialog.act"));
+        QTRY_COMPARE(live.posted("A/clearing-USD"), before + 22000);
+        QTRY_VERIFY(console.row("recoveryItems", "uncleared:USD").startsWith("no row"));
     }
 
     void the_books_are_not_balanced_while_an_opening_balance_is_contradicted() {
