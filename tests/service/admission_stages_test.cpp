@@ -255,9 +255,8 @@ class AdmissionStagesTest : public QObject {
         QCOMPARE(cases.size(), operators::stages.size());
         for (const operators::AdmissionStage& stage : operators::stages)
             for (const Origin origin : all_of_enum<Origin>()) {
-                const QString where = QString("stage %1, origin %2")
-                                          .arg(QLatin1String(stage.name.data(), std::ssize(stage.name)))
-                                          .arg(std::to_underlying(origin));
+                const QString where =
+                    QString("stage %1, origin %2").arg(QString::fromStdString(std::string(stage.name))).arg(std::to_underlying(origin));
                 const StageCase& one = cases.at(stage.name);
                 QVERIFY2(stage.applies_to(origin) == !one.exempt.contains(origin), qPrintable(where));
                 AdmissionWorld world(origin);

@@ -285,7 +285,7 @@ class DuplicateDetectorTest : public QObject {
         bank.feed(committed(invoice_then));
         bank.feed({scheduled(rent_then)});
         bank.in_the_log = {earlier(invoice_then, bank, 700)};
-        const auto delivered = [&](std::vector<events::PaymentPtr> file) {
+        const auto delivered = [&](const std::vector<events::PaymentPtr>& file) {
             ProgressLog answers;
             Rows rows;
             for (auto& payment : file) rows.push_back(answers.row(payment));

@@ -33,7 +33,7 @@ static bool load_failed_keys(Host& host, const GivenUp& given_up) {
         host.hub().failed_keys().add(*attempt);
         return ++count < FailedKeys::remembered_min;
     };
-    return search_history(host, view::Filter::parse("state:aborted").value(), given_up, add) || count == FailedKeys::remembered_min;
+    return search_history(host, view::Filter::parse("result:unpaid").value(), given_up, add) || count == FailedKeys::remembered_min;
 }
 
 // No user has chosen such a key, so a colleague may correct its payment.
@@ -93,7 +93,7 @@ StageResult KeyGuard::look_up(Submission& submission) {
 // It continues only if the coordinator will answer from the key, and cannot start an attempt.
 StageResult KeyGuard::require_retry(Submission& submission) {
     const std::string& key = submission.key();
-    const Answer refused{*submission.refusal};
+    StageResult refused = Answer{*submission.refusal};
     if (m_host.key_is_unused(key)) {
         submission.presumes_new_key = false;  // It is known now.
         return refused;

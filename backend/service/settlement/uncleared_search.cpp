@@ -35,7 +35,7 @@ Result<std::int64_t> agent_named_hlc(Host& host) {
     if (!reading) return reading.error();
     if (!reading->file()) return base::unavailable(msg("the payment history cannot be read"));
     std::int64_t first_hlc = reading->now_hlc();
-    const auto scanned = read_model::scan_actions(*reading->file(), {.submissions = false}, [&](const events::Event& event) {
+    auto scanned = read_model::scan_actions(*reading->file(), {.submissions = false}, [&](const events::Event& event) {
         const auto is_clearing_account = [&](const events::AccountLine& line) {
             return line.kind == events::AccountKind::mirror && line.account == events::clearing_account(event.node, line.currency);
         };
@@ -84,7 +84,7 @@ Result<> UnclearedSearch::search_next_page() {
     if (!reading) return reading.error();
     const view::PaymentQuery newest_first{.filter = {}, .context = filter_context(&reading->view(), reading->now_hlc()), .after = m_after};
     std::uint64_t read = 0;
-    const auto scanned = reading->scan(newest_first, uncleared_page_payments, [&](const view::TransactionPtr& tx) {
+    auto scanned = reading->scan(newest_first, uncleared_page_payments, [&](const view::TransactionPtr& tx) {
         if (tx->begun_hlc < *m_since_hlc) return false;
         remember(*tx);
         m_after = view::key_of(*tx, newest_first.order.field, newest_first.context);

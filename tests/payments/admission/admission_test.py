@@ -8,8 +8,10 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from hosts.harness import running_cluster
 from service.access.applications_test import PAYER, TODAY, TOMORROW, Caller, HostedShop, Market, collector, euros, transfer
+from support.api import Client
 from support.cases import run_parts
 from support.checks import equal, eventually, matches
+from support.failures import TRANSIENT, UNKNOWN_TOKEN
 
 OWN_BANK, OTHER_BANK = "BLACLUL0", "COBADEFF"  # The first is the BIC of B.
 LOST_GRANT = "application was removed, or may no longer"
@@ -168,7 +170,8 @@ def a_failed_key_stays_its_users(bank):
     for _ in range(2):
         equal([ben.pay("order-7", 1), Caller(bank).pay("order-7", 1), status_of(ana, "order-7")], ["KEY_REUSED", "KEY_REUSED", "FAILED"])
         bank.restart()
-        eventually(lambda: equal(ben.pay("order-7", 30_000), "KEY_REUSED"))  # The history is read in the background.
+        # The history is read in the background.
+        eventually(lambda: equal(ben.pay("order-7", 30_000), "KEY_REUSED"), retrying="INSUFFICIENT_FUNDS")
     equal([ana.pay("order-8", 5), ben.pay("order-8", 5), ben.pay("order-8", 6)], ["PAID", "PAID", "KEY_REUSED"])
     equal(ben.pay("order-9", 20_000), "FAILED")  # A colleague may try the same payment again.
     bank.expect_balances({"SHOP": 500})
@@ -220,9 +223,10 @@ def a_new_primary_clears_a_held_payment_and_checks_its_grant(cluster):
     primary = cluster.primary()
     (cluster.directory / "rules").write_text("rule large 60 amount>=20\n")
     cluster.retry("risk", "load", "rules", "--reason", "test")
-    shop = HostedShop(primary, "B")
+    shop = Client(primary.client.channel, HostedShop(primary, "B").token)
     for key, amount in ("kept", 20), ("removed", 30):
-        shop.expect("held for review", primary, key, amount, "A")
+        payment = transfer(key, amount, "A-000001", "B-000001")
+        eventually(lambda: shop.call("Submit", payment=payment, wait="WAIT_APPLIED").held, retrying=[TRANSIENT, UNKNOWN_TOKEN])
     cluster.retry("settle", "agent", "C")
     primary.kill()
     cluster.primary()
