@@ -98,6 +98,7 @@ StageResult KeyGuard::require_retry(Submission& submission) {
         submission.presumes_new_key = false;  // It is known now.
         return refused;
     }
+    m_host.hub().refresh();  // The earlier payment may have been answered a moment ago.
     if (const auto holder = forced_holder(m_host, key); !holder || *holder) return holder ? StageResult() : fail(holder.error());
     const auto stored = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
     if (stored && (stored->payment()->queued || (!stored->over && events::is_stored_first(*stored->payment())))) return Continue{};

@@ -167,6 +167,7 @@ def a_failed_key_stays_its_users(bank):
     open_customers(bank)
     ana, ben = add_user(bank, "Ana"), add_user(bank, "Ben")
     equal([ana.pay(key, 20_000) for key in ("order-7", "order-8", "order-9")], ["FAILED"] * 3)
+    equal(ana.pay("order-6", 1), "PAID")  # Its commit also forces the records of the failures to disk.
     for _ in range(2):
         equal([ben.pay("order-7", 1), Caller(bank).pay("order-7", 1), status_of(ana, "order-7")], ["KEY_REUSED", "KEY_REUSED", "FAILED"])
         bank.restart()
@@ -174,7 +175,7 @@ def a_failed_key_stays_its_users(bank):
         eventually(lambda: equal(ben.pay("order-7", 30_000), "KEY_REUSED"), retrying="INSUFFICIENT_FUNDS")
     equal([ana.pay("order-8", 5), ben.pay("order-8", 5), ben.pay("order-8", 6)], ["PAID", "PAID", "KEY_REUSED"])
     equal(ben.pay("order-9", 20_000), "FAILED")  # A colleague may try the same payment again.
-    bank.expect_balances({"SHOP": 500})
+    bank.expect_balances({"SHOP": 600})
 
 
 def each_user_reads_their_own_payment_under_a_shared_key(bank):
