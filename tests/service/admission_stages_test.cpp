@@ -133,7 +133,8 @@ std::map<std::string_view, StageCase> stage_cases() {
         {"limits",
          {{},
           [](AdmissionWorld& world) {
-              QVERIFY(world.admission->risk().load("block mules B-1\n", {}, {"ana", msg("test"), {}, {}, {}}).ok());
+              INDOUBT_CHECK(world.admission->risk().load("block mules B-1\n", {}, {"ana", msg("test"), {}, {}, {}}).ok(),
+                            "the rules are valid");
           },
           [](AdmissionWorld&, const auto& started) {
               return !started || (started->assessment && started->assessment->verdict == events::RiskVerdict::reject);
@@ -253,18 +254,23 @@ class AdmissionStagesTest : public QObject {
     void every_origin_meets_every_stage() {
         const auto cases = stage_cases();
         QCOMPARE(cases.size(), operators::stages.size());
-        for (const operators::AdmissionStage& stage : operators::stages)
+        for (const operators::AdmissionStage& stage : operators::stages) {
+            const StageCase& one = cases.at(stage.name);
+            std::map<Origin, std::future<bool>> noticed;  // They run at once, because loading rules on a fake host takes three seconds.
+            for (const Origin origin : all_of_enum<Origin>())
+                noticed[origin] = std::async(std::launch::async, [&one, origin] {
+                    AdmissionWorld world(origin);
+                    one.prepare(world);
+                    world.submit();
+                    return one.was_noticed(world, world.outcome());
+                });
             for (const Origin origin : all_of_enum<Origin>()) {
                 const QString where =
                     QString("stage %1, origin %2").arg(QString::fromStdString(std::string(stage.name))).arg(std::to_underlying(origin));
-                const StageCase& one = cases.at(stage.name);
                 QVERIFY2(stage.applies_to(origin) == !one.exempt.contains(origin), qPrintable(where));
-                AdmissionWorld world(origin);
-                one.prepare(world);
-                world.submit();
-                const bool is_expected = stage.applies_to(origin) && !one.unobservable.contains(origin);
-                QVERIFY2(one.was_noticed(world, world.outcome()) == is_expected, qPrintable(where));
+                QVERIFY2(noticed[origin].get() == (stage.applies_to(origin) && !one.unobservable.contains(origin)), qPrintable(where));
             }
+        }
     }
 
     void every_origin_starts_if_nothing_is_wrong() {

@@ -83,6 +83,8 @@ class Shop(HttpDaemon):
     def step(self, state, command, key, *arguments):
         equal(self.shop(command, key, *arguments).split()[1], state)
         self.expected[key] = state
+        if state == "failed" and self.by_daemon:  # An abort is not forced to disk, so killing the daemon now could lose its event.
+            self.expect_orders()
         self.disturb()
 
     def order(self, kind, key):
@@ -120,10 +122,13 @@ class Shop(HttpDaemon):
         self.spent += 700
 
     def let_others_pay_failed_orders(self):
-        """Somebody else uses the shop's keys, with another amount and with another payee."""
+        """Another program uses the shop's keys, with another amount and with another payee. A user's keys need that user's token."""
         for key, payee, amount in ("order-7", "shop", "0.01"), ("order-8", "poor", "90.00"):
             self.step("failed", "pay", key, "poor", 9000)
-            self.ctl("submit", "--from", "mara", "--to", payee, "--amount", amount, "--key", key, "--wait", "applied")
+            payment = "submit", "--from", "mara", "--to", payee, "--amount", amount, "--key", key, "--wait", "applied"
+            if not self.as_application:
+                matches("another user", self.error(*payment))
+            self.ctl(*(() if self.as_application else ("--token-file", "shop.token")), *payment)
             self.expected[key] = "failed" if self.as_application else "foreign"
         self.step("paid", "pay", "last", "mara", 100)  # Its event follows theirs.
         self.expect_orders()
