@@ -148,6 +148,7 @@ class PaymentAdmissionTest : public QObject {
         Pipeline pipeline;
         PaymentRequest request = transfer_request();
         request.protocol = events::ProtocolChoice{"3pc", false};
+        request.is_call = true;  // A payment of a stream would stay behind the first one, whose job may not have ended yet.
         PaymentAdmission::Session session(pipeline.admission);
         session.submit(std::move(request), [](const Progress&) {});
         QVERIFY(pipeline.host.last && *pipeline.host.last == transfer_request().payment);
