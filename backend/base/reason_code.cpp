@@ -30,6 +30,7 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::rate_limited, "RATE_LIMITED"},
     {ReasonCode::key_reserved, "KEY_RESERVED"},
     {ReasonCode::adoption_required, "ADOPTION_REQUIRED"},
+    {ReasonCode::api_level_differs, "API_LEVEL_DIFFERS"},
 };
 constexpr std::pair<ReasonCode, std::string_view> cause_names[] = {
     {ReasonCode::key_reused, "KEY_REUSED"},

@@ -34,7 +34,7 @@ enum class ReasonCode : unsigned char {
     port_in_use,        // another process listens on the TCP port
     token_unavailable,  // the client has no usable token
 
-    // A cause: released clients know this error by its general reason, so the name is sent beside that.
+    // A cause: the documented reason of this error is the general one, so the name is sent beside that.
     key_reused,  // the idempotency key belongs to a different request
 
     held_for_review,  // the original payment of a follow-up waits for a reviewer
@@ -48,6 +48,8 @@ enum class ReasonCode : unsigned char {
     adoption_required,       // earlier payments have the prefix of the new application
 
     bank_unavailable,  // a cause, like key_reused: the payment needs a bank that is absent or draining, and was not started
+
+    api_level_differs,  // the client and the daemon cannot work together, so the client has not sent the call
 };
 
 // gRPC's name for a status code, such as "NOT_FOUND".

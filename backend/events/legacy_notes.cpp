@@ -317,11 +317,6 @@ bool legacy_names_user(std::string_view reason) {
     return !cut_name(reason, "taken over from ", reason.size()).empty() || !cut_name(reason, "approved by ", reason.size()).empty();
 }
 
-bool legacy_changed_reach(std::string_view changed) {
-    return std::any_of(std::begin(reach_changes), std::end(reach_changes),
-                       [&](const auto& one) { return changed.ends_with(one.first) || changed.ends_with(one.second); });
-}
-
 std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text) {
     if (!text.starts_with("asked the server: ")) return nullptr;
     ServerReport report{{}, true};
@@ -366,13 +361,6 @@ ManagerLog legacy_manager_log(std::string_view reason) {
         return {decision, std::string(reason)};
     }
     return {};
-}
-
-NodeId legacy_unconfirmed_at(std::string_view reason) { return cut_unconfirmed(reason); }
-
-Text legacy_suspicion(const Text& refusal) {
-    const std::size_t colon = refusal.english().rfind(": ");
-    return colon == std::string::npos ? refusal : refusal.substr(colon + 2);
 }
 
 std::vector<std::string_view> missing_voters(Refusal refusal, std::string_view text) {

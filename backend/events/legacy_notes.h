@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The only parser of the sentences in notes. Older logs and daemons have no typed facts, so the decoder infers them here (after_decoding in
+// The only parser of the sentences in notes. Older logs have no typed facts, so the decoder infers them here (after_decoding in
 // events/fields.h). Everything behind the decoder reads the typed fields.
 #pragma once
 #include <memory>
@@ -16,19 +16,13 @@ namespace indoubt::events {
 NoteFacts legacy_facts(const OperatorNote& note);
 // Sets those facts in a note without any, and restores the message ids of the sentences that were rendered from them.
 void infer_facts(OperatorNote& note);
-// Whether a released client reads the name of an approver or of a previous owner from this reason.
+// Whether legacy_facts() would read the name of an approver or of a previous owner from this reason.
 bool legacy_names_user(std::string_view reason);
-// Whether the sentence about an expired request says that a node came back or went away.
-bool legacy_changed_reach(std::string_view changed);
 // Null: the text is not a report about a database server.
 std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text);
 NoteTopic legacy_topic(std::string_view text);
 // The finding that the reason of a note or of a transaction reports, if any.
 ManagerLog legacy_manager_log(std::string_view reason);
-// The XA server that the reason of a transaction names as not remembering the outcome, if any.
-NodeId legacy_unconfirmed_at(std::string_view reason);
-// Why a row is a suspected duplicate, from the text of its refusal.
-Text legacy_suspicion(const Text& refusal);
 
 // The protocols record these details of a refusal only in its text, which is fixed by the log format and the protocol transcripts.
 // The names of the branches whose votes the coordinator gave up waiting for. Empty for any other refusal.
@@ -36,7 +30,7 @@ std::vector<std::string_view> missing_voters(Refusal refusal, std::string_view t
 // Whether a branch refused because an operator asked it to, and not because a peer asked for the outcome.
 bool refused_for_operator(Refusal refusal, std::string_view text);
 
-// The facts of a released client's request. Only the sentences given to the customer are read, which it carries inside the reason.
+// The facts of a request without `comment`. Only the sentences given to the customer are read, which it carries inside the reason.
 NoteFacts facts_of_request(OrderKind action, std::string_view reason);
 
 }  // namespace indoubt::events

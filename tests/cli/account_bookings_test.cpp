@@ -13,14 +13,13 @@ namespace {
 class PagedCluster : public tests::FakeCluster {
   public:
     std::int64_t of_a_page = 500, first = 1;
-    bool old_service = false;  // ignores paging and returns everything
     std::int64_t fails_at = 0;
     bool delivered_late = false;  // the start of the history is reported only on the next page, which is empty
 
     base::Result<client::AccountHistory> older_bookings(base::NodeId, const std::string&, std::int64_t before) override {
         if (before <= fails_at) return base::unavailable("node A is down");
         client::AccountHistory page;
-        const std::int64_t end = old_service ? 20'000 : before, begin = old_service ? first : std::max(first, before - of_a_page);
+        const std::int64_t end = before, begin = std::max(first, before - of_a_page);
         for (std::int64_t n = begin; n < end; ++n)
             page.postings.push_back({n, {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(n)}, n, 0});
         const bool last = delivered_late ? end <= begin : begin <= first;
@@ -38,23 +37,20 @@ class AccountBookingsTest : public QObject {
     Q_OBJECT
   private slots:
     void all_come_oldest_first_with_the_balance_after_each() {
-        for (const bool old_service : {false, true}) {
-            PagedCluster cluster;
-            cluster.old_service = old_service;
-            cli::AccountBookings bookings;
-            bookings.read(cluster, {}, before, opening + sum);
-            QVERIFY(bookings.whole() && bookings.trouble().empty());
-            QCOMPARE(bookings.size(), std::size_t{before - 1});
-            QCOMPARE(bookings.before_minor(), opening);
-            std::int64_t last = 0, balance = opening;
-            bool right = true;
-            QVERIFY(bookings.each([&](const view::Posting& posting) {
-                balance += posting.amount_minor;
-                right = right && posting.hlc == ++last && posting.balance_minor == balance;
-            }));
-            QVERIFY(right);
-            QCOMPARE(balance, opening + sum);
-        }
+        PagedCluster cluster;
+        cli::AccountBookings bookings;
+        bookings.read(cluster, {}, before, opening + sum);
+        QVERIFY(bookings.whole() && bookings.trouble().empty());
+        QCOMPARE(bookings.size(), std::size_t{before - 1});
+        QCOMPARE(bookings.before_minor(), opening);
+        std::int64_t last = 0, balance = opening;
+        bool right = true;
+        QVERIFY(bookings.each([&](const view::Posting& posting) {
+            balance += posting.amount_minor;
+            right = right && posting.hlc == ++last && posting.balance_minor == balance;
+        }));
+        QVERIFY(right);
+        QCOMPARE(balance, opening + sum);
     }
 
     void reading_the_newest_bookings_fetches_no_older_pages() {

@@ -7,6 +7,7 @@
 #include "cli/process.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/transport/channel.h"
+#include "rpcs/api_level.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -17,7 +18,10 @@ namespace {
 struct UnreliableLookups : v1::OperatorService::Service {
     std::atomic<int> failing = 0, lookups = 0, openings = 0;
 
-    grpc::Status GetInfo(grpc::ServerContext*, const v1::GetInfoRequest*, v1::ClusterInfo*) override { return grpc::Status::OK; }
+    grpc::Status GetInfo(grpc::ServerContext*, const v1::GetInfoRequest*, v1::ClusterInfo* reply) override {
+        reply->set_api_level(rpcs::api_level);
+        return grpc::Status::OK;
+    }
     grpc::Status ListAccounts(grpc::ServerContext*, const v1::ListAccountsRequest*, v1::ListAccountsReply*) override {
         return ++lookups == failing ? grpc::Status(grpc::StatusCode::INTERNAL, "the accounts cannot be read") : grpc::Status::OK;
     }

@@ -25,7 +25,7 @@ class FakeCluster : public client::OperatorClient {
     std::string today;                      // "2026-12-20": what is dated later is kept; empty: all is paid at once
     std::map<std::string, events::PaymentPtr> waiting;  // what is kept, by idempotency key
     std::vector<events::Payment> seen;
-    std::vector<client::OrderRequest> ordered;  // an older service: it refuses them
+    std::vector<client::OrderRequest> ordered;  // it refuses them
     std::optional<std::size_t> dies_after;  // answers so many, then only errors
     bool silent = false;                    // never answers
     bool books = true;                      // or it decides, and a branch never hears of it
@@ -102,8 +102,6 @@ class FakeCluster : public client::OperatorClient {
     base::Result<client::ClusterInfo> info() override {
         client::ClusterInfo info;
         info.shape = shape();
-        info.compares_files = true;
-        info.keeps_dated = true;
         return info;
     }
     base::Result<client::SubmitReply> submit(const events::Payment& payment, std::optional<events::ProtocolChoice>, client::Wait) override {
@@ -120,7 +118,10 @@ class FakeCluster : public client::OperatorClient {
         return opened;
     }
 
-    std::unique_ptr<client::Subscription> watch(client::EventSink&, std::uint64_t) override { return nullptr; }
+    std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t) override {
+        sink.whole(true);
+        return nullptr;
+    }
     base::Result<client::ClusterClock> clock() override { return unused(); }
     base::Result<client::ScheduledList> scheduled(const std::string&, std::size_t) override {
         client::ScheduledList list;

@@ -121,7 +121,7 @@ class ConvertTest : public QObject {
         QVERIFY((!against_schema<v1::Branch, view::Accepted>().empty()));
     }
 
-    void an_older_service_is_understood() {
+    void a_single_blocker_is_read_from_its_own_field() {
         v1::Transaction message;
         message.mutable_xid()->set_coordinator("T");
         message.mutable_xid()->set_counter(7);

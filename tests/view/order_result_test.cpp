@@ -141,7 +141,7 @@ class OrderResultTest : public QObject {
         order.action = "set account";
         order.outcome = "one debit at a time";
         QCOMPARE(view::result_of(order, nullptr, {}), order.outcome);
-        QCOMPARE(view::shown_result(order), order.outcome);  // an older service sends no result
+        QCOMPARE(view::shown_result(order), order.outcome);  // it has no result of its own
     }
 };
 

@@ -27,7 +27,6 @@ void AccountBookings::read(client::OperatorClient& client, const view::AccountRo
             return;
         }
         auto& postings = page->postings;
-        std::erase_if(postings, [&](const auto& posting) { return posting.hlc >= before_hlc; });  // an older service returns them again
         std::reverse(postings.begin(), postings.end());
         m_more = postings.size() > most - m_size;
         if (m_more) postings.resize(most - m_size);

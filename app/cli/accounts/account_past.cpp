@@ -16,8 +16,7 @@ std::vector<view::GivenOrder> account_changes(Context& context, client::Operator
     question.limit = std::numeric_limits<std::size_t>::max();
     auto found = client.orders(question);
     if (!found) {
-        if (found.error().code != base::ErrorCode::unimplemented)
-            context.message("Cannot read the account's change history: " + found.error().message);
+        context.message("Cannot read the account's change history: " + found.error().message);
         return {};
     }
     warn_if_incomplete(context, found->complete_until);

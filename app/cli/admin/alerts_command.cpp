@@ -147,16 +147,6 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {cause.kind == view::Cause::Kind::damage ? "at_stake" : "on_hold", held}};
 }
 
-// An older cluster does not report its causes, so they are derived from its events.
-base::Result<client::WhatIsWrong> what_is_wrong(client::OperatorClient& client) {
-    if (auto answer = client.rules().what_is_wrong(); answer || answer.error().code != base::ErrorCode::unimplemented) return answer;
-    const std::int64_t now = now_ns_of(client);
-    client::WhatIsWrong wrong;
-    if (const auto read = read_state(client, 0, [&](events::Event&& event) { wrong.known.fold(event); }); !read) return read.error();
-    wrong.causes = wrong.known.causes(std::max(now, wrong.known.last_hlc()));
-    return wrong;
-}
-
 Json acknowledgement_json(const rules::Acknowledgement& acknowledgement) {
     return {{"at", acknowledgement.at_ns}, {"actor", acknowledgement.actor}, {"reason", acknowledgement.reason}};
 }
@@ -210,7 +200,7 @@ void acknowledge_alert(Context& context, client::OperatorClient& client, const A
 }  // namespace
 
 std::optional<Json> report_alerts(Context& context, client::OperatorClient& client, const client::ClusterInfo& info) {
-    auto wrong = what_is_wrong(client);
+    auto wrong = client.rules().what_is_wrong();
     if (!context.take(wrong)) return std::nullopt;
     rules::add_unlogged_causes(wrong->known, wrong->causes, rules::findings_of_hosts(info.hosts, info.nodes, now_ns()));
     const auto& [causes, view] = *wrong;
@@ -218,8 +208,7 @@ std::optional<Json> report_alerts(Context& context, client::OperatorClient& clie
         context.fail_expectation();
     // The causes are shown even if the rules are unavailable, for example while no gateway is primary.
     const auto list = causes.empty() ? base::Result<client::RuleList>(client::RuleList()) : client.rules().list();
-    if (!list && list.error().code != base::ErrorCode::unimplemented)
-        context.message("acknowledgements and silences are unknown: " + list.error().message);
+    if (!list) context.message("acknowledgements and silences are unknown: " + list.error().message);
     const auto json_of = [&](const view::Cause& cause) {
         Json json = alert_json(wrong->known, cause, context.actor);
         json["name"] = rules::alert_name(cause);

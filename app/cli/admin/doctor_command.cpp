@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <iterator>
 
+#include "base/reason_code.h"
 #include "cli/admin/logs.h"
 #include "cli/common/render.h"
 #include "client/api/running.h"
@@ -139,7 +140,7 @@ class Doctor {
         if (findings) {
             backup::add_findings(*findings, m_findings);
             m_findings = std::move(*findings);
-        } else if (m_site.data.empty() || findings.error().code == base::ErrorCode::unimplemented) {
+        } else if (m_site.data.empty() || findings.error().reason == base::ReasonCode::api_level_differs) {
             return findings.error();
         } else {
             maintenance::add_unreachable(m_site, findings.error(), m_findings);

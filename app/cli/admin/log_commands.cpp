@@ -102,10 +102,10 @@ void report_verdict(Context& context, const backup::Verdict& verdict, const std:
     context.print(document);
 }
 
-// The logs have the digests of the settings. An older daemon cannot be asked, and a directory for XA servers has none.
+// The logs have the digests of the settings. A directory for XA servers has none.
 void add_setting_problems(const Context& context, const base::Result<rpcs::Findings>& findings, backup::Verdict& verdict) {
     if (!findings) {
-        if (const auto code = findings.error().code; code != base::ErrorCode::unimplemented && code != base::ErrorCode::not_found)
+        if (findings.error().code != base::ErrorCode::not_found)
             context.message("The settings were not checked: " + findings.error().message.english());
         return;
     }

@@ -118,8 +118,7 @@ void show_status(Context& context, client::OperatorClient& client) {
         context.message("Warning: colleagues cannot connect: " + sharing->problem.english());
     const auto requests = client::call(client, rpcs::RequestHealthQuery{});
     if (requests && !context.json) print_requests(*requests);
-    if (!requests && requests.error().code != base::ErrorCode::unimplemented)
-        context.message("the share of failed requests is unknown: " + requests.error().message);
+    if (!requests) context.message("the share of failed requests is unknown: " + requests.error().message);
     const auto alerts = report_alerts(context, client, *info);
     if (!alerts) return;
     const auto open = open_incident(client);

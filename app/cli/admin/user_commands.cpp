@@ -83,18 +83,6 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
     return person;
 }
 
-// An earlier version of the daemon ignores the permissions that it does not know.
-base::Result<> check_granted(client::OperatorClient& client, const view::Person& wanted) {
-    const auto has_narrow = [](const view::Person& user) { return user.resolve || user.submit || user.accounts || user.publish; };
-    if (wanted.act || !has_narrow(wanted)) return base::Ok{};
-    const auto users = client.people();
-    if (!users || std::ranges::any_of(users->people, has_narrow)) return base::Ok{};
-    if (const auto info = client.info(); !info || !info->hosts.empty()) return base::Ok{};  // A standby gateway's list may be behind.
-    return base::failed_precondition(
-        "the user was saved without resolve, submit, accounts and publish, because this daemon does not support them; upgrade it, then run "
-        "`indoubtctl user set`");
-}
-
 void change_person(Context& context, client::OperatorClient& client, const PersonOptions& options, PeopleChange what) {
     const bool makes_token = what == PeopleChange::add || what == PeopleChange::token, invites = !options.invitation.empty();
     if (makes_token && !invites && options.token_file.empty())
@@ -112,7 +100,6 @@ void change_person(Context& context, client::OperatorClient& client, const Perso
     if (auto written = file->write(*token + "\n"); !written)
         return context.fail({written.error().code,
                              written.error().message + ". The token was not saved; create another with `indoubtctl user rotate-token`"});
-    if (!context.take(check_granted(client, *person))) return;
     const Json document{
         {"person", person_json(*person)}, {"token_file", nullable(options.token_file)}, {"invitation", nullable(options.invitation)}};
     if (removal) return removal->print(context, document, "Removed " + options.name + " and revoked their token.");

@@ -108,8 +108,8 @@ Json error_json(const base::Error& error) {
 
 void Context::fail(const base::Error& error) {
     using base::ErrorCode;
-    const bool state =
-        error.code == ErrorCode::failed_precondition || error.code == ErrorCode::aborted || error.code == ErrorCode::already_exists;
+    const bool state = error.reason != base::ReasonCode::api_level_differs &&
+        (error.code == ErrorCode::failed_precondition || error.code == ErrorCode::aborted || error.code == ErrorCode::already_exists);
     // A node that is down is the state of the cluster; a cluster that is not there is not.
     const bool node_down = error.code == ErrorCode::unavailable && m_client && m_client->info();
     exit_code = state || node_down ? exit_failed : exit_bad_input;
@@ -167,8 +167,7 @@ std::int64_t now_ns() {
 
 std::int64_t now_ns_of(client::OperatorClient& client) {
     if (const auto clock = client.clock(); clock && clock->watermark_hlc != 0) return clock->watermark_hlc;
-    const auto newest = client.list({}, 1);  // an older service
-    return newest && newest->now_hlc != 0 ? newest->now_hlc : now_ns();
+    return now_ns();
 }
 
 }  // namespace indoubt::cli

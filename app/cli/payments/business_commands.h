@@ -15,7 +15,4 @@ client::ParkedPayment await_outcome(client::OperatorClient& client, client::Park
 void print_scheduled(const client::ParkedPayment& scheduled);
 void print_scheduled_table(const std::vector<client::ParkedPayment>& payments);
 
-// The date of the cluster that sent the list. An older service does not report it, so the local date is used.
-std::string cluster_date(const client::ScheduledList& list);
-
 }  // namespace indoubt::cli

@@ -119,16 +119,12 @@ base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions&
     return base::Ok{};
 }
 
-// A day ahead: the cluster keeps the payment until then, if it can.
-base::Result<> set_day(client::OperatorClient& client, const std::string& on, events::Payment& payment) {
+// A day ahead: the cluster keeps the payment until then.
+base::Result<> set_day(const std::string& on, events::Payment& payment) {
     const auto date = workload::parse_date(on);
     if (!date || *date != on) return base::invalid_argument("--execution-date: " + workload::not_a_date(on));
     const std::string today = workload::date_of_ns(now_ns());
     if (*date < today) return base::invalid_argument("--execution-date: " + on + " is in the past; omit the option to pay today");
-    const auto info = client.info();
-    if (!info) return info.error();
-    if (*date > today && !info->keeps_dated) return base::failed_precondition("--execution-date: this cluster runs an older version "
-                                                                              "that does not support scheduled payments; upgrade it");
     payment.execution_date = *date;
     payment.due_at_ns = workload::end_of_day_ns(*date);
     return base::Ok{};
@@ -150,7 +146,6 @@ base::Result<> set_metadata(const std::vector<std::string>& entries, events::Pay
 base::Result<> complete(const Context& context, client::OperatorClient& client, SubmitOptions& options) {
     if (auto set = set_metadata(options.metadata, options.payment); !set) return set;
     if (!options.every.empty()) {
-        if (auto supported = client::require_series(client); !supported) return supported;
         events::Recurrence series{.count = options.count};
         for (int i = 1; i <= events::period_kinds; ++i)
             if (events::word(static_cast<events::Period>(i)) == options.every) series.every = static_cast<events::Period>(i);
@@ -158,7 +153,7 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
         if (options.on.empty()) options.on = workload::date_of_ns(now_ns());
     }
     if (!options.on.empty())
-        if (auto dated = set_day(client, options.on, options.payment); !dated) return dated;
+        if (auto dated = set_day(options.on, options.payment); !dated) return dated;
     if (!options.expires.empty()) {
         const auto expiry = view::read_due(options.expires, now_ns(), view::local_zone);
         if (!expiry || *expiry <= 0)
@@ -367,7 +362,7 @@ Became became_now(client::OperatorClient& client, const std::string& run) {
 // Indexes may be some ten thousand payments behind when the traffic ends, and on a busy machine so may be what the service has heard.
 Became became_of(Context& context, client::OperatorClient& client, const std::string& run) {
     const auto start = std::chrono::steady_clock::now();
-    const auto ended = client.clock();  // an older service has none
+    const auto ended = client.clock();
     for (bool reported = false;;) {
         const auto clock = client.clock();
         Became now = became_now(client, run);

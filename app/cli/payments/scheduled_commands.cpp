@@ -142,15 +142,11 @@ void print_scheduled(const client::ParkedPayment& scheduled) {
         payment.by.empty() ? "" : " by " + payment.by);
 }
 
-std::string cluster_date(const client::ScheduledList& list) {
-    return list.today.empty() ? events::date_text(events::day_of_ns(now_ns())) : list.today;
-}
-
 client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored) {
     using namespace std::chrono_literals;
     const auto first = client.scheduled("", 1);
-    const std::string today = cluster_date(first ? *first : client::ScheduledList{});
-    for (auto pause = 10ms; pause < 3s && stored.state == "waiting" && stored.due <= today; pause *= 2) {
+    if (!first) return stored;
+    for (auto pause = 10ms; pause < 3s && stored.state == "waiting" && stored.due <= first->today; pause *= 2) {
         std::this_thread::sleep_for(pause);
         const auto found = client.scheduled("", std::numeric_limits<std::size_t>::max());
         if (!found) break;

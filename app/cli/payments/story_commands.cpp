@@ -99,7 +99,7 @@ view::SearchRanking ranking_of(const StoryOptions& options, std::int64_t now_hlc
     return {view::TypedSearch(options.filter, now_hlc, view::local_zone), now_hlc, view::local_zone};
 }
 
-// An older daemon rejects the wider filter. The exact answer stands either way.
+// The exact answer stands even if this search fails.
 client::TransactionList near_matches(const Context& context, client::OperatorClient& client, const StoryOptions& options,
                                      std::int64_t now_hlc) {
     // Their total is left out, because counting can take much longer than the search.
@@ -111,8 +111,7 @@ client::TransactionList near_matches(const Context& context, client::OperatorCli
     for (const std::string& wider : view::near_filters(options.filter, now_hlc, view::local_zone)) {
         auto near = client::export_by_pages(
             client, {.filter = wider, .limit = options.limit, .actor = context.actor, .scope = view::Scope::payments}, keep, {});
-        if (!near && near.error().code != base::ErrorCode::invalid_argument)
-            context.message("The search for near matches failed: " + near.error().message);
+        if (!near) context.message("The search for near matches failed: " + near.error().message);
         if (!near) break;
         if (rows.empty()) continue;
         ranking_of(options, now_hlc).sort(rows);

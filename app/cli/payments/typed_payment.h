@@ -26,7 +26,7 @@ base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client
 
 // "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, net paid 50.00 EUR"; empty if the payment is not part of a chain.
 std::string chain_text(client::OperatorClient& client, const base::Xid& xid);
-// Adds "continues", "continued_by", "left_minor", "next_key" and "next_types". An older service does not provide them.
+// Adds "continues", "continued_by", "left_minor", "next_key" and "next_types".
 void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& document);
 
 }  // namespace indoubt::cli

@@ -85,7 +85,7 @@ void list(Context& context, const PaymentOptions& options) {
     if (!context.take(found)) return;
     if (*at == 0) broken = batch::broken_around(*client, found->coverage, found->transactions);
     const std::uint64_t matched = found->matched.value_or(found->transactions.size());
-    const bool exact = found->complete_until.exact() && found->matched.has_value();  // an older service may not know the total
+    const bool exact = found->complete_until.exact() && found->matched.has_value();
     if (context.json) {
         const Json rows = list_of(found->transactions, [&](const auto& tx) {
             Json row = to_json(*tx, found->now_hlc, broken);

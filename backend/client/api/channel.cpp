@@ -6,6 +6,9 @@
 #include <thread>
 #include <utility>
 
+#include "base/reason_code.h"
+#include "rpcs/api_level.h"
+
 namespace indoubt::client {
 namespace {
 
@@ -13,7 +16,40 @@ base::Error interrupted(const base::Error& last) {
     return {last.code, msg("the request was interrupted and may have taken effect; its retry failed: %1", last.message)};
 }
 
+base::Error other_level(const std::string& address, std::uint32_t level) {
+    return base::failed_precondition(level < rpcs::api_level
+        ? msg("the daemon at %1 has API level %2, but this client needs level %3; upgrade the daemon and restart it", address, level, rpcs::api_level)
+        : msg("the daemon at %1 has API level %2, but this client knows only level %3; upgrade this client", address, level, rpcs::api_level),
+        base::ReasonCode::api_level_differs);
+}
+
 }  // namespace
+
+// The next connection of a channel may lead to another process.
+void Target::forget_closed_connections() {
+    const std::lock_guard lock(m_calls_mutex);
+    std::erase_if(m_checked, [](const Endpoint* endpoint) { return endpoint->channel->GetState(false) != GRPC_CHANNEL_READY; });
+}
+
+Result<Endpoint*> Target::choose(std::size_t skip, const std::function<bool()>& cancelled) {
+    forget_closed_connections();  // Choosing a gateway opens a new one.
+    return m_endpoints.choose(skip, cancelled);
+}
+
+Result<grpc::Status> Target::check_api_level(Endpoint& endpoint, std::chrono::milliseconds deadline, const std::stop_token& stop) {
+    forget_closed_connections();
+    if (const std::lock_guard lock(m_calls_mutex); m_checked.contains(&endpoint)) return grpc::Status::OK;
+    v1::ClusterInfo info;
+    const auto status = send(endpoint, deadline, stop, [&](Endpoint& daemon, grpc::ClientContext& context) { return daemon.stub->GetInfo(&context, {}, &info); });
+    if (!status) return status;
+    // The daemon must reject, and audit, the call that was meant. An invitation is accepted without a valid token.
+    if (status->error_code() == grpc::UNAUTHENTICATED || status->error_code() == grpc::PERMISSION_DENIED) return grpc::Status::OK;
+    if (!status->ok()) return status;
+    if (info.api_level() != rpcs::api_level) return other_level(endpoint.address, info.api_level());
+    const std::lock_guard lock(m_calls_mutex);
+    m_checked.insert(&endpoint);
+    return status;
+}
 
 Result<std::string> Target::ask_encoded(std::string_view method, const std::string& request, std::chrono::milliseconds deadline) {
     const std::string path = std::string("/") + v1::OperatorService::service_full_name() + "/" + std::string(method);
@@ -36,31 +72,38 @@ Result<std::string> Target::ask_encoded(std::string_view method, const std::stri
     return std::string(bytes.begin(), bytes.end());
 }
 
-Result<> Target::call(std::chrono::milliseconds deadline, const std::stop_token& stop, bool may_repeat, bool* repeated,
-                      const std::function<Result<grpc::Status>(Endpoint&, grpc::ClientContext&)>& attempt) {
-    bool token_replaced = false, uncertain = false;
-    std::chrono::steady_clock::time_point failover_ends;
-    for (std::size_t failures = 0;;) {
+Result<grpc::Status> Target::send(Endpoint& endpoint, std::chrono::milliseconds deadline, const std::stop_token& stop, const Attempt& attempt) {
+    for (bool token_replaced = false;; token_replaced = true) {
         grpc::ClientContext context;
-        const auto endpoint = choose(failures, [&] { return stop.stop_requested() || calls_ended(); });
-        if (!endpoint) return uncertain ? interrupted(endpoint.error()) : endpoint.error();
-        Credentials& credentials = *(*endpoint)->credentials;
-        const auto signed_with = credentials.sign(context);
-        if (!signed_with) return uncertain ? interrupted(signed_with.error()) : signed_with.error();
+        const auto signed_with = endpoint.credentials->sign(context);
+        if (!signed_with) return signed_with.error();
         context.set_deadline(std::chrono::system_clock::now() + deadline);
         const UnderWay under_way(*this, context);
         if (calls_ended()) return base::unavailable(msg("the program is shutting down"));
         const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
-        const auto status = attempt(**endpoint, context);
-        if (!status) return status.error();
-        if (status->ok()) return base::Ok{};
+        auto status = attempt(endpoint, context);
+        if (!status || status->ok()) return status;
         if (stop.stop_requested()) return base::unavailable(msg("the request was cancelled"));
         if (calls_ended()) return base::unavailable(msg("the program shut down before the response arrived"));
-        const bool unauthenticated = status->error_code() == grpc::StatusCode::UNAUTHENTICATED;
-        if (unauthenticated && !std::exchange(token_replaced, true) && credentials.has_other_token(*signed_with)) continue;
+        if (status->error_code() != grpc::UNAUTHENTICATED || token_replaced || !endpoint.credentials->has_other_token(*signed_with)) return status;
+    }
+}
+
+Result<> Target::call(std::chrono::milliseconds deadline, const std::stop_token& stop, bool may_repeat, bool* repeated, const Attempt& attempt) {
+    bool uncertain = false;
+    std::chrono::steady_clock::time_point failover_ends;
+    for (std::size_t failures = 0;;) {
+        const auto endpoint = choose(failures, [&] { return stop.stop_requested() || calls_ended(); });
+        if (!endpoint) return uncertain ? interrupted(endpoint.error()) : endpoint.error();
+        auto status = check_api_level(**endpoint, deadline, stop);
+        const bool is_sent = status && status->ok();
+        if (is_sent) status = send(**endpoint, deadline, stop, attempt);
+        if (!status) return uncertain ? interrupted(status.error()) : status.error();
+        if (status->ok()) return base::Ok{};
 
         base::Error error = from_status(*status, (*endpoint)->address);
-        const GatewayFailure failure = fails_over() ? gateway_failure(*status) : GatewayFailure::none;
+        GatewayFailure failure = fails_over() ? gateway_failure(*status) : GatewayFailure::none;
+        if (!is_sent && failure == GatewayFailure::outcome_unknown) failure = GatewayFailure::not_executed;
         if (failure == GatewayFailure::none) return error;
         if (failure == GatewayFailure::outcome_unknown && !may_repeat)
             return base::unavailable(!has_gateways() ? msg("the daemon failed during the request; check whether it took effect before you repeat it") : msg("the gateway failed during the request; check whether it took effect before you repeat it"));

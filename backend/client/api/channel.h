@@ -27,7 +27,10 @@ class Target {
     const std::string& name() const { return m_endpoints.name(); }
     bool has_gateways() const { return m_endpoints.are_gateways(); }
     bool fails_over() const { return m_endpoints.fail_over(); }
-    Result<Endpoint*> choose(std::size_t skip, const std::function<bool()>& cancelled) { return m_endpoints.choose(skip, cancelled); }
+    Result<Endpoint*> choose(std::size_t skip, const std::function<bool()>& cancelled);
+    // Precedes every call and stream, and asks the daemon once for each connection. It fails if the daemon has another API level. A status
+    // other than OK means that the daemon did not answer.
+    Result<grpc::Status> check_api_level(Endpoint& endpoint, std::chrono::milliseconds deadline = std::chrono::seconds(10), const std::stop_token& stop = {});
 
     Result<std::string> ask_encoded(std::string_view method, const std::string& request, std::chrono::milliseconds deadline);
 
@@ -74,9 +77,12 @@ class Target {
     bool calls_ended() const;
 
   private:
-    // Runs `attempt` with a signed context, and once more if the token was replaced meanwhile. If a gateway fails, it tries the others.
-    Result<> call(std::chrono::milliseconds deadline, const std::stop_token& stop, bool may_repeat, bool* repeated,
-                  const std::function<Result<grpc::Status>(Endpoint&, grpc::ClientContext&)>& attempt);
+    using Attempt = std::function<Result<grpc::Status>(Endpoint&, grpc::ClientContext&)>;
+    // Sends `attempt` to the current endpoint. If a gateway fails, it tries the others.
+    Result<> call(std::chrono::milliseconds deadline, const std::stop_token& stop, bool may_repeat, bool* repeated, const Attempt& attempt);
+    // Runs `attempt` with a signed context, and once more if the token was replaced meanwhile.
+    Result<grpc::Status> send(Endpoint& endpoint, std::chrono::milliseconds deadline, const std::stop_token& stop, const Attempt& attempt);
+    void forget_closed_connections();
     class UnderWay {
       public:
         UnderWay(Target& target, grpc::ClientContext& context);
@@ -90,6 +96,7 @@ class Target {
     mutable std::mutex m_calls_mutex;
     std::set<grpc::ClientContext*> m_calls;  // m_calls_mutex: under way now
     bool m_ended = false;                    // m_calls_mutex
+    std::set<const Endpoint*> m_checked;     // m_calls_mutex: the API level was checked on their present connections
 };
 
 }  // namespace indoubt::client

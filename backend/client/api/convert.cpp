@@ -5,8 +5,6 @@
 #include <atomic>
 #include <chrono>
 
-#include "base/reason_code.h"
-#include "events/legacy_notes.h"
 #include "net/transport/status.h"
 #include "view/export/fields.h"
 #include "wire/by_fields.h"
@@ -21,31 +19,10 @@ Result<NodeId> node_of(const std::string& name) {
     if (name.empty()) return NodeId{};
     return NodeId::parse(name);
 }
-
-// Daemons that send no reason codes are recognised by their messages. These texts were released and must not be edited.
-base::ReasonCode legacy_reason(std::string_view message) {
-    using enum base::ReasonCode;
-    struct Entry {
-        std::string_view prefix, infix;
-        base::ReasonCode reason;
-    };
-    constexpr Entry entries[] = {
-        {"the request is made", "", approval_pending},
-        {"not carried out, and ", "", request_superseded},
-        {"not carried out: the request has lapsed", "", request_expired},
-        {"not carried out: ", " has declined it: ", request_declined},
-        {"not carried out: ", " has withdrawn the request", request_withdrawn},
-        {"approved, and not carried out: ", "", approved_not_carried_out},
-        {"", " has approved it, and it was not carried out", approved_not_carried_out},
-    };
-    for (const Entry& entry : entries)
-        if (message.starts_with(entry.prefix) && message.find(entry.infix) != message.npos) return entry.reason;
-    return general;
-}
 }  // namespace
 
 base::Error from_status(const grpc::Status& status, const std::string& target) {
-    // Only a daemon sends details. Any other status comes from an older daemon or from the gRPC library.
+    // Only a daemon sends details. Any other status comes from the gRPC library, or from the check of the token.
     if (!status.error_details().empty()) return transport::to_error(status);
     auto code = static_cast<base::ErrorCode>(status.error_code());
     const std::string& message = status.error_message();
@@ -57,11 +34,9 @@ base::Error from_status(const grpc::Status& status, const std::string& target) {
     if (std::ranges::any_of(ended, [&](const char* words) { return text.english().find(words) != std::string::npos; }))
         text = msg("the connection to the cluster at %1 was lost; repeat the request to get its result", target);
     if (status.error_code() == grpc::StatusCode::CANCELLED || status.error_code() == grpc::StatusCode::UNKNOWN) code = base::ErrorCode::unavailable;
-    if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED && text.empty()) text = msg("the cluster at %1 runs an older version "
-                                                                                           "that does not support this; upgrade it", target);
     if (text.empty()) text = msg("the call to %1 failed, or its response could not be decoded; a text field may not be valid UTF-8", target);
     if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") text = msg("the call to %1 timed out; it is unknown whether it took effect", target);
-    return {code, text, legacy_reason(text.english())};
+    return {code, text};
 }
 
 std::string key_or_fresh(const std::string& key, const std::string& prefix) {
@@ -132,10 +107,9 @@ v1::ChangePeopleRequest to_message(const view::UserChange& order) {
 Result<view::AccountRow> from_message(const v1::AccountRow& message) {
     view::AccountRow row;
     std::optional<v1::AccountRow> holding;
-    if (!message.instrument().empty()) holding.emplace(message).clear_currency();  // It is XXX, for older clients.
+    if (!message.instrument().empty()) holding.emplace(message).clear_currency();  // It is XXX.
     if (auto read = by_fields(holding ? *holding : message, row, "account"); !read) return read.error();
     if (row.currency.empty()) return odd("account");
-    if (row.account.empty()) row.account = message.account();  // of a service that knew no banks
     return row;
 }
 
@@ -145,11 +119,7 @@ Result<ClusterInfo> from_message(const v1::ClusterInfo& message) {
     if (auto read = read_all(message.nodes(), info.nodes); !read) return read.error();
     if (auto read = read_all(message.hosts(), info.hosts); !read) return read.error();
     info.coverage = from_message(message.coverage());
-    info.compares_files = message.compares_files();
-    info.keeps_dated = message.keeps_dated();
-    info.repeats_payments = message.repeats_payments();
     if (message.has_history_lag_ns()) info.history_lag_ns = message.history_lag_ns();
-    info.reminds = message.reminds();
     info.restored = message.restored();
     return info;
 }
@@ -179,8 +149,7 @@ SubmitReply from_message(const v1::SubmitReply& message) {
         const auto& earlier = message.earlier();
         reply.earlier = EarlierPayment{{}, earlier.paid_on(), earlier.execution_date(), earlier.end_to_end_id(), earlier.reference(), earlier.file(), earlier.parked_until(), earlier.withdrawn_on(), earlier.withdrawn_by(), Text::decoded(earlier.withdrawn_reason(), earlier.withdrawn_reason_ids())};
         if (auto xid = from_message(earlier.xid()); xid) reply.earlier->xid = *xid;
-        if (reply.refusal == events::Refusal::suspected_duplicate)
-            reply.earlier->suspicion = earlier.suspicion().empty() ? events::legacy_suspicion(reply.text) : Text::decoded(earlier.suspicion(), earlier.suspicion_ids());
+        reply.earlier->suspicion = Text::decoded(earlier.suspicion(), earlier.suspicion_ids());
     }
     return reply;
 }

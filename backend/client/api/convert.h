@@ -25,12 +25,6 @@ Result<NodeStatus> from_message(const v1::NodeStatus& message);
 Result<ClusterInfo> from_message(const v1::ClusterInfo& message);
 Result<Fault> from_message(const v1::Fault& message);
 view::CompleteUntil from_message(const v1::CompleteUntil& message);
-// For a reply in which an older service sets only the sentence `missing`.
-template <class Reply>
-view::CompleteUntil complete_until_of(const Reply& reply) {
-    if (reply.has_complete_until() || reply.missing().empty()) return from_message(reply.complete_until());
-    return {0, view::CompleteUntil::Reason::other_service, 0, missing_of(reply)};
-}
 SubmitReply from_message(const v1::SubmitReply& message);
 Result<ParkedPayment> from_message(const v1::ParkedPayment& message);
 Result<view::GivenOrder> from_message(const v1::GivenOrder& message);

@@ -16,8 +16,6 @@ Result<std::vector<EnqueueResult>> enqueue_messages(Target& target, const std::v
         added.set_traceparent(message.traceparent);
     }
     const auto reply = target.ask(&Stub::Enqueue, request, std::chrono::seconds(60), nullptr, stop);
-    if (!reply && reply.error().code == base::ErrorCode::unimplemented)
-        return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old to take payment requests from a queue; upgrade it")};
     if (!reply) return reply.error();
     if (reply->results_size() != request.messages_size())
         return base::data_loss(msg("the daemon returned %1 results for %2 messages", reply->results_size(), messages.size()));

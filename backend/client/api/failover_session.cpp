@@ -127,7 +127,11 @@ class FailoverSession final : public SubmitSession {
 
     void stream_ended(const grpc::Status& status) {
         const std::lock_guard lock(m_mutex);
-        if (m_ended) return;  // open_stream() has closed it.
+        if (!m_ended) end_stream(status);  // Otherwise open_stream() has closed it.
+    }
+
+    // Requires the lock. Only the failure of a gateway starts or continues a failover.
+    void end_stream(const grpc::Status& status) {
         m_ready = false;
         m_ended = status;
         m_failure = gateway_failure(status);
@@ -146,6 +150,12 @@ class FailoverSession final : public SubmitSession {
         if (stream) stream->close();
         const auto endpoint = m_target->choose(m_streams++, [this] { return m_closing.load(); });
         if (!endpoint) return endpoint.error();
+        const auto checked = m_target->check_api_level(**endpoint);
+        if (!checked || !checked->ok()) {
+            lock.lock();
+            end_stream(checked ? *checked : grpc::Status::OK);
+            return checked ? from_status(*checked, (*endpoint)->address) : checked.error();
+        }
         stream = make_single_stream(m_target, **endpoint, [this](const grpc::Status& status) { stream_ended(status); });
         lock.lock();
         if (m_closing) return closed();

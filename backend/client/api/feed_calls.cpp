@@ -104,15 +104,6 @@ class GrpcFeed final : public FeedCalls {
         request.set_idempotency_key(key_or_fresh(by.idempotency_key, "subscription-"));
         const auto reply = m_target->ask(&Stub::SetSubscription, request, feed_call_timeout);
         if (!reply) return reply.error();
-        if (change.partition_by_payment && !reply->subscription().partition_by_payment())
-            return base::failed_precondition(
-                msg("the subscription was added with the default partitioning, because this daemon supports no other; remove it, and "
-                    "upgrade the daemon"));
-        if (!change.webhook.url.empty() && reply->subscription().webhook().empty())
-            return base::failed_precondition(
-                msg("the subscription was added without its webhook, because this daemon is too old; upgrade it"));
-        if ((change.webhook.parallel != 0 || !change.webhook.content_type.empty()) && reply->subscription().parallel() == 0)
-            return base::failed_precondition(msg("the webhook was set without its options, because this daemon is too old; upgrade it"));
         return subscription_from(reply->subscription());
     }
 

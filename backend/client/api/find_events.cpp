@@ -109,7 +109,7 @@ Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestio
         if (auto event = on_event()) one.push_back(std::move(*event));
         return one;
     });
-    const auto clock = client.clock();  // An older service does not report its time.
+    const auto clock = client.clock();
     Judge judge(question, found, question.until_hlc != 0 || !clock ? question.until_hlc : clock->now_hlc);
     std::vector<events::Event> batch;
     std::optional<decltype(events::position(batch.front()))> last;

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // OperatorClient over gRPC: one service. Answers that come in pages are joined here.
 #include <algorithm>
-#include <atomic>
-#include <set>
 
-#include "base/account_number.h"
 #include "client/api/channel.h"
 #include "client/api/convert.h"
 #include "client/api/past.h"
@@ -15,8 +12,6 @@
 #include "client/api/sources.h"
 #include "client/api/statement_calls.h"
 #include "client/api/watch.h"
-#include "events/notes.h"
-#include "view/fold/accounts/account_line.h"
 #include "view/filter/filter.h"
 #include "base/instrument.h"
 
@@ -89,9 +84,7 @@ class GrpcClient final : public OperatorClient {
     Result<TransactionList> list(const std::string& filter, std::size_t limit) override { return list_by_pages(*this, filter, limit); }
     Result<TransactionList> page(const PageRequest& request, std::stop_token stop) override { return page_of_payments(*m_target, request, stop); }
     Result<TransactionList> export_payments(const PageRequest& request, const TakePayments& take, std::stop_token stop) override {
-        auto streamed = stream_payments(*m_target, request, take, stop);
-        if (streamed || streamed.error().code != base::ErrorCode::unimplemented) return streamed;
-        return export_by_pages(*this, request, take, stop);
+        return stream_payments(*m_target, request, take, stop);
     }
     Result<Xid> resolve_reference(const std::string& text) override {
         v1::ResolveReferenceRequest request;
@@ -106,9 +99,6 @@ class GrpcClient final : public OperatorClient {
         request.set_exact(true);
         const auto reply = m_target->ask(&Stub::ResolveReference, request, question_most);
         if (!reply) return reply.error();
-        if (reply->matches().empty())
-            return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version that cannot match exactly; "
-                                                                   "specify the payment by its XID")};
         std::vector<Xid> matches;
         if (auto read = read_all(reply->matches(), matches); !read) return read.error();
         return matches;
@@ -220,7 +210,7 @@ class GrpcClient final : public OperatorClient {
         }
     }
 
-    // The service may run in another zone than whoever wrote the filter. An older one cannot read a time with a zone, and reads it as it is.
+    // The service may run in another zone than whoever wrote the filter. An error must refer to the filter as it was typed.
     template <class Request, class Reply, class Take>
     Result<> filtered_pages(Target::Method<Request, Reply> method, Request& request, const std::string& filter, const Take& take) {
         const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -231,23 +221,10 @@ class GrpcClient final : public OperatorClient {
         return pages(method, request, take);
     }
 
-    // A service that does not know the time of a note would write the note without it, and nobody would be reminded.
-    Result<> reminds(const OrderRequest& order) {
-        if (order.look_again_ns <= 0 || m_reminds) return base::Ok{};
-        const auto service = info();
-        if (!service) return service.error();
-        if (!service->reminds)
-            return base::failed_precondition(msg("this cluster runs an older version that does not support reminders; omit the reminder "
-                                                 "time, or upgrade it"));
-        m_reminds = true;
-        return base::Ok{};
-    }
-
     std::shared_ptr<Target> m_target;
     const std::unique_ptr<FeedCalls> m_feed = make_feed_calls(m_target);
     const std::unique_ptr<RiskCalls> m_risk = make_risk_calls(m_target);
     const std::unique_ptr<RuleCalls> m_rules;
-    std::atomic<bool> m_reminds = false;  // it was asked, and does
 };
 
 Result<SubmitReply> GrpcClient::submit(const events::Payment& payment, std::optional<events::ProtocolChoice> protocol, Wait wait) {
@@ -312,8 +289,6 @@ Result<view::AccountRow> GrpcClient::set_account(const AccountOrder& order, Cove
     if (order.settings.bank) request.set_bank(*order.settings.bank);
     const auto reply = m_target->ask(&Stub::SetAccount, request, act, coverage);
     if (!reply) return reply.error();
-    if (order.settings.limit_minor && reply->account().limit_minor() != *order.settings.limit_minor)
-        return base::failed_precondition(msg("the payment limit was not changed; upgrade all daemons of the cluster"));
     return from_message(reply->account());
 }
 
@@ -344,15 +319,12 @@ Result<OrderList> GrpcClient::orders(const OrderQuestion& asked) {
     request.set_until_hlc(asked.until_hlc);
     auto done = filtered_pages(&Stub::ListOrders, request, asked.filter, [&](const auto& reply) -> Result<bool> {
         if (auto read = read_all(reply.orders(), list.orders); !read) return read.error();
-        list.complete_until = view::earlier_of(list.complete_until, complete_until_of(reply));
+        list.complete_until = view::earlier_of(list.complete_until, from_message(reply.complete_until()));
         list.coverage = from_message(reply.coverage());
         list.more = !reply.next_page_token().empty();
         request.set_limit(limit - std::min(limit, list.orders.size()));
         return list.orders.size() < limit;
     });
-    if (!done && done.error().code == base::ErrorCode::unimplemented)
-        return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version that cannot list operator actions; "
-                                                               "upgrade it")};
     if (!done) return done.error();
     return list;
 }
@@ -400,9 +372,7 @@ Result<OrderReply> GrpcClient::order(const OrderRequest& order) {
     request.set_pays_file(order.pays_file);
     request.set_asked_hlc(order.asked_hlc);
     request.set_look_again_ns(order.look_again_ns);
-    if (auto can = reminds(order); !can) return can.error();
     sign(request, order, "order-");
-    request.set_reason(events::request_reason(order.action, order.reason, order.informed));
     request.set_comment(order.reason);
     for (const Text& sentence : order.informed) {
         request.add_informed(sentence.english());
@@ -439,19 +409,10 @@ Result<AccountList> GrpcClient::accounts(const std::string& filter, std::size_t 
 Result<AccountList> GrpcClient::accounts_of(const std::vector<std::string>& numbers) {
     AccountList list;
     v1::ListAccountsRequest request;
-    const std::set<std::string_view> asked(numbers.begin(), numbers.end());
     for (const auto& number : numbers) request.add_numbers(number);
     const auto reply = m_target->ask(&Stub::ListAccounts, request, question_most);
     if (!reply) return reply.error();
-    for (const auto& message : reply->accounts()) {
-        auto row = from_message(message);
-        if (!row) return row.error();
-        // An older service does not know the question, and answers with all accounts.
-        const auto aliases = view::aliases_of(row->aliases);
-        const bool by_alias = std::any_of(aliases.begin(), aliases.end(), [&](std::string_view alias) { return asked.contains(alias); });
-        if (!by_alias && !asked.contains(row->account) && !asked.contains(base::parts_of(row->account).number)) continue;
-        list.accounts.push_back(std::move(row).value());
-    }
+    if (auto read = read_all(reply->accounts(), list.accounts); !read) return read.error();
     list.matched = list.accounts.size();
     list.coverage = from_message(reply->coverage());
     return list;

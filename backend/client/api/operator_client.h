@@ -32,7 +32,7 @@ class EventSink {
     // The stream broke (text says why) or came back (empty text). It resumes by itself from where it was.
     virtual void connection(const Text& text) = 0;
     // `all`: everything that was so when the stream began has been told. false comes first, before the stream's first events, and says that
-    // true will come. An older service says neither.
+    // true will come.
     virtual void whole(bool all) { static_cast<void>(all); }
     // The stream continues from another gateway, which may reach other hosts than the previous one. Return true after discarding all
     // state, to receive the new stream in full. Otherwise the events that were already delivered are left out.
@@ -73,7 +73,7 @@ class OperatorClient {
     virtual Result<ClusterInfo> info() = 0;
     // Everything the service still has, then live. `tail`: at most that many older events (0 = all kept).
     virtual std::unique_ptr<Subscription> watch(EventSink& sink, std::uint64_t tail = 0) = 0;
-    virtual Result<ClusterClock> clock() = 0;  // at once, whatever else waits there; an older service: UNIMPLEMENTED
+    virtual Result<ClusterClock> clock() = 0;  // at once, whatever else waits there
 
     virtual Result<SubmitReply> submit(const events::Payment& payment, std::optional<events::ProtocolChoice> protocol, Wait wait) = 0;
     virtual std::unique_ptr<SubmitSession> submit_session() = 0;
@@ -114,7 +114,7 @@ class OperatorClient {
     // The history around a time, back to the first record. `at_hlc` lies within `events`, with about as much before as behind it.
     virtual Result<PointInTime> moment(std::int64_t at_hlc, std::size_t most) = 0;
     virtual Result<HistorySpan> history_span() = 0;
-    // What a report says about a time range. `stop` ends the call, here and at the service. An older service answers UNIMPLEMENTED.
+    // What a report says about a time range. `stop` ends the call, here and at the service.
     virtual Result<summary::RangeSummary> summarise(const summary::Request& /*request*/, const std::stop_token& /*stop*/) {
         return base::Error{base::ErrorCode::unimplemented, msg("this source cannot summarise a time range")};
     }
@@ -123,7 +123,7 @@ class OperatorClient {
     virtual Result<OrderList> orders(const OrderQuestion& question) = 0;  // who did what, when and why
     virtual Result<NodeStatus> node(NodeId node, NodeAction action, const std::string& actor, Coverages* coverage = nullptr) = 0;
     // Restarts it, but only if it has not begun another life since the one that somebody saw (0: none): FAILED_PRECONDITION then says who
-    // restarted it. An older service restarts it in any case.
+    // restarted it.
     virtual Result<NodeStatus> restart(NodeId node, base::Incarnation seen, const std::string& actor) = 0;
     // Restarts it although records of its log are gone. It goes on with what there is, and the log keeps who decided so and why.
     virtual Result<NodeStatus> accept_loss(NodeId node, const std::string& reason, const std::string& actor, Coverages* coverage = nullptr) = 0;
@@ -135,8 +135,7 @@ class OperatorClient {
     virtual Result<AccountList> accounts_of(const std::vector<std::string>& numbers) = 0;  // of whatever bank; base/account_number.h
     virtual Result<AccountHistory> history(const std::string& account) = 0;
     virtual StatementCalls statement_calls();
-    // A page of it from its participant's log, back to the first booking: the last ones before this time. An older service answers with all
-    // that it can tell at once.
+    // A page of it from its participant's log, back to the first booking: the last ones before this time.
     virtual Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) = 0;
     virtual FeedCalls& feed();
     virtual RiskCalls& risk();
@@ -144,7 +143,7 @@ class OperatorClient {
     // Keep this XID's trace, everywhere.
     virtual Result<> keep_trace(const Xid& xid) = 0;
 
-    // Who has a token of their own, and whose token this client has. An older service knows nobody: UNIMPLEMENTED.
+    // Who has a token of their own, and whose token this client has.
     virtual Result<view::Users> people() { return base::Error{base::ErrorCode::unimplemented, msg("this cluster does not support users")}; }
     // The answer is the token of whoever was added or gets a new one: it is told here and nowhere else.
     virtual Result<std::string> change_users(const view::UserChange& /*order*/) {

@@ -50,12 +50,4 @@ Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequ
     return request.closes ? call(client, CloseRequest{request, request.commit ? paid : unpaid}) : call(client, request);
 }
 
-Result<> require_series(OperatorClient& client) {
-    const auto info = client.info();
-    if (!info) return info.error();
-    if (!info->repeats_payments)
-        return base::failed_precondition(msg("this cluster does not support standing orders or loans; upgrade it"));
-    return base::Ok{};
-}
-
 }  // namespace indoubt::client

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The calls about a payment as a whole (payment.proto). They block. An older service answers UNIMPLEMENTED.
+// The calls about a payment as a whole (payment.proto). They block.
 #pragma once
 #include <string>
 #include <string_view>
@@ -26,8 +26,5 @@ struct WholeRequest {
     bool closes = false;  // ClosePayment instead: `commit` means paid
 };
 Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request);
-
-// Fails for an older service, which would make only the first payment of a standing order or a loan.
-Result<> require_series(OperatorClient& client);
 
 }  // namespace indoubt::client

@@ -4,14 +4,12 @@
 #include <algorithm>
 #include <chrono>
 #include <limits>
-#include <unordered_set>
 #include <utility>
 #include <vector>
 
 #include "client/api/channel.h"
 #include "client/api/convert.h"
 #include "view/filter/filter.h"
-#include "view/filter/lookups.h"
 
 namespace indoubt::client {
 namespace {
@@ -19,8 +17,6 @@ namespace {
 constexpr auto page_deadline = std::chrono::seconds(60);
 constexpr auto export_deadline = std::chrono::hours(24);  // the reader sets the pace
 constexpr std::size_t default_list_rows = 1000;
-// An older service lists a payment again if it leaves its memory between two pages. It has at most this many there, and lists them first.
-constexpr std::size_t repeatable_rows = 250'000;
 
 // The service may run in another time zone than the user.
 std::string utc_filter(const std::string& filter) {
@@ -41,50 +37,10 @@ Request list_request_of(const PageRequest& asked) {
     return request;
 }
 
-view::CompleteUntil bound_of_older(const v1::ListTransactionsReply& reply) {
-    using Reason = view::CompleteUntil::Reason;
-    if (!reply.missing().empty()) return {0, Reason::unreadable_log, 0, missing_of(reply)};
-    if (!reply.incomplete() || reply.indexed_hlc() == 0) return {};
-    return {reply.indexed_hlc(), Reason::behind, 0, msg("the search index is not up to date")};
-}
-
-// An older service ignores the order, the actor and the watched payments. Its `matched` may be too low without saying so, and it ends a
-// page when its time is up, even without a row.
-Result<TransactionList> page_of_older(Target& target, const PageRequest& asked, v1::ListTransactionsRequest request,
-                                      Result<v1::ListTransactionsReply> reply, const std::stop_token& stop) {
-    const auto filter = view::Filter::parse(asked.filter);
-    if (asked.order != view::PaymentOrder() || (filter && view::depends_on_caller(*filter)))
-        return base::Error{
-            base::ErrorCode::unimplemented,
-            msg("this cluster runs an older version, which lists payments only newest first and without is:mine or is:watched")};
-    if (std::string named = view::filter_naming(request.filter(), asked.actor); named != request.filter()) {
-        request.set_filter(std::move(named));
-        reply = target.ask(&Stub::ListTransactions, request, page_deadline, nullptr, stop);
-    }
-    TransactionList page;
-    for (; reply; reply = target.ask(&Stub::ListTransactions, request, page_deadline, nullptr, stop)) {
-        if (auto read = read_all(reply->transactions(), page.transactions); !read) return read.error();
-        page.now_hlc = reply->now_hlc();
-        page.coverage = from_message(reply->coverage());
-        page.complete_until = view::earlier_of(page.complete_until, bound_of_older(*reply));
-        page.next = reply->next_page_token();
-        const bool stalled = !page.next.empty() && page.next == request.page_token();
-        if (stalled || (page.next.empty() && reply->incomplete() && page.complete_until.exact())) {
-            page.next.clear();
-            page.complete_until = {0, view::CompleteUntil::Reason::other_service, 0, msg("the service did not finish its search")};
-        }
-        if (page.next.empty() && asked.from.empty()) page.matched = page.transactions.size();
-        if (page.next.empty() || !page.transactions.empty()) return page;
-        request.set_page_token(page.next);
-    }
-    return reply.error();
-}
-
 // Delivers the first `limit` rows. `matched` of the result is the total, if that is known.
 Result<TransactionList> read_payment_pages(OperatorClient& client, PageRequest request, std::size_t limit, std::size_t page_size,
                                            const TakePayments& take, const std::stop_token& stop) {
     TransactionList all;
-    std::unordered_set<Xid, base::IdHash> seen;
     for (std::size_t rows = 0;;) {
         request.limit = std::min(page_size, limit - rows);
         auto page = client.page(request, stop);
@@ -95,9 +51,6 @@ Result<TransactionList> read_payment_pages(OperatorClient& client, PageRequest r
         }
         all.coverage = std::move(page->coverage);
         all.complete_until = view::earlier_of(all.complete_until, page->complete_until);
-        std::erase_if(page->transactions, [&](const view::TransactionPtr& payment) {
-            return seen.size() < repeatable_rows ? !seen.insert(payment->xid).second : seen.contains(payment->xid);
-        });
         rows += page->transactions.size();
         if (page->next.empty() && !all.matched) all.matched = rows;
         if ((!page->transactions.empty() && !take(page->transactions)) || page->next.empty() || rows >= limit) return all;
@@ -112,15 +65,12 @@ Result<TransactionList> page_of_payments(Target& target, const PageRequest& aske
     request.set_page_token(asked.from);
     request.set_wanted(static_cast<v1::ListTransactionsRequest::Wanted>(asked.wanted));
     auto reply = target.ask(&Stub::ListTransactions, request, page_deadline, nullptr, stop);
-    // An error must refer to the filter as it was typed, and the first release cannot read a time with a zone.
+    // An error must refer to the filter as it was typed.
     if (!reply && reply.error().code == base::ErrorCode::invalid_argument && request.filter() != asked.filter) {
         request.set_filter(asked.filter);
         reply = target.ask(&Stub::ListTransactions, request, page_deadline, nullptr, stop);
     }
     if (!reply) return reply.error();
-    if (request.payments() && !reply->payments())
-        return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old to list payments in every state; upgrade it")};
-    if (!reply->has_complete_until()) return page_of_older(target, asked, std::move(request), std::move(reply), stop);
     TransactionList page;
     if (auto read = read_all(reply->transactions(), page.transactions); !read) return read.error();
     if (reply->counted()) page.matched = reply->matched();

@@ -12,7 +12,6 @@ namespace indoubt::client {
 class Target;
 
 Result<TransactionList> page_of_payments(Target& target, const PageRequest& request, const std::stop_token& stop);
-// UNIMPLEMENTED, before any row, if the service is older.
 Result<TransactionList> stream_payments(Target& target, const PageRequest& request, const TakePayments& take, const std::stop_token& stop);
 
 // OperatorClient::list() and export_payments() by means of page(). The pages are not from one state of the history.

@@ -26,7 +26,7 @@ class StateReader final : public EventSink {
         }
         m_seen += batch.size();
         // Avoid needless wake-ups, which take processor time from the reader on a busy machine.
-        if (!std::exchange(m_answers, true) || !m_says || m_whole) m_came.notify_one();
+        if (!std::exchange(m_answers, true) || m_whole) m_came.notify_one();
     }
     void connection(const Text& text) override {
         const std::lock_guard lock(m_mutex);
@@ -36,12 +36,12 @@ class StateReader final : public EventSink {
     }
     void whole(bool all) override {
         const std::lock_guard lock(m_mutex);
-        m_answers = m_says = true;
+        m_answers = true;
         m_whole = all;
         m_came.notify_one();
     }
 
-    base::Result<> wait(std::int64_t asked_ns) {
+    base::Result<> wait() {
         using namespace std::chrono_literals;
         std::unique_lock lock(m_mutex);
         // A broken stream may resume, also at another address.
@@ -51,14 +51,9 @@ class StateReader final : public EventSink {
             for (auto seen = m_seen; !m_came.wait_for(lock, 60s, news) && m_seen > seen;) seen = m_seen;
             return m_came.wait_for(lock, 3s, [&] { return what; });
         };
-        if (!comes(m_answers) || (m_says && !comes(m_whole)))
+        if (!comes(m_answers) || !comes(m_whole))
             return base::unavailable(m_trouble.empty() ? msg("the cluster has not sent its complete state")
                                                        : msg("the cluster has not sent its complete state: %1", m_trouble));
-        if (m_says) return base::Ok{};
-        // An older service does not signal completion. Its state is complete once an event is newer than the request, or events stop
-        // arriving.
-        while (m_newest_hlc <= asked_ns)
-            if (!m_came.wait_for(lock, 1s, [this, known = m_seen] { return m_seen > known; })) break;
         return base::Ok{};
     }
 
@@ -76,20 +71,16 @@ class StateReader final : public EventSink {
     std::uint64_t m_seen = 0;
     std::int64_t m_newest_hlc = 0;
     Text m_trouble;
-    bool m_answers = false, m_says = false, m_whole = false;
+    bool m_answers = false, m_whole = false;
 };
 
 }  // namespace
 
 base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std::function<void(events::Event&&)>& take) {
-    const auto newest = client.list("is:open", 1);  // by the cluster's clock, which may be ahead of ours
-    const auto here = std::chrono::system_clock::now().time_since_epoch();
-    const std::int64_t asked_ns =
-        newest && newest->now_hlc != 0 ? newest->now_hlc : std::chrono::duration_cast<std::chrono::nanoseconds>(here).count();
     StateReader reader(take);
     const auto began = std::chrono::steady_clock::now();
     const auto subscription = client.watch(reader, tail);
-    auto read = reader.wait(asked_ns);
+    auto read = reader.wait();
     // After a long read the state is stale, and users would mistake it for the current state.
     if (read && std::chrono::steady_clock::now() - began > long_read)
         if (const auto clock = client.clock()) reader.go_on_until(clock->newest_hlc);

@@ -45,10 +45,6 @@ using view::ParkedPayment;
 struct ClusterInfo : view::ClusterFacts {
     std::vector<NodeStatus> nodes;
     Coverages coverage;
-    bool compares_files = false;    // its sessions answer compare(); older services cannot tell what other files have paid
-    bool keeps_dated = false;       // a payment with a date ahead waits for its day; older services pay it at once
-    bool repeats_payments = false;  // it supports standing orders and loans
-    bool reminds = false;           // a note may say when to look at a payment again; to older services order() sends no such time
     std::vector<view::HostFacts> hosts = {};          // empty if the cluster runs in one process
     bool restored = false;                            // its data directory was restored from a backup
     std::optional<std::int64_t> history_lag_ns = {};  // age of the oldest record that the payment history lacks
@@ -96,7 +92,7 @@ struct ScheduledList {  // by day
     std::uint64_t matched = 0;  // before the limit
     Text missing;               // in words: what may not be in it, for records of whoever keeps them are lost
     Coverages coverage;
-    std::string today = {};  // the cluster's date; empty if the service is too old to report it
+    std::string today = {};  // the cluster's date
 };
 struct WithdrawOrder {
     std::string payment;  // its idempotency key, or a reference that fits one that waits
@@ -148,8 +144,7 @@ using view::NodeAction;
 
 struct TransactionList {
     std::vector<view::TransactionPtr> transactions;
-    std::optional<std::uint64_t>
-        matched;  // all matches, before the limit; absent if it was not asked for, or an older service does not know
+    std::optional<std::uint64_t> matched;  // all matches, before the limit; absent if it was not asked for, or is not known
     std::int64_t now_hlc = 0;
     Coverages coverage;
     view::CompleteUntil complete_until = {};
@@ -162,9 +157,9 @@ struct PageRequest {
     std::string from = {};  // `next` of the page before
     // Counting can take much longer than the first page, so an interactive list asks for the two separately.
     enum class Wanted : std::uint8_t { rows_and_total, rows, total } wanted = Wanted::rows_and_total;
-    std::string actor = {};                     // for is:mine and claimed:me
-    std::vector<Xid> watched = {};              // for is:watched
-    view::Scope scope = view::Scope::attempts;  // for payments, an older service answers UNIMPLEMENTED
+    std::string actor = {};         // for is:mine and claimed:me
+    std::vector<Xid> watched = {};  // for is:watched
+    view::Scope scope = view::Scope::attempts;
 };
 // Receives the rows of an export in order, a few hundred at a time. False stops the export.
 using TakePayments = std::function<bool(const std::vector<view::TransactionPtr>&)>;

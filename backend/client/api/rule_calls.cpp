@@ -114,7 +114,7 @@ class GrpcRules final : public RuleCalls {
             trial.until_hlc = reply.until_hlc();
             trial.payments = reply.payments();
             trial.missing = missing_of(reply);
-            trial.complete_until = complete_until_of(reply);
+            trial.complete_until = from_message(reply.complete_until());
             trial.coverage = from_message(reply.coverage());
             return base::Ok{};
         };

@@ -77,7 +77,7 @@ class RuleCalls {
     virtual Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress = {},
                                       std::stop_token stop = {}) = 0;
     virtual Result<Text> test(rules::ChannelKind channel, const By& by) = 0;  // returns a description of the result
-    // The service's own diagnosis of the nodes that it serves. An older service returns UNIMPLEMENTED.
+    // The service's own diagnosis of the nodes that it serves.
     virtual Result<WhatIsWrong> what_is_wrong() {
         return base::Error{base::ErrorCode::unimplemented, base::verbatim("this cluster does not report alerts")};
     }

@@ -194,6 +194,10 @@ class Session : public SingleStream {
         if (m_closing) return base::unavailable(msg("the session is being closed"));
         if (m_final_error) return *m_final_error;
         if (m_call) return base::Ok{};
+        if (!m_ended) {  // Otherwise the owner has checked, because it must tell a failed gateway from a failed payment.
+            const auto checked = m_target->check_api_level(m_endpoint);
+            if (!checked || !checked->ok()) return checked ? from_status(*checked, m_endpoint.address) : checked.error();
+        }
         auto* call = new PayCall(*this);
         if (!call->start(m_endpoint)) {
             delete call;

@@ -20,8 +20,6 @@ Result<summary::RangeSummary> read_summary(Target& target, const summary::Reques
     for (const std::int64_t start : request.hours) message.add_hours(start);
     if (request.list) wire::to_generated(*request.list, *message.mutable_list());
     const auto reply = target.ask(&Stub::GetSummary, message, std::chrono::minutes(10), nullptr, stop);
-    if (!reply && reply.error().code == base::ErrorCode::unimplemented)
-        return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old for incident and shift reports; upgrade it")};
     if (!reply) return reply.error();
     summary::RangeSummary found;
     summary::DaySummary day;

@@ -14,6 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 constexpr auto again_first = 100ms;
 constexpr auto again_most = 2000ms;
+constexpr auto check_timeout = 10s;
 
 // A frame of which nothing can be read: it will not be sent again, and nobody shall take what came for all there is.
 events::Event missing(std::uint64_t count, std::int64_t hlc, const Text& why) {
@@ -38,12 +39,7 @@ WatchThread::WatchThread(std::shared_ptr<Target> target, EventSink& sink, std::u
 }
 
 WatchThread::~WatchThread() {
-    {
-        std::lock_guard lock(m_mutex);
-        m_stopping = true;
-        if (m_context) m_context->TryCancel();
-    }
-    m_changed.notify_all();
+    m_stop.request_stop();
     m_thread.join();
 }
 
@@ -54,7 +50,7 @@ void WatchThread::run() {
         read();
         if (std::chrono::steady_clock::now() - began > again_most) wait = again_first;
         std::unique_lock lock(m_mutex);
-        if (m_changed.wait_for(lock, wait, [this] { return m_stopping; })) return;
+        if (m_changed.wait_for(lock, m_stop.get_token(), wait, [this] { return m_stop.stop_requested(); })) return;
         wait = std::min(wait * 2, std::chrono::milliseconds(again_most));
     }
 }
@@ -62,28 +58,21 @@ void WatchThread::run() {
 void WatchThread::read() {
     grpc::ClientContext context;
     const auto trouble = [&](const Text& text) {
-        std::unique_lock lock(m_mutex);
-        if (m_stopping) return;
-        lock.unlock();
+        if (m_stop.stop_requested()) return;
         if (m_told && text == m_trouble) return;
         m_told = true;
         m_trouble = text;
         m_sink.connection(text);
     };
-    const auto endpoint = m_target->choose(m_failures++, [this] {
-        std::lock_guard lock(m_mutex);
-        return m_stopping;
-    });
+    const auto endpoint = m_target->choose(m_failures++, [this] { return m_stop.stop_requested(); });
     if (!endpoint) return trouble(endpoint.error().message);
     Credentials& credentials = *(*endpoint)->credentials;
     if (!m_refused.empty() && !credentials.has_other_token(m_refused)) return;
+    const auto checked = m_target->check_api_level(**endpoint, check_timeout, m_stop.get_token());
+    if (!checked || !checked->ok()) return trouble(checked ? from_status(*checked, (*endpoint)->address).message : checked.error().message);
     const auto token = credentials.sign(context);
     if (!token) return trouble(token.error().message);
-    {
-        std::lock_guard lock(m_mutex);
-        if (m_stopping) return;
-        m_context = &context;
-    }
+    const std::stop_callback stops(m_stop.get_token(), [&context] { context.TryCancel(); });
     v1::WatchRequest request;
     request.set_tail(m_tail == recent_state ? 0 : m_tail);
     request.set_recent(m_tail == recent_state);
@@ -92,20 +81,16 @@ void WatchThread::read() {
     request.set_packed(true);
     auto reader = (*endpoint)->stub->Watch(&context, request);
     v1::WatchReply reply;
-    bool whole = true;  // an older service says nothing of it, and neither do we
+    bool whole = false;
     for (bool first = true; reader->Read(&reply); first = false) {
         m_failures = 0;
         if (m_target->has_gateways() && m_epoch != 0 && reply.epoch() != m_epoch && m_sink.start_over()) m_seen.clear();
-        if (first && reply.has_whole()) m_sink.whole(whole = false);
+        if (first) m_sink.whole(false);
         trouble({});
         deliver(reply);
         if (!whole && reply.whole()) m_sink.whole(whole = true);
     }
     const grpc::Status status = reader->Finish();
-    {
-        std::lock_guard lock(m_mutex);
-        m_context = nullptr;
-    }
     m_refused = status.error_code() == grpc::StatusCode::UNAUTHENTICATED ? *token : std::string();
     trouble(from_status(status, (*endpoint)->address).message);
 }

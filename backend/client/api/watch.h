@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <stop_token>
 #include <thread>
 
 #include "client/api/channel.h"
@@ -35,9 +36,8 @@ class WatchThread : public Subscription {
     bool m_told = false;
     std::string m_refused;  // the token that was turned away; empty: none
     std::mutex m_mutex;
-    std::condition_variable m_changed;
-    bool m_stopping = false;
-    grpc::ClientContext* m_context = nullptr;
+    std::condition_variable_any m_changed;
+    std::stop_source m_stop;
     std::thread m_thread;
 };
 

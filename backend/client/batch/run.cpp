@@ -20,7 +20,7 @@ Outcome outcome_of_error(End end, const base::Error& error) { return {.end = end
 using base::ErrorCode;
 
 constexpr std::chrono::seconds delivered_within{10};
-constexpr std::chrono::milliseconds between_questions{20}, without_clock{500};
+constexpr std::chrono::milliseconds between_questions{20};
 
 bool aborts(client::Action order) { return order == client::Action::abort || order == client::Action::refuse; }
 
@@ -100,7 +100,7 @@ class Run {
     // actions.
     void wait_until_delivered(const std::function<bool()>& go_on) {
         const auto now = m_client.clock();
-        if (!now) return std::this_thread::sleep_for(without_clock);  // an older service has none
+        if (!now) return;
         const auto is_delivered = [&] {
             const auto clock = m_client.clock();
             return clock && clock->watermark_hlc >= now->now_hlc;

@@ -92,7 +92,7 @@ void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& 
         const view::Transaction& payment = alone.at(i);
         if (!payment.payment || !view::is_paid(payment)) continue;
         const auto chain = client::chain_of(client, payment.xid);
-        if (!chain) continue;  // an older cluster has no payment types
+        if (!chain) continue;
         std::vector<std::string> keys{payment.payment->idempotency_key};
         for (const client::ChainedPayment& one : *chain) {
             if (one.outcome != events::Outcome::commit || std::find(keys.begin(), keys.end(), one.payment->follows) == keys.end()) continue;

@@ -41,12 +41,6 @@ base::Result<std::uint32_t> annual_rate_ppm(const std::string& typed) {
     return static_cast<std::uint32_t>(std::stoul(whole + decimals + std::string(4 - decimals.size(), '0')));
 }
 
-// An older service does not report its date.
-std::string today_in(const client::ScheduledList& list) {
-    return list.today.empty() ? events::date_text(events::day_of_ns(std::chrono::system_clock::now().time_since_epoch().count()))
-                              : list.today;
-}
-
 // Null if no payment of a loan has paid or spent the key, or is pending under it.
 base::Result<events::PaymentPtr> made_loan_payment(client::OperatorClient& client, const std::string& key) {
     const auto xids = client.exact_matches(key);
@@ -106,7 +100,7 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
     const bool schedule_known =
         std::ranges::all_of(info->nodes, [&](const auto& one) { return !one.coordinator || reached(listed->coverage, one.node); });
 
-    LoanBook book{{}, today_in(*listed), listed->coverage, *complete_until};
+    LoanBook book{{}, listed->today, listed->coverage, *complete_until};
     for (auto& [name, facts] : loans) {
         facts.schedule_known = schedule_known;
         if (pending_payoffs.contains(view::Loan{facts.latest}.account())) facts.repayment_pending = true;
@@ -135,7 +129,7 @@ base::Result<events::PaymentPtr> plan_loan(client::OperatorClient& client, const
     if (!terms) return terms.error();
     const auto listed = client.scheduled("", 1);
     if (!listed) return listed.error();
-    const std::string today = today_in(*listed), date = order.date.empty() ? today : order.date;
+    const std::string today = listed->today, date = order.date.empty() ? today : order.date;
     if (!events::day_of(date) || date < today)
         return invalid(fields.date, msg("specify today or a later date as YYYY-MM-DD, such as %1", today));
     auto payout = std::make_shared<events::Payment>();
@@ -152,7 +146,6 @@ base::Result<events::PaymentPtr> plan_loan(client::OperatorClient& client, const
 }
 
 base::Result<client::SubmitReply> open_loan(client::OperatorClient& client, const events::Payment& payout) {
-    if (const auto able = client::require_series(client); !able) return able.error();
     auto reply = client.submit(payout, std::nullopt, client::Wait::applied);
     if (reply && reply->outcome == events::Outcome::abort) return base::failed_precondition(reply->text);
     return reply;

@@ -162,7 +162,7 @@ std::string purpose_of(const Payment& payment) {
 void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFile& file, Plan& plan) {
     if (std::all_of(file.orders.begin(), file.orders.end(), [](const PaymentOrder& one) { return one.withheld.empty(); })) return;
     const auto waiting = client.scheduled("state:waiting", std::numeric_limits<std::size_t>::max());
-    if (!waiting) return;  // an older cluster has no scheduled payments
+    if (!waiting) return;
     std::map<std::string, std::string> days;
     for (const client::ParkedPayment& one : waiting->payments)
         if (one.payment) days.emplace(purpose_of(*one.payment), one.due);

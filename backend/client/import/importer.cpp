@@ -189,8 +189,8 @@ class Import {
     // A name that is too long for an order refuses no payment.
     std::string signer() const { return fitted(m_options.actor, base::limits::text_bytes_max); }
 
-    // Each payment names who handed in its file; where people look for what was done, one line stands for all. An older service has no such
-    // line, and where none can be written now the file is paid all the same.
+    // Each payment names who handed in its file; where people look for what was done, one line stands for all.
+    // The file is paid even if that line cannot be written.
     void sign_file() {
         const bool pays = std::any_of(m_plan.payments.begin(), m_plan.payments.end(), [](const auto& payment) { return payment.has_value(); });
         if (!pays || m_options.stop.stop_requested()) return;
@@ -344,9 +344,6 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
 base::Result<Mapping> mapping_of(client::OperatorClient& client) {
     const auto info = client.info();
     if (!info) return info.error();
-    if (!info->compares_files || !info->keeps_dated)
-        return base::failed_precondition(msg("nothing was paid: the cluster runs an older version that cannot detect duplicates across "
-                                             "files; upgrade indoubtd, or import with the matching indoubtctl"));
     return Mapping(info->shape);
 }
 

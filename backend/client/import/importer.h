@@ -82,7 +82,7 @@ struct ImportReport {
     std::uint64_t strangers = 0;       // of the rejected: an account is unknown, and an import could open it
 };
 
-// Where the cluster's own rules put accounts. Errors: nobody answers, or an older version that cannot tell what other files have paid.
+// Where the cluster's own rules put accounts.
 base::Result<Mapping> mapping_of(client::OperatorClient& client);
 
 // The payment an order becomes, or why it cannot: `rejection` is filled then.

@@ -51,7 +51,7 @@ base::Result<DayReport> read_day(client::OperatorClient& client, const std::stri
         const auto found = client.summarise({{wanted.start(0), until_hlc}, false, wanted.starts()}, stop);
         if (!found) return found.error();
         if (!found->day || found->day->hours.size() != CalendarDay::hours)
-            return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old for the daily report; upgrade it")};
+            return base::data_loss(msg("cannot decode the response from the service: %1", "day"));
         figures = *found->day;
         report.complete_until = view::earlier_of(report.complete_until, found->complete_until);
         return base::Ok{};

@@ -7,7 +7,7 @@ base::Result<AssessedList> read_assessed(client::OperatorClient& client, const C
                                          const std::stop_token& stop) {
     const auto found = client.summarise({day.span(), false, day.starts(), selection}, stop);
     if (!found) return found.error();
-    if (!found->day) return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old for the daily report; upgrade it")};
+    if (!found->day) return base::data_loss(msg("cannot decode the response from the service: %1", "day"));
     return AssessedList{found->day->listed, summary::count_selected(found->day->risk, selection), found->complete_until};
 }
 

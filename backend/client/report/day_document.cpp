@@ -128,14 +128,12 @@ std::vector<Text> day_headlines(const DayReport& report, bool with_attempts) {
     }
     const summary::Figure value = summary::figure_of(paid);
     const std::string payments = count_text(summary::figure_of(all).count);
-    // An older daemon counts only attempts.
     if (!value.money.empty())
         sentences.push_back(
             msg("Payments: %1, of which %2 paid (%3).", payments, count_text(value.count), summary::sums_text(value.money)));
-    else if (!all.empty() || report.figures.groups.empty())
+    else
         sentences.push_back(msg("Payments: %1, of which %2 paid.", payments, count_text(value.count)));
-    if (with_attempts || (all.empty() && !report.figures.groups.empty()))
-        sentences.push_back(msg("Attempts: %1 successful, %2 failed, %3 in progress.", count(0), count(1), count(2)));
+    if (with_attempts) sentences.push_back(msg("Attempts: %1 successful, %2 failed, %3 in progress.", count(0), count(1), count(2)));
     if (report.section("outcomes").rows.size() > 3) sentences.push_back(msg("Dismissed attempts: %1.", count(3)));
     const std::uint64_t rejected = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected}) +
                                    summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected_in_review});

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "rpcs/api_level.h"
 #include "service/accounts/account_settings.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
@@ -55,6 +56,7 @@ bool tells_beginning(const std::vector<events::Event>& events) {
 
 Status get_info(Host& host, v1::ClusterInfo& reply) {
     to_message(host.facts(), reply);
+    reply.set_api_level(rpcs::api_level);
     reply.set_compares_files(true);
     reply.set_keeps_dated(true);
     reply.set_repeats_payments(true);

@@ -18,7 +18,7 @@ Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std
 // The displayed result of a submission whose payment has this outcome; none: it is open.
 Text submission_result(events::Outcome outcome);
 
-// The result as users see it. An older service reports only the outcome of the payment.
+// The result as users see it. Without a result of its own, it is the outcome of the payment.
 Text shown_result(const GivenOrder& order);
 // A shown result in the words of the console, which describes a payment by its status.
 Text as_status(const Text& result);

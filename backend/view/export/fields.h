@@ -18,7 +18,7 @@ using base::In;
 
 inline constexpr int any_value = 255;  // a newer service may know kinds that this program does not; it shows them as unknown
 
-// This is three protobuf fields, because older clients know only the first XID.
+// This is three protobuf fields: the first XID, all of them if there are several, and their number.
 template <class V>
 constexpr void visit_waits(V& v, In<V, events::LockBlockers>& x) {
     if constexpr (std::is_base_of_v<events::ByType<V>, V>) {
@@ -108,15 +108,13 @@ constexpr void visit_fields(V& v, In<V, ForceRequest>& x) {
     v.ids(19, "ended_reason_ids", x.ended_reason);
 }
 
-inline void after_decoding(ForceRequest& x) {  // an older daemon sends only the sentences
+inline void after_decoding(ForceRequest& x) {  // The facts of an older note are inferred, and so are not encoded.
     if (x.facts == events::NoteFacts{}) {
         x.facts =
             events::legacy_facts({x.asked_by, base::verbatim(x.reason), x.ticket, base::term(events::word(x.kind())), {}, 0, x.evidence});
         if (Text restored = events::text(x.facts.evidence); x.evidence.ids().empty() && restored == x.evidence)
             x.evidence = std::move(restored);
     }
-    if (x.changed_in == ForceRequest::Change::none && events::legacy_changed_reach(x.changed.english()))
-        x.changed_in = ForceRequest::Change::reach;
 }
 
 template <class V>
@@ -386,7 +384,6 @@ constexpr void visit_fields(V& v, In<V, GivenOrder>& x) {
     v.ids(20, "result_ids", x.result);
 }
 
-// An older service sends only the sentences. A row lacks the key, so the start of an alert and the request of an expiry are unknown (0).
 template <class V>
 constexpr void visit_fields(V& v, In<V, CompleteUntil>& x) {
     v.fixed(1, "hlc", x.hlc);
@@ -451,11 +448,6 @@ inline void blank(Branch& x) { x.updater = false; }
 inline void blank(AccountRow& x) { x.limit_minor = 0; }
 inline void blank(ClusterFacts& x) { x.faults_allowed = false; }
 inline void blank(FaultFacts& x) { x.active = false; }
-inline void after_decoding(Transaction& x) {  // an older daemon sends only the sentence
-    if (!x.manager_log) x.set_manager_log(events::legacy_manager_log(x.reason.english()));
-    if (x.unconfirmed_at.empty() && x.order && x.order->facts.inferred)
-        x.unconfirmed_at = events::legacy_unconfirmed_at(x.reason.english());
-}
 inline const char* missing(const PaymentStory& x) { return x.payment ? nullptr : "payment"; }
 inline const char* missing(const ParkedPayment& x) { return x.payment ? nullptr : "payment"; }
 

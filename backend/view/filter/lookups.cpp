@@ -26,11 +26,6 @@ Filter lookup_filter(FilterField field, const std::set<std::string>& texts, bool
     return Filter(std::move(term));
 }
 
-bool names_caller(const FilterNodePtr& node) {
-    if (node->op != FilterNode::Op::term) return std::ranges::any_of(node->children, names_caller);
-    return node->field == FilterField::is && (names_choice(*node, FilterIs::mine) || names_choice(*node, FilterIs::watched));
-}
-
 bool asks_for_xid(const FilterNodePtr& node) {
     constexpr std::size_t digits_min = 24;  // shorter words may be references
     if (node->op != FilterNode::Op::term) return node->op != FilterNode::Op::none_of && std::ranges::any_of(node->children, asks_for_xid);
@@ -60,7 +55,5 @@ Filter with_account(const std::string& part) {
 bool names_attempt(const Filter& filter) { return filter.root() && asks_for_xid(filter.root()); }
 
 bool names_past_rejections(const Filter& filter) { return filter.root() && requires_past_rejection(filter.root()); }
-
-bool depends_on_caller(const Filter& filter) { return filter.root() && names_caller(filter.root()); }
 
 }  // namespace indoubt::view

@@ -20,7 +20,5 @@ Filter with_account(const std::string& part);
 bool names_attempt(const Filter& filter);
 // Whether the filter requires state:was-rejected. It then finds a rejected request even if another row stands for its payment.
 bool names_past_rejections(const Filter& filter);
-// Whether the filter contains is:mine or is:watched.
-bool depends_on_caller(const Filter& filter);
 
 }  // namespace indoubt::view

@@ -25,7 +25,7 @@ struct GivenOrder {
     std::string account;             // the account that it changed or opened
     Text outcome;                    // the payment's later outcome, or what was set; empty: nothing to add
     std::int64_t look_again_ns = 0;  // the reminder that a remark sets; 0: unchanged, -1: cleared
-    Text result = {};                // the result of the action itself (view/audit/order_result.h); empty from an older service
+    Text result = {};                // the result of the action itself (view/audit/order_result.h)
     std::string press = {};          // the key of its bulk action (view/audit/bulk_actions.h); empty for a single action
     base::Amount amount = {};        // of the payment, where it is known
     events::NoteFacts facts = {};

@@ -119,7 +119,7 @@ struct Transaction {
     bool votes_traced = false;               // the coordinator's messages were seen, so a vote that it lacks has not arrived
     Text last_event;                         // "COMMIT sent, 1 ACK", for the list
     std::shared_ptr<const events::OperatorNote> order;  // the last operator's order that concerned it; null: none
-    std::int64_t order_hlc = 0;              // when that was given; 0: there is none, or an older service does not tell
+    std::int64_t order_hlc = 0;              // when that was given; 0: there is none
     std::string claimed_by;                  // who works on it; empty: nobody has said so
     std::int64_t look_again_ns = 0;          // when somebody should look at it again, as a person has said; 0: nobody has, or somebody has looked since
     std::int64_t informed_hlc = 0;           // when the customer was last informed; 0: not recorded

@@ -16,7 +16,7 @@ struct CompleteUntil {
         behind,          // payments have left the service's memory before the read model has received them
         unwritable,      // the read model cannot be written, for example because the disk is full
         unreadable_log,  // a log, or a record in it, cannot be read
-        other_service,   // a service of the cluster did not answer, or is too old to say
+        other_service,   // a service of the cluster did not answer
         unreachable,     // the gateway cannot reach a host, whose nodes may have further records
     };
     std::int64_t hlc = 0;  // the answer includes everything that happened up to this time; 0: unknown

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the client joins the pages of a payment list, against an older service that answers from a script.
+// How the client joins the pages of a payment list, against a service that answers from a script.
 #include <grpcpp/security/server_credentials.h>
 #include <grpcpp/server_builder.h>
 
@@ -15,6 +15,7 @@
 #include "client/api/convert.h"
 #include "client/api/operator_client.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
+#include "rpcs/api_level.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -36,15 +37,17 @@ class PagedService final : public v1::OperatorService::Service {
     }
     ~PagedService() override { m_server->Shutdown(); }
 
-    // The page for `token` holds two payments. It is incomplete if another one follows, as when a search runs out of time.
+    // The page for `token` holds two payments.
     v1::ListTransactionsReply& page(const std::string& token, const std::string& next) {
         auto& reply = m_pages[token];
         for (int i = 0; i < 2; ++i)
             indoubt::client::to_message(base::Xid{base::NodeId::of("T"), 1, m_counter--}, *reply.add_transactions()->mutable_xid());
-        reply.set_matched(2);
         reply.set_next_page_token(next);
-        reply.set_incomplete(!next.empty());
         return reply;
+    }
+    grpc::Status GetInfo(grpc::ServerContext*, const v1::GetInfoRequest*, v1::ClusterInfo* reply) override {
+        reply->set_api_level(rpcs::api_level);
+        return grpc::Status::OK;
     }
     grpc::Status ListTransactions(grpc::ServerContext*, const v1::ListTransactionsRequest* request,
                                   v1::ListTransactionsReply* reply) override {
@@ -66,7 +69,7 @@ class PagedService final : public v1::OperatorService::Service {
 class ListPagesTest : public QObject {
     Q_OBJECT
   private slots:
-    void the_list_continues_after_a_page_that_ran_out_of_time() {
+    void the_list_continues_until_its_limit_or_the_last_page() {
         PagedService service;
         service.page("", "second");
         service.page("second", "third");
@@ -81,44 +84,16 @@ class ListPagesTest : public QObject {
         QVERIFY(!some->matched);
     }
 
-    void an_export_reads_pages_and_delivers_each_payment_once() {
-        PagedService service;
-        const v1::Transaction repeated = service.page("", "second").transactions(0);
-        *service.page("second", "").add_transactions() = repeated;
-        std::vector<std::uint64_t> counters;
-        const auto exported = service.client->export_payments({}, [&](const std::vector<view::TransactionPtr>& rows) {
-            for (const auto& row : rows) counters.push_back(row->xid.counter);
-            return true;
-        });
-        QVERIFY(exported.ok() && exported->complete_until.exact());
-        QCOMPARE(counters, (std::vector<std::uint64_t>{100, 99, 98, 97}));
-        QCOMPARE(exported->matched.value_or(0), std::uint64_t{4});
-    }
-
-    void what_the_service_would_ignore_is_an_error() {
-        PagedService service;
-        service.page("", "");
-        QCOMPARE(service.client->page({.filter = {}, .order = {view::SortField::amount}}).error().code, base::ErrorCode::unimplemented);
-        QCOMPARE(service.client->page({"not is:watched"}).error().code, base::ErrorCode::unimplemented);
-    }
-
     void a_log_that_one_page_lacked_makes_the_whole_list_incomplete() {
         PagedService service;
-        service.page("", "second").set_missing("T is not up");
+        v1::CompleteUntil& bound = *service.page("", "second").mutable_complete_until();
+        bound.set_reason(v1::CompleteUntil::REASON_UNREADABLE_LOG);
+        bound.set_detail("T is not up");
         service.page("second", "");
         const auto all = service.client->list("", 100);
         QVERIFY(all.ok() && !all->complete_until.exact());
         QCOMPARE(all->transactions.size(), std::size_t{4});
         QCOMPARE(all->complete_until.detail.english(), std::string("T is not up"));
-    }
-
-    void a_search_that_makes_no_progress_ends_incomplete() {
-        PagedService service;
-        service.page("", "second");
-        service.page("second", "second");
-        const auto all = service.client->list("", 100);
-        QVERIFY(all.ok() && !all->complete_until.exact());
-        QCOMPARE(all->transactions.size(), std::size_t{4});
     }
 };
 

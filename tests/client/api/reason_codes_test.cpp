@@ -58,26 +58,6 @@ class ReasonCodesTest : public QObject {
             QVERIFY(received({grpc::StatusCode::FAILED_PRECONDITION, "wait", odd}) == base::failed_precondition("wait"));
     }
 
-    void the_errors_of_an_older_daemon_get_the_same_codes() {
-        const std::pair<const char*, const char*> released[] = {
-            {"the request is made: a forced outcome of more than 100.00 EUR needs a second person", "APPROVAL_PENDING"},
-            {"the request is made, and nobody has answered it yet; who may approve it: Ben", "APPROVAL_PENDING"},
-            {"not carried out, and Ben has asked to force COMMIT at A since", "REQUEST_SUPERSEDED"},
-            {"not carried out: the request has lapsed, for since then: C went down", "REQUEST_EXPIRED"},
-            {"not carried out: Ana has withdrawn the request", "REQUEST_WITHDRAWN"},
-            {"not carried out: Ben has declined it: Ana has withdrawn the request", "REQUEST_DECLINED"},
-            {"approved, and not carried out: A is down; if it is still needed, it has to be asked for again", "APPROVED_NOT_CARRIED_OUT"},
-            {"Ben has approved it, and it was not carried out; if it is still needed, it has to be asked for again",
-             "APPROVED_NOT_CARRIED_OUT"},
-            {"Ben has approved it already, at 2026-11-20 08:15:30 UTC", "FAILED_PRECONDITION"},
-        };
-        for (const auto& [message, reason] : released) {
-            const base::Error error = received({grpc::StatusCode::FAILED_PRECONDITION, message});
-            QCOMPARE(reason_of(error), std::string(reason));
-            QCOMPARE(error.message, std::string(message));
-        }
-    }
-
     void the_message_of_a_daemon_with_codes_is_not_interpreted() {
         for (const auto& error : {base::failed_precondition("the request is made"), base::not_found("no account is named CANCELLED")})
             QVERIFY(received(transport::to_status(error)) == error);

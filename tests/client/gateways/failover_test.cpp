@@ -77,7 +77,7 @@ class FailoverTest : public QObject {
     void an_interrupted_payment_is_repeated_with_its_key() {
         m_first->script({transport::to_status({base::ErrorCode::unavailable, "lost", base::ReasonCode::primary_lost})});
         QCOMPARE(pay_one(false).value().outcome, events::Outcome::commit);
-        QCOMPARE(requests(), std::string("info;pay k;pay k;"));
+        QCOMPARE(requests(), std::string("pay k;pay k;"));
     }
 
     void an_abort_is_reported_only_if_no_earlier_attempt_can_commit() {
@@ -94,7 +94,7 @@ class FailoverTest : public QObject {
         const auto restart = [&] { return m_client->node(base::NodeId::of("B"), client::NodeAction::restart, "Ana"); };
         m_first->script({m_broken, m_no_primary});
         QVERIFY(fails_with(restart(), "check whether it took effect"));
-        QCOMPARE(requests(), std::string("info;control;"));
+        QCOMPARE(requests(), std::string("control;"));
         QVERIFY(restart().ok());
     }
 
@@ -103,7 +103,7 @@ class FailoverTest : public QObject {
             m_first->script({transport::to_status(base::unavailable("node T is down"))});
             QVERIFY(fails_with(pay_one(in_stream), "node T is down"));
         }
-        QCOMPARE(requests(), std::string("info;pay k;pay k;"));
+        QCOMPARE(requests(), std::string("pay k;pay k;"));
     }
 
     void an_import_compares_its_file_again_and_resends_only_unanswered_rows() {
@@ -111,7 +111,7 @@ class FailoverTest : public QObject {
         const auto session = m_client->submit_session();
         QVERIFY(session->compare({payment("a"), payment("b")}).ok());
         for (const char* key : {"a", "b"}) QCOMPARE(pay(*session, key).value().outcome, events::Outcome::commit);
-        QCOMPARE(requests(), std::string("info;compare a;compare b;pay a;pay b;compare a;compare b;pay b;"));
+        QCOMPARE(requests(), std::string("compare a;compare b;pay a;pay b;compare a;compare b;pay b;"));
     }
 
     void closing_a_session_during_a_failover_answers_every_payment() {
@@ -139,11 +139,28 @@ class FailoverTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(sink.received == 2 && sink.restarts == 1, 60000);
     }
 
+    void a_gateway_that_fails_during_the_check_of_its_level_has_executed_nothing() {
+        m_first->fails_info = true;
+        const auto fresh = [&] { return client_of(m_cluster.directory, m_first->address() + "," + m_second->address()); };
+        QVERIFY(fresh()->node(base::NodeId::of("B"), client::NodeAction::restart, "Ana").ok());
+        m_second->outcome = v1::OUTCOME_ABORT;
+        QCOMPARE(pay(*fresh()->submit_session(), "k").value().outcome, events::Outcome::abort);
+        QCOMPARE(m_first->requests(), std::string());
+        QCOMPARE(m_second->requests(), std::string("control;pay k;"));
+    }
+
+    void a_gateway_of_another_level_gets_no_payment() {
+        m_first->api_level = m_second->api_level = rpcs::api_level + 1;
+        m_client = client_of(m_cluster.directory, m_first->address() + "," + m_second->address());
+        for (const bool in_stream : {false, true}) QVERIFY(fails_with(pay_one(in_stream), "upgrade this client"));
+        QCOMPARE(requests(), std::string());
+    }
+
     void a_gateway_with_a_foreign_certificate_gets_no_call() {
         tests::ScriptedGateway foreign(certificate_of(make_cluster("other")));
         QVERIFY(fails_with(client_of(m_cluster.directory, foreign.address())->info(), "certificate"));
         QVERIFY(client_of(m_cluster.directory, foreign.address() + "," + m_first->address())->info().ok());
-        QVERIFY(foreign.requests().empty());
+        QCOMPARE(foreign.infos.load(), 0);
     }
 
     void missing_files_are_named() {
@@ -157,7 +174,7 @@ class FailoverTest : public QObject {
             return client::connect({{host + ":" + std::to_string(plain.port()), m_cluster.directory / "owner.token"}}).value()->info();
         };
         QVERIFY(fails_with(info_at("[::ffff:127.0.0.1]"), "token was not sent"));  // This spelling would reach the same server.
-        QVERIFY(plain.requests().empty());
+        QCOMPARE(plain.infos.load(), 0);
         QVERIFY(info_at("127.0.0.1").ok());
     }
 };

@@ -10,18 +10,22 @@
 
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/transport/channel.h"
+#include "rpcs/api_level.h"
 
 namespace indoubt::tests {
 
 class ScriptedGateway : public v1::OperatorService::Service {
   public:
     std::atomic<v1::Outcome> outcome = v1::OUTCOME_COMMIT;
+    std::atomic<std::uint32_t> api_level;
+    std::atomic<int> infos = 0;  // GetInfo is counted, but is neither recorded nor scripted.
+    std::atomic<bool> fails_info = false;
 
-    explicit ScriptedGateway(const std::optional<security::TlsFiles>& tls) {
+    explicit ScriptedGateway(const std::optional<security::TlsFiles>& tls, const std::string& at = "127.0.0.1:0",
+                             std::uint32_t level = rpcs::api_level)
+        : api_level(level) {
         grpc::ServerBuilder builder;
-        if (!(tls ? transport::listen_on(builder, "127.0.0.1:0", &m_port, *tls, false)
-                  : transport::listen_on(builder, "127.0.0.1:0", &m_port)))
-            std::abort();
+        if (!(tls ? transport::listen_on(builder, at, &m_port, *tls, false) : transport::listen_on(builder, at, &m_port))) std::abort();
         m_server = builder.RegisterService(this).BuildAndStart();
     }
     ~ScriptedGateway() override { stop(); }
@@ -41,7 +45,9 @@ class ScriptedGateway : public v1::OperatorService::Service {
 
     grpc::Status GetInfo(grpc::ServerContext*, const v1::GetInfoRequest*, v1::ClusterInfo* reply) override {
         reply->set_address(address());
-        return record("info");
+        reply->set_api_level(api_level);
+        ++infos;
+        return fails_info ? grpc::Status(grpc::UNAVAILABLE, "Socket closed") : grpc::Status::OK;
     }
     grpc::Status ControlNode(grpc::ServerContext*, const v1::ControlNodeRequest* request, v1::ControlNodeReply* reply) override {
         reply->mutable_node()->set_node(request->node());

@@ -13,12 +13,13 @@ using namespace indoubt;
 
 namespace {
 
-// An older service that does not report its time.
-class OldCluster : public tests::FakeCluster {
+// A cluster that has not reported its time yet.
+class SilentCluster : public tests::FakeCluster {
   public:
     std::atomic<client::EventSink*> sink = nullptr;
     std::unique_ptr<client::Subscription> watch(client::EventSink& to, std::uint64_t) override {
         to.connection({});
+        to.whole(true);
         sink = &to;
         return nullptr;
     }
@@ -37,7 +38,7 @@ class FeedClockTest : public QObject {
             return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count() +
                    slept;
         };
-        const auto cluster = std::make_shared<OldCluster>();
+        const auto cluster = std::make_shared<SilentCluster>();
         console::feed::Feed feed;
         feed.attach(cluster);
         QTRY_VERIFY(cluster->sink != nullptr);

@@ -12,13 +12,7 @@ using console::feed::Feed;
 class FeedMissedTest : public QObject {
     Q_OBJECT
   private slots:
-    void payments_that_finished_during_a_gap_are_not_stuck_data() {
-        QTest::addColumn<bool>("older");  // such a service dates the gap by its own newest event
-        QTest::newRow("this version") << false;
-        QTest::newRow("an older service") << true;
-    }
     void payments_that_finished_during_a_gap_are_not_stuck() {
-        QFETCH(bool, older);
         tests::Script s;
         operators::Folded folded;
         const auto happened = [&] {
@@ -44,7 +38,7 @@ class FeedMissedTest : public QObject {
         events::Event gap;
         gap.kind = events::EventKind::gap;
         gap.node = base::NodeId::of("hub");
-        gap.hlc = gap.at_ns = older ? s.log.back().hlc + 1 : s.log.front().hlc;
+        gap.hlc = gap.at_ns = s.log.front().hlc;
         gap.payload = std::make_shared<const events::Note>(missed);
         std::vector<events::Event> received = {gap};
         for (auto& event : folded.restate()) received.push_back(std::move(event));

@@ -197,18 +197,9 @@ class FeedPastTest : public QObject {
 
     // A partially replayed history would look like stuck payments.
     void nothing_is_shown_before_the_stream_has_caught_up() {
-        struct AnnouncingCluster : tests::PastCluster {
-            using PastCluster::PastCluster;
-            std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t from) override {
-                sink.whole(false);
-                auto subscription = PastCluster::watch(sink, from);
-                sink.whole(true);
-                return subscription;
-            }
-        };
-        auto cluster = std::make_shared<AnnouncingCluster>(m_log, m_day.from);
+        auto cluster = std::make_shared<tests::PastCluster>(m_log, m_day.from);
         cluster->halting = [](client::EventSink& sink, std::vector<events::Event> rest) {
-            QThread::msleep(silenceMs + 100);
+            QThread::msleep(400);
             sink.events(std::move(rest));
         };
         Feed feed;
@@ -217,22 +208,6 @@ class FeedPastTest : public QObject {
         feed.attach(cluster);
         QTRY_VERIFY(feed.newest().last_hlc() == m_log.back().hlc);
         QCOMPARE(open, std::size_t{0});
-    }
-
-    // An older service does not announce that it has caught up. A busy machine can only lengthen the wait that is measured here.
-    void a_stream_that_announces_nothing_is_shown_only_after_a_silence() {
-        auto cluster = std::make_shared<tests::PastCluster>(m_log, m_day.from);
-        cluster->halting = [](client::EventSink&, const std::vector<events::Event>&) {};
-        Feed feed;
-        QElapsedTimer clock;
-        qint64 shownAfterMs = -1;
-        connect(&feed, &Feed::arrived, this, [&] {
-            if (shownAfterMs < 0 && feed.newest().last_hlc() != 0) shownAfterMs = clock.elapsed();
-        });
-        clock.start();
-        feed.attach(cluster);
-        QTRY_VERIFY(shownAfterMs >= 0);
-        QVERIFY2(shownAfterMs >= silenceMs, qPrintable(QString::number(shownAfterMs)));
     }
 
     // The bound is in bytes, not in events.
@@ -258,7 +233,6 @@ class FeedPastTest : public QObject {
     }
 
   private:
-    static constexpr int silenceMs = 300;  // After this silence, the feed assumes that an older service has caught up.
     Day m_day;
     std::vector<events::Event> m_log;
 };

@@ -28,17 +28,13 @@ namespace {
 // Sends the events that the test supplies.
 class TellingCluster : public tests::FakeCluster {
   public:
-    explicit TellingCluster(bool says) : m_says(says) {}
     std::atomic<client::EventSink*> sink = nullptr;
     std::unique_ptr<client::Subscription> watch(client::EventSink& to, std::uint64_t) override {
-        if (m_says) to.whole(false);
+        to.whole(false);
         to.connection({});
         sink = &to;
         return nullptr;
     }
-
-  private:
-    const bool m_says;  // whether it announces the end of the replay; an older service does not
 };
 
 // The first text that makes a claim about the current state.
@@ -75,7 +71,7 @@ class FeedReadingTest : public QObject {
         story->restart("T");
         story->passMs(3000);
         const auto rest = story->takeEvents();
-        const auto cluster = std::make_shared<TellingCluster>(true);
+        const auto cluster = std::make_shared<TellingCluster>();
         console::shell::Parts parts;
         console::watch::WatchPlace watch(parts.context);
         console::desk::DeskPlace desk(parts.context);
@@ -133,7 +129,7 @@ class FeedReadingTest : public QObject {
 
     // In a short window, one line represents all queues but one.
     void the_other_queues_are_not_called_empty_before_everything_is_read() {
-        const auto cluster = std::make_shared<TellingCluster>(true);
+        const auto cluster = std::make_shared<TellingCluster>();
         console::shell::Parts parts;
         console::desk::DeskPlace desk(parts.context);
         parts.feed.attach(cluster);
@@ -158,20 +154,18 @@ class FeedReadingTest : public QObject {
     }
 
     void a_cluster_without_history_is_ready_quickly() {
-        for (const bool says : {true, false}) {
-            const auto cluster = std::make_shared<TellingCluster>(says);
-            console::feed::Feed feed;
-            feed.attach(cluster);
-            QVERIFY(feed.reading());
-            QTRY_VERIFY(cluster->sink != nullptr);
-            if (says) (*cluster->sink).whole(true);
-            QTRY_VERIFY(!feed.reading());
-        }
+        const auto cluster = std::make_shared<TellingCluster>();
+        console::feed::Feed feed;
+        feed.attach(cluster);
+        QVERIFY(feed.reading());
+        QTRY_VERIFY(cluster->sink != nullptr);
+        (*cluster->sink).whole(true);
+        QTRY_VERIFY(!feed.reading());
     }
 
     // The newest event of an idle cluster is some seconds old. That does not make the console late.
     void an_idle_cluster_is_not_reported_as_delayed() {
-        const auto cluster = std::make_shared<TellingCluster>(true);
+        const auto cluster = std::make_shared<TellingCluster>();
         console::feed::Feed feed;
         feed.attach(cluster);
         QTRY_VERIFY(cluster->sink != nullptr);

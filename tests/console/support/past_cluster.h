@@ -25,11 +25,13 @@ class PastCluster : public FakeCluster {
     std::function<void(client::EventSink&, std::vector<events::Event>)> halting;
 
     std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t) override {
+        sink.whole(false);
         sink.events(state());
         const auto then =
             m_log.begin() + static_cast<std::ptrdiff_t>(m_from + (halting ? (m_log.size() - m_from) / 2 : m_log.size() - m_from));
         sink.events({m_log.begin() + static_cast<std::ptrdiff_t>(m_from), then});
         if (halting) halting(sink, {then, m_log.end()});
+        sink.whole(true);
         return nullptr;
     }
     base::Result<client::PointInTime> moment(std::int64_t at_hlc, std::size_t) override {

@@ -77,7 +77,7 @@ void PaymentPages::restart() {
     m_waiting.reset();
     m_total.reset();
     m_totalShown.reset();
-    m_answered = m_counted = m_more = m_fromService = m_unsupported = false;
+    m_answered = m_counted = m_more = m_fromService = false;
     m_near.clear();
     m_pending = 0;
     m_last -= std::exchange(m_first, 0);
@@ -162,7 +162,7 @@ QString PaymentPages::notice() const {
 
 // Rows that came from the service stay when it is unreachable. For a new query, the view is the only source left.
 PaymentSource PaymentPages::source() const {
-    return {m_context, near() ? m_near : m_filter, m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService), m_scope};
+    return {m_context, near() ? m_near : m_filter, m_order, m_context.feed->outOfTouch() && !m_fromService, m_scope};
 }
 
 void PaymentPages::onFeed(bool restarted) {
@@ -257,9 +257,6 @@ void PaymentPages::read(int row, bool refreshing) {
             }
             succeed(m_reading, asked, range.bound);
             take(std::move(range), refreshing && m_answered);
-        } else if (answer.error().code == base::ErrorCode::unimplemented && !m_answered && !asked.local()) {
-            m_unsupported = true;
-            m_reading.poller.restart();
         } else {
             fail(m_reading, answer.error());
             if (!m_answered) setRows({}, true);  // they belong to another query
@@ -272,7 +269,6 @@ void PaymentPages::read(int row, bool refreshing) {
         for (const std::string& wider : nearFilters) {
             if (start > 0 || !range || !range->rows.empty()) break;
             auto others = readRange(asked.withFilter(wider), client, from, wanted, stop);
-            if (!others && others.error().code == base::ErrorCode::invalid_argument) break;  // The service is older.
             if (others && !others->rows.empty()) others->near = feed::exact(wider);
             range = std::move(others);
         }

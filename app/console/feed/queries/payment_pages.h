@@ -49,11 +49,11 @@ class PaymentPages : public QObject {
     view::Scope scope() const { return m_scope; }
     bool near() const { return !m_near.isEmpty(); }
     bool asked() const { return m_asked; }
-    bool answered() const { return m_answered; }                                      // the rows belong to the current query
-    bool hasMore() const { return m_more; }                                           // further rows follow the last one
-    bool settled() const;                                                             // answered and counted, and the visible rows are read
-    std::optional<std::uint64_t> total() const;                                       // all matches; absent until they are counted
-    bool counting() const { return m_asked && m_counts && !m_counted && !failed(); }  // an older service may never give a total
+    bool answered() const { return m_answered; }  // the rows belong to the current query
+    bool hasMore() const { return m_more; }       // further rows follow the last one
+    bool settled() const;                         // answered and counted, and the visible rows are read
+    std::optional<std::uint64_t> total() const;   // all matches; absent until they are counted
+    bool counting() const { return m_asked && m_counts && !m_counted && !failed(); }
     view::CompleteUntil completeUntil() const { return view::earlier_of(m_reading.bound, m_counting.bound); }
     bool exact() const { return m_answered && notice().isEmpty(); }
     // A sentence if the answer is incomplete or the last call failed; the rows are then the last ones received.
@@ -130,7 +130,7 @@ class PaymentPages : public QObject {
     int m_lateRefreshes = 0;             // still to come, one a second
     bool m_asked = false, m_answered = false, m_counted = false, m_more = false, m_held = false, m_active = true, m_counts = true;
     bool m_ages = false;  // the answer can change with time alone
-    bool m_fromService = false, m_unsupported = false;
+    bool m_fromService = false;
 };
 
 }  // namespace indoubt::console::feed

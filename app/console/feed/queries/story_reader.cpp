@@ -75,7 +75,7 @@ void StoryReader::ask() {
     m_context.executor->run(
         this, {}, [xid = m_context.selection->xid()](client::OperatorClient& client) { return client::story_of(client, {.xid = xid}); },
         m_poller.call([this](const base::Result<view::PaymentStory>& answer) {
-            const bool incomplete = answer ? !answer->complete_until.exact() : answer.error().code != base::ErrorCode::unimplemented;
+            const bool incomplete = !answer || !answer->complete_until.exact();
             m_poller.setPauseLeast(incomplete ? retryMs : pauseMs);
             if (incomplete) m_poller.request();
             take(answer);
@@ -84,7 +84,7 @@ void StoryReader::ask() {
 
 void StoryReader::take(const base::Result<view::PaymentStory>& answer) {
     Selection& selection = *m_context.selection;
-    if (!answer) return selection.setStory(selection.story(), answer.error().code != base::ErrorCode::unimplemented);
+    if (!answer) return selection.setStory(selection.story(), true);
     selection.setStory(std::make_shared<const view::PaymentStory>(*answer));
     // A request that has started has no page of its own any more.
     if (view::is_request(selection.xid())) selection.selectPayment(answer->payment->xid);

@@ -19,8 +19,8 @@ void UsersReader::ask() {
     m_context.executor->run(
         this, {}, [](client::OperatorClient& c) { return c.people(); },
         m_poller.call([this, before = m_context.session->people()](const base::Result<view::Users>& people) {
-            if (m_context.session->people() != before) return;      // A dialog has saved a change, which this answer may lack.
-            if (people.ok()) m_context.session->setUsers(*people);  // an older cluster has no users except its owner
+            if (m_context.session->people() != before) return;  // A dialog has saved a change, which this answer may lack.
+            if (people.ok()) m_context.session->setUsers(*people);
         }));
 }
 

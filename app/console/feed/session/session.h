@@ -74,7 +74,7 @@ class Session : public QObject {
   private:
     QString m_person;
     QString m_cluster;
-    view::Users m_users{{}, {}, {{}, true, true, true}, true, true};  // until a cluster says more; an older one knows nobody but its owner
+    view::Users m_users{{}, {}, {{}, true, true, true}, true, true};  // until a cluster says more
     Role m_role = Role::Owner;
     theme::Environment m_environment = theme::Environment::Sandbox;
     Zone m_zone = Zone::Local;

@@ -125,7 +125,7 @@ void Feed::show(Publication p) {
     std::erase_if(m_activity, [&](const ActivitySecond& second) { return second.second < oldest / second_ns; });
     if (p.folded) std::erase_if(m_marks, [&](const TimeBarMark& mark) { return mark.hlc < oldest; });
     if (p.sinceHlc) m_wholeHlc = p.sinceHlc;
-    if (p.arrivedAtNs) heard(p, p.reading || other);
+    if (p.arrivedAtNs) heard(p);
     if (p.connection) contact(m_stream = localized(*p.connection));
     emit arrived();
     if (isLive()) {

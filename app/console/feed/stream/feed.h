@@ -195,7 +195,7 @@ class Feed : public QObject {
     void show(Publication p);
     // feed_clock.cpp
     std::int64_t runningHlc() const;
-    void heard(const Publication& news, bool past);
+    void heard(const Publication& news);
     void askClock();
     void askHosts();
     void clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs);
@@ -244,7 +244,7 @@ class Feed : public QObject {
     QString m_connection, m_stream;                             // the second: as the stream of events says
     bool m_attached = false, m_steps = false, m_reading = false, m_rejectedPayments = false;
     view::WatermarkClock m_watermark;                                      // what time it is, as the cluster says
-    std::int64_t m_lastHlc = 0, m_lastHlcAtNs = 0, m_lagNs = 0; // where it does not
+    std::int64_t m_lastHlc = 0, m_lastHlcAtNs = 0;              // until it has said so, and without a cluster
     bool m_behind = false, m_idle = false;
     std::function<std::int64_t()> m_wallNs;
 };

@@ -12,7 +12,6 @@ namespace indoubt::console::feed {
 namespace {
 constexpr std::int64_t day_ns = 86'400'000'000'000;
 constexpr std::int64_t behind_from_ns = 3'000'000'000, behind_until_ns = 1'500'000'000;
-constexpr std::int64_t late_most_ns = 10'000'000'000, fresh_ns = 2'000'000'000;  // for a cluster that does not report its time
 }  // namespace
 
 std::int64_t Feed::runningHlc() const {
@@ -24,25 +23,15 @@ std::int64_t Feed::runningHlc() const {
     return std::max(wall, since);  // a clock behind the cluster's would give negative ages
 }
 
-std::int64_t Feed::lagNs() const {
-    if (m_attached && m_watermark.known()) return m_reading ? 0 : m_watermark.late_ns(steadyNs());
-    // An older service does not report its time. The lag of the last event soon becomes stale: an idle stream that has been read to its end
-    // is not behind.
-    return steadyNs() - m_lastHlcAtNs > fresh_ns ? 0 : m_lagNs;
-}
+std::int64_t Feed::lagNs() const { return m_attached && m_watermark.known() && !m_reading ? m_watermark.late_ns(steadyNs()) : 0; }
 
 bool Feed::behind() const { return m_behind && lagNs() > behind_until_ns; }
 
-void Feed::heard(const Publication& news, bool past) {
+void Feed::heard(const Publication& news) {
     const std::int64_t now = steadyNs();
     m_watermark.heard(news.heardHlc, now);
     m_lastHlc = news.lastHlc;
     m_lastHlcAtNs = now;
-    // The delay from the event to its arrival here. Replayed events are old but not late, so for them only the delay inside the console
-    // counts.
-    m_lagNs = m_wallNs() - m_lastHlc;
-    if (past || m_lagNs > late_most_ns) m_lagNs = now - news.arrivedAtNs;
-    m_lagNs = std::max<std::int64_t>(m_lagNs, 0);
     if (m_connection != m_stream) contact(m_stream);
 }
 
@@ -71,8 +60,6 @@ void Feed::clockReceived(const base::Result<client::ClusterClock>& clock, std::i
         const std::int64_t pause = m_idle ? Inside::idle_ms * 1'000'000LL : 0;
         m_watermark.answered({clock->now_hlc, clock->watermark_hlc, clock->newest_hlc}, askedAtNs, cameAtNs, pause);
         if (m_connection != m_stream) contact(m_stream);
-    } else if (clock.error().code == base::ErrorCode::unimplemented) {
-        m_inside->ask.stop();
     } else if (clock.error().code == base::ErrorCode::unauthenticated) {
         m_inside->ask.stop();  // until the stream is back
         m_rejectedPayments = true;

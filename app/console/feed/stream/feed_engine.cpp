@@ -18,8 +18,6 @@ constexpr auto publish_interval = std::chrono::milliseconds(33);
 // Each publication copies what has changed and repaints the lists. Above this rate of events, their rows pass too fast to be read anyway.
 constexpr auto busy_publish_interval = std::chrono::milliseconds(200);
 constexpr double busy_events_per_second = 4000;
-constexpr auto silence = std::chrono::milliseconds(300);
-constexpr auto reported_silence = std::chrono::seconds(5);  // an older service dates what was missed by its newest event
 constexpr auto patience = std::chrono::seconds(20);  // by then something is shown in any case
 constexpr std::size_t slice_events = 4096;          // between two looks at orders: some milliseconds
 constexpr std::size_t overlap_events_max = 16384;   // an heir begins so far back, so that what comes late finds its place in it
@@ -146,7 +144,7 @@ void FeedEngine::run() {
             std::unique_lock lock(m_mutex);
             const auto ready = [this] { return m_stop || m_restartOrder || m_seekOrder || m_connection || m_whole || !m_inbox.empty() || !m_toldInbox.empty(); };
             if (m_dirty) m_something.wait_until(lock, last + interval, ready);
-            else if (m_reading) m_something.wait_until(lock, Clock::now() + silence, ready);
+            else if (m_held) m_something.wait_until(lock, m_beganAt + patience, ready);
             else if (m_retired) m_something.wait_until(lock, m_retiredAt + retire_time, ready);
             else m_something.wait(lock, ready);
             if (m_stop) return;
@@ -157,18 +155,14 @@ void FeedEngine::run() {
                 m_heir.reset();
                 m_draft = {};
                 m_draft.restarted = true;
-                m_behindHlc = std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
-                m_beganAt = m_batchAt = Clock::now();
+                m_beganAt = Clock::now();
                 m_reading = m_held = true;
-                m_inTouch = m_says = false;
                 m_seenDown.clear();
                 m_heardHlc = 0;
                 m_missed.reset();
                 m_dirty = true;
             }
             if (m_connection) {
-                if (m_connection->empty() && !m_inTouch) m_batchAt = Clock::now();
-                m_inTouch = m_connection->empty();
                 m_draft.connection = std::move(m_connection);
                 m_connection.reset();
                 m_dirty = true;
@@ -179,16 +173,11 @@ void FeedEngine::run() {
             whole.swap(m_whole);
         }
         m_room.notify_all();
-        if (whole) m_says = true;
         if (whole == false) m_reading = m_dirty = true;
         const bool taken = std::any_of(gone.begin(), gone.end(), [this](const Publication& before) { return before.generation == m_generation; });
         gone.clear();
         if (m_retired && (taken || Clock::now() - m_retiredAt >= retire_time)) m_retired.reset();
         const std::int64_t arrived = steadyNs();
-        if (!batch.empty()) {
-            m_batchAt = Clock::now();
-            m_inTouch = true;
-        }
         const std::size_t slice = std::min(slice_events, m_eventsMax / 8);  // a slice is what the bound may be passed by
         for (std::size_t from = 0; from < batch.size(); from += slice) {
             m_draft.arrivedAtNs = arrived;  // each part that is shown says up to when it tells
@@ -344,17 +333,9 @@ void FeedEngine::answerSeek() {
 }
 
 // Payments of yesterday are told from their beginning on. Until their end has come too they would look stuck, so nothing is shown before the
-// service says that it has told all. An older one does not: it has when an event is younger than the connection, or none comes any more.
+// service says that it has told all.
 void FeedEngine::seeWhetherWhole() {
-    if (!m_reading) return;
-    const auto now = Clock::now();
-    if (m_missed && now - m_batchAt >= reported_silence) goOn();
-    const bool late = now - m_beganAt >= patience, broken = m_draft.connection && !m_draft.connection->empty();
-    const bool silent = now - m_batchAt >= silence || m_history.now().last_hlc() >= m_behindHlc;
-    if (m_inTouch && !m_says && !m_missed && (silent || late)) {
-        m_reading = false;
-        m_dirty = true;
-    }
+    const bool late = Clock::now() - m_beganAt >= patience, broken = m_draft.connection && !m_draft.connection->empty();
     if (!m_reading || late || broken) m_held = false;
 }
 

@@ -130,9 +130,7 @@ class FeedEngine : public client::EventSink {
     // The stream still tells the past.
     bool m_reading = false;
     bool m_held = false;                                        // and nothing has been shown yet: half of it would look like an alarm
-    bool m_inTouch = false, m_says = false;                     // the service answers, and will say when it has told all
-    std::int64_t m_behindHlc = 0;                               // when the connection began
-    std::chrono::steady_clock::time_point m_beganAt, m_batchAt;
+    std::chrono::steady_clock::time_point m_beganAt;
     std::thread m_thread;
 };
 

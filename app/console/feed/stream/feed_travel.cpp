@@ -302,7 +302,7 @@ void Feed::askSpan() {
     inside->untilSpan = indexing() ? indexing_every_s : span_every_s;
     inside->pool.start([this, client = inside->client] {
         auto span = client->history_span();
-        if (!span.ok()) return;  // an older service: the bar shows what is in memory
+        if (!span.ok()) return;  // the bar shows what is in memory
         auto known = std::make_shared<client::HistorySpan>(std::move(*span));
         QMetaObject::invokeMethod(
             this,

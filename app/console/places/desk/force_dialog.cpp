@@ -175,11 +175,11 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
 void ForceDialog::askUsers() {
     setBusy(true, tr("Checking whether approval is required..."));
     m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.people(); }, [this](const base::Result<view::Users>& people) {
-        if (!people.ok() && people.error().code != base::ErrorCode::unimplemented) {  // an older cluster asks nobody
+        if (!people.ok()) {
             setBusy(true, tr("Cannot check whether approval is required: %1").arg(feed::localized(people.error().message)));
             return QTimer::singleShot(1000, this, &ForceDialog::askUsers);
         }
-        if (people.ok()) m_context.session->setUsers(*people);
+        m_context.session->setUsers(*people);
         showApproval();
         setBusy(false);
     });
@@ -261,8 +261,8 @@ void ForceDialog::carryOut() {
     };
     const auto carry = [request, asks = m_asks, transaction = m_context.feed->newest().find(m_xid)](client::OperatorClient& c) -> base::Result<Answer> {
         const auto people = c.people();
-        if (!people.ok() && people.error().code != base::ErrorCode::unimplemented) return people.error();
-        if (people.ok() && transaction && view::second_above(people->second_above, *transaction).has_value() != asks) return Answer{*people};
+        if (!people.ok()) return people.error();
+        if (transaction && view::second_above(people->second_above, *transaction).has_value() != asks) return Answer{*people};
         const auto reply = c.order(request);
         return reply.ok() ? base::Result<Answer>(Answer{}) : reply.error();
     };

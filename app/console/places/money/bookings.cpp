@@ -135,15 +135,13 @@ void Bookings::take(const base::Result<client::AccountHistory>& page) {
         emit changed();
         return;
     }
-    // An older service returns everything, including postings after the boundary, which the view has or is about to receive.
     std::vector<view::Posting> older = page->postings;
-    std::erase_if(older, [this](const view::Posting& posting) { return posting.hlc > m_from; });
     std::stable_sort(older.begin(), older.end(), sooner);
     m_old = both(m_old, older);
     for (const auto& payment : page->payments)
         if (payment) m_payments.emplace(payment->xid, payment);
     m_whole = page->complete;
-    m_end = page->older_hlc == 0;  // an older service returns all it has at once, which may not reach back to the opening
+    m_end = page->older_hlc == 0;
     if (!m_end)
         m_before = page->older_hlc;
     else if (!m_old.empty())

@@ -41,7 +41,7 @@ void Acknowledgements::add(const view::Cause& cause) {
             if (answer.ok()) {
                 m_list.acknowledgements.push_back(*answer);
                 m_context.navigator->say(tr("Acknowledged: %1.").arg(title));
-            } else if (answer.error().code == base::ErrorCode::unimplemented || answer.error().code == base::ErrorCode::permission_denied) {
+            } else if (answer.error().code == base::ErrorCode::permission_denied) {
                 m_local.add(m_context.feed->newest(), cause);
                 m_context.navigator->say(tr("The alert is hidden only in this console. %1").arg(feed::errorText(answer.error())));
             } else {

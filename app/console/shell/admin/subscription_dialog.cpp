@@ -104,7 +104,7 @@ void SubscriptionDialog::addWebhook(const outbox::Subscription& current) {
     m_cloudEvents->setToolTip(feed::qs(std::string(outbox::content_type)));
     if (m_change.action == SubscriptionAction::set_webhook) {
         if (current.parallel != 0) m_parallel->setText(QString::number(current.parallel));
-        m_cloudEvents->setChecked(m_hadCloudEvents = current.content_type == outbox::content_type);
+        m_cloudEvents->setChecked(current.content_type == outbox::content_type);
     }
     const auto showFields = [this, hint](bool posts) {
         for (QWidget* field : std::initializer_list<QWidget*>{m_url, m_secret, hint, m_parallel, m_cloudEvents})
@@ -131,9 +131,7 @@ void SubscriptionDialog::save() {
         change.webhook.parallel = m_parallel->text().toUInt();
         if (!typed(m_parallel).empty() && (change.webhook.parallel == 0 || change.webhook.parallel > outbox::parallel_max))
             return showResult(tr("Enter a number of requests from 1 to %1.").arg(outbox::parallel_max), true, m_parallel);
-        // An older daemon has no such option, so it is sent only when it changes.
-        if (m_cloudEvents->isChecked() != m_hadCloudEvents)
-            change.webhook.content_type = m_hadCloudEvents ? outbox::default_content_type : outbox::content_type;
+        change.webhook.content_type = m_cloudEvents->isChecked() ? outbox::content_type : outbox::default_content_type;
     }
     if (change.action == SubscriptionAction::skip && typed(m_reason).empty())
         return showResult(tr("Enter a reason for the audit log."), true, m_reason);

@@ -26,7 +26,6 @@ class SubscriptionDialog : public feed::JobDialog {
     QLineEdit *m_application = nullptr, *m_parallel = nullptr;
     QComboBox* m_start = nullptr;
     QCheckBox *m_full = nullptr, *m_byPayment = nullptr, *m_posts = nullptr, *m_cloudEvents = nullptr;
-    bool m_hadCloudEvents = false;
 };
 
 }  // namespace indoubt::console::shell

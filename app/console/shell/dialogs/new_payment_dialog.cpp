@@ -366,7 +366,7 @@ void NewPaymentDialog::fillProtocols() {
 // Follow-ups begin at the payment that they continue.
 void NewPaymentDialog::askTypes() {
     m_context.executor->run(this, {}, [](client::OperatorClient& c) { return client::list_types(c); }, [this](const base::Result<std::vector<client::PaymentType>>& known) {
-        if (!known.ok()) return;  // an older cluster knows none
+        if (!known.ok()) return;
         for (const auto& type : *known) {
             if (!type.after.empty() || (type.name == "transfer" && !type.loaded)) continue;
             m_types.push_back(type);
@@ -555,8 +555,6 @@ void NewPaymentDialog::submit() {
     std::optional<events::ProtocolChoice> protocol;
     if (const QString chosen = m_protocol->currentData().toString(); !chosen.isEmpty()) protocol = events::ProtocolChoice{chosen.toStdString(), m_usual.cooperative};
     m_context.executor->run(this, tr("pay"), [payment, protocol](client::OperatorClient& c) -> base::Result<client::SubmitReply> {
-                                if (payment->recurrence)
-                                    if (const auto supported = client::require_series(c); !supported) return supported.error();
                                 return c.submit(*payment, protocol, client::Wait::none);
                             },
                             [this, payment](const base::Result<client::SubmitReply>& answer) {

@@ -26,6 +26,11 @@ StartFailure connectFailure(const base::Error& error, const QString& target) {
     using Code = base::ErrorCode;
     StartFailure failure;
     failure.elsewhere = StartPage::tr("Start a local cluster");
+    if (error.reason == base::ReasonCode::api_level_differs) {
+        failure.title = StartPage::tr("Not connected to %1").arg(target);
+        failure.advice = StartPage::tr("Nothing was changed. Retry after the upgrade.");
+        return failure;
+    }
     if (target.endsWith(QLatin1String(".json"))) {
         failure.title = StartPage::tr("Not connected to %1").arg(target);
         failure.advice = StartPage::tr("You need the cluster file, its ca.pem and your token (--token-file). To test the hosts, run "

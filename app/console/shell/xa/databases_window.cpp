@@ -154,10 +154,8 @@ void DatabasesWindow::readPermissions() {
         const auto take = [this, users = client->people(), shared = marked && !marked->empty()] {
             m_readingPermissions = false;
             m_otherRecord = !shared;
-            const bool tooOld = !users && users.error().code == base::ErrorCode::unimplemented;  // it knows only its owner
-            m_serviceError = users || tooOld ? std::nullopt : std::optional(users.error());
+            m_serviceError = users ? std::nullopt : std::optional(users.error());
             if (users) m_session.setUsers(*users);
-            if (tooOld) m_session.setUsers({{}, {}, {{}, true}, true});
             if (m_serviceError || m_otherRecord || m_options.role == QLatin1String("viewer")) setReadOnly();
             showServiceProblem();
         };

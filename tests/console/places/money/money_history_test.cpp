@@ -21,7 +21,7 @@ namespace {
 class BookingsCluster : public tests::FakeCluster {
   public:
     explicit BookingsCluster(const tests::Script& script) : m_view(tests::fold(script.log)) {}
-    bool complete = true;  // false: an older service that knows no pages, and whose log has lost its beginning
+    bool complete = true;  // false: its log has lost its beginning
 
     base::Result<client::AccountHistory> older_bookings(base::NodeId node, const std::string& account, std::int64_t before) override {
         client::AccountHistory history;
@@ -123,7 +123,7 @@ class MoneyHistoryTest : public QObject {
         compare(s, first);
     }
 
-    void an_older_service_may_not_reach_back_to_the_opening() {
+    void a_damaged_log_may_not_reach_back_to_the_opening() {
         tests::Script s;
         s.commit(s.xid(1), s.payment("OLD-1", 1000));
         shell::Parts parts;
