@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a database server reports about another program's prepared transaction: its database, its locks, the sessions that wait for it, and
-// the commands that resolve it. An event carries the report in Note::at_server and, for released clients, as text: a title, then a line per
-// fact.
+// the commands that resolve it. An event carries the report in Note::at_server, and its summary as text.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -46,9 +45,9 @@ struct ServerReport {
 // Names the first waiting sessions of each branch, and counts the others.
 ServerReport report_of(std::vector<AtServer> branches);
 
-Text text(const std::vector<AtServer>& branches);
+Text text(const std::vector<AtServer>& branches);  // a summary in one line
 
-// The text without the values that change merely with time.
-std::string without_ages(const std::vector<AtServer>& branches);
+// Removes the values that change merely with time.
+std::vector<AtServer> without_ages(std::vector<AtServer> branches);
 
 }  // namespace indoubt::events

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The payment that empties an account while it is being closed. Released clients make it with the same key and reference.
+// The payment that empties an account while it is being closed.
 #pragma once
 #include <string>
 

@@ -95,7 +95,7 @@ constexpr DisplayWording reworded_details[] = {
     {"belongs to %1", translatable("bank %1")},
     {"also called %1", translatable("aliases %1")},
     {"debits wait only where money is short", translatable("default settings")},
-    // Texts of events, which released clients recognise by their beginning
+    // Texts of events, which legacy_notes.cpp recognises by their beginning
     {"asked the server: %1", translatable("server report: %1")},
     {"of trying again: %1", translatable("(retries of %1)")},
     {"not known from here on: whether this node was up, and which faults there were",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The wording that users see for messages whose English is fixed, because logs, JSON output or released clients depend on it.
+// The wording that users see for messages whose English is fixed, because logs or JSON output depend on it.
 #pragma once
 #include <optional>
 #include <span>

@@ -44,7 +44,7 @@ namespace indoubt::events {
 
 using base::In;
 
-// Released clients reject an unknown currency. An instrument is therefore written to this field, in place of the message's `currency`.
+// An instrument is no ISO 4217 currency, so it is written to this field, in place of the message's `currency`.
 inline constexpr std::uint32_t instrument_field = 100;
 
 // The most entries of a list.

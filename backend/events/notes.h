@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Makes operator notes from typed facts. Released versions parse the strings of a note, so the sentences rendered here must not change.
+// Makes operator notes from typed facts. Stored notes are verified against the sentences rendered here, so these must not change.
 #pragma once
 #include <memory>
 #include <string>
@@ -17,7 +17,7 @@ inline OperatorNote note_of(const Alert& alert) { return with_facts({}, {.kind =
 Text whole_action(const ApprovalRequest& asked);  // "force ROLLBACK at all branches"
 Text text(const Evidence& evidence);              // "A prepared, T down after start 1"
 
-// False if the stored facts contradict the sentences. The hash chain covers only the sentences, because released versions verify it too.
+// False if the stored facts contradict the sentences. The hash chain covers only the sentences.
 bool facts_match_sentences(const OperatorNote& note);
 
 inline bool is_refused(const OperatorNote& note) { return note.facts.kind == NoteKind::rejection; }
@@ -44,13 +44,13 @@ inline constexpr const char* unmasked = translatable("names and accounts shown i
 }  // namespace fixed_reason
 bool is_fixed_reason(std::string_view reason);
 
-// A note as it is shown. For older versions, a release is stored as a claim without an actor, and a withdrawal as a decline.
+// A note as it is shown. A release is stored as a claim without an actor, and a withdrawal as a decline.
 OperatorNote as_given(const OperatorNote& written);
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written);
 
 NoteKind note_kind(OrderKind action);
 
-// The reason of a client's request as it is stored and as released services expect it, including the sentences given to the customer.
+// The reason of a client's request as it is stored, including the sentences given to the customer.
 std::string request_reason(OrderKind action, const std::string& comment, const std::vector<Text>& informed);
 // The end of a reason whose facts have `unconfirmed_at`; empty without a server.
 Text unconfirmed_suffix(NodeId server);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a log keeps so that the loss of another log or file is noticed, and what waits for a review afterwards. A safeguard is logged as
-// the `safeguard` of a COUNTERS record, which released clients ignore. Of each kind and name, only the newest one counts.
+// the `safeguard` of a COUNTERS record. Of each kind and name, only the newest one counts.
 #pragma once
 #include <cstdint>
 #include <memory>

@@ -26,7 +26,7 @@ inline constexpr int parking_reasons = 3;  // the highest value
 std::string_view word(ParkingReason reason);
 
 struct Parking {
-    std::string why;  // word(reason), which released clients display
+    std::string why;  // word(reason)
     std::string due;  // not before this day, YYYY-MM-DD
     ParkedEnd end = ParkedEnd::none;
     base::Xid xid;  // started, refused: its transaction

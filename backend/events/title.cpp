@@ -150,7 +150,7 @@ Text note_title(const Event& event, const Note& note) {
         case EventKind::gap:
             if (note.text.empty()) return note.count == 1 ? msg("gap of 1 event") : msg("gap of %1 events", note.count);
             return note.count == 1 ? msg("gap of 1 event %1", note.text) : msg("gap of %1 events %2", note.count, note.text);
-        case EventKind::note: return titled(kind, note.text.substr(0, note.text.english().find('\n')));  // what follows is for programs (at_server.h)
+        case EventKind::note: return titled(kind, note.text.substr(0, note.text.english().find('\n')));  // an older server report has further lines
         default: return titled(kind, note.text);
     }
 }

@@ -32,8 +32,7 @@ struct Missing : events::ByType<Missing> {
         if (x == T{}) return;
         need(name);
     }
-    void field(int, const char*, const events::NoteFacts&) {}                            // "action" and "reason" say the same
-    void field(int, const char*, const std::shared_ptr<const events::ServerReport>&) {}  // "text" says the same
+    void field(int, const char*, const events::NoteFacts&) {}  // "action" and "reason" say the same
     void field(int, const char* name, const base::Amount& x) {
         if (!x.currency.empty()) need(std::string(name) + "_minor"), need("currency");
     }

@@ -72,8 +72,7 @@ class ForcedApartTest : public QObject {
             (void)order(xid, commits ? Action::force_commit : Action::force_rollback, branch);
             QVERIFY(m_live.until(
                 xid, [&](const view::Transaction& t) { return t.branch(NodeId::of(branch))->damage; }, 30'000));
-            QCOMPARE(order(xid, commits ? Action::deliver : Action::compensate, branch),
-                     std::string());  // the first release sent `deliver`
+            QCOMPARE(order(xid, Action::compensate, branch), std::string());
         }
         QCOMPARE(total(), before);
         QCOMPARE(m_live.posted(tests::mara_account), commits ? 236000 : 248000);

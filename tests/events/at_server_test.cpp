@@ -10,7 +10,7 @@ using namespace indoubt::events;
 class AtServerTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_server_report_survives_a_round_trip() {
+    void the_text_of_an_older_report_is_read() {
         AtServer shop;
         shop.database = "shop";
         shop.owner = "an\towner";
@@ -18,6 +18,7 @@ class AtServerTest : public QObject {
         shop.dead_rows_of = 12;
         shop.tables = {{"orders", 2}, {"\"odd\nname\"", {}}};
         shop.waiters = {{"4123", "ana", "UPDATE orders\n\tSET note = '\\n'", 5'000}, {"4124", "ben", "SELECT 1", {}}};
+        shop.more_wait = 3;
         shop.connected = {"ana with payroll from 10.0.0.7"};
         shop.missing = {"GRANT SELECT ON orders would show more"};
         shop.commit = "COMMIT PREPARED 'a\\b';";
@@ -26,7 +27,12 @@ class AtServerTest : public QObject {
         nothing.keeps_undo = true;
         nothing.looked = false;
         const std::vector<AtServer> all{shop, nothing};
-        QVERIFY(legacy_server_report(text(all))->branches == all);
+        const char* const stored =
+            "asked the server: 2 locked tables, 2 waiting sessions\nbranch\tshop\tan\\towner\nage\t54321\nvacuum\t12\nlocked\torders\t2\n"
+            "locked\t\"odd\\nname\"\nwaits\t4123\tana\t5000\tUPDATE orders\\n\\tSET note = '\\\\n'\nwaits\t4124\tben\t\tSELECT 1\nmore\t3\n"
+            "connected\tana with payroll from 10.0.0.7\nmissing\tGRANT SELECT ON orders would show more\n"
+            "commit\tCOMMIT PREPARED 'a\\\\b';\nrollback\tROLLBACK PREPARED 'a\\\\b';\nbranch\t\t\nundo\nunknown";
+        QVERIFY(legacy_server_report(stored)->branches == all);
         QVERIFY(!legacy_server_report("a remark of somebody"));
     }
 
@@ -45,7 +51,7 @@ class AtServerTest : public QObject {
     void what_could_not_be_inspected_is_not_reported_as_free() {
         AtServer silent;
         silent.looked = false;
-        QVERIFY(text({silent}).starts_with("asked the server: waiting sessions are not reported\n"));
+        QCOMPARE(text({silent}).english(), std::string("asked the server: waiting sessions are not reported"));
     }
 
     // There may be hundreds, and an event is kept in memory.
@@ -53,9 +59,8 @@ class AtServerTest : public QObject {
         AtServer shop;
         for (int i = 0; i < 300; ++i) shop.waiters.push_back({std::to_string(i), "ana", "SELECT 1", i});
         const std::string evidence = text({shop});
-        QVERIFY(evidence.starts_with("asked the server: 300 waiting sessions\n"));
+        QCOMPARE(evidence, std::string("asked the server: 300 waiting sessions"));
         const auto known = report_of({shop}).branches;
-        QVERIFY(legacy_server_report(evidence)->branches == known);
         QCOMPARE(known.front().waiters.size() + known.front().more_wait, std::size_t{300});
         QVERIFY(known.front().waiters.size() <= 20);
         QCOMPARE(text(known), evidence);
@@ -70,7 +75,7 @@ class AtServerTest : public QObject {
         after.age_ms = 2;
         after.dead_rows_of = 2;
         after.waiters.front().waits_ms = 2;
-        QCOMPARE(without_ages({before}), without_ages({after}));
+        QVERIFY(without_ages({before}) == without_ages({after}));
         after.waiters.clear();
         QVERIFY(without_ages({before}) != without_ages({after}));
     }

@@ -167,7 +167,8 @@ class NotesTest : public QObject {
         const OperatorNote note = written_by_ana(facts);
         QCOMPARE(note.reason.english(), std::string("the shop (ana) says so (orders does not remember how it ended)"));
         QVERIFY(read_back(note) == facts);
-        for (const char* plain : {"", "paid (cash)", " does not remember how it ended)"}) QVERIFY(legacy_unconfirmed_at(plain).empty());
+        for (const char* plain : {"", "paid (cash)", " does not remember how it ended)"})
+            QVERIFY(facts_of_request(OrderKind::force_commit, plain).unconfirmed_at.empty());
     }
 
     void facts_that_contradict_the_sentences_are_detected() {

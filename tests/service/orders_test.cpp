@@ -5,7 +5,6 @@
 using namespace indoubt;
 using operators::Action;
 using operators::done_text;
-using operators::meant_by;
 using operators::plan_order;
 using base::NodeId;
 
@@ -82,7 +81,7 @@ class OrdersTest : public QObject {
         QCOMPARE(plan->steps.front().proof_node, A);
         QCOMPARE(done_text(Action::deliver, plan->steps), std::string("done: the logged decision was delivered to A"));
     }
-    void a_compensation_is_an_order_of_its_own_and_older_programs_call_it_a_delivery() {
+    void a_compensation_is_an_order_of_its_own_and_a_delivery_never_makes_one() {
         view::Transaction payment = in_doubt();
         payment.state = view::PaymentState::committed;
         payment.decision = events::Outcome::commit;
@@ -90,10 +89,8 @@ class OrdersTest : public QObject {
         payment.damage = payment.branches[0].damage = true;
         payment.branches[0].phase = view::BranchPhase::aborted;
         payment.branches[0].heuristic = events::Heuristic::rollback;
-        QVERIFY(meant_by(Action::deliver, A, payment) == Action::compensate);
-        QVERIFY(meant_by(Action::deliver, B, payment) == Action::deliver);
-        QVERIFY(meant_by(Action::deliver, std::nullopt, payment) == Action::deliver);
-        QVERIFY(meant_by(Action::retry, A, payment) == Action::retry);
+        const auto delivery = plan_order(Action::deliver, A, "reason", payment, all_up());
+        QVERIFY(!delivery && delivery.error().message.english().contains("`tx compensate`"));
         const auto refusal = [&](std::optional<base::NodeId> branch, const char* reason) { return plan_order(Action::compensate, branch, reason, payment, all_up()).error(); };
         QCOMPARE(refusal(A, "").code, base::ErrorCode::invalid_argument);  // it moves money
         QCOMPARE(refusal(std::nullopt, "reason").code, base::ErrorCode::invalid_argument);
@@ -103,8 +100,6 @@ class OrdersTest : public QObject {
         QCOMPARE(plan->steps.size(), std::size_t{1});
         QCOMPARE(plan->steps.front().kind, commit::OrderKind::compensate);
         QCOMPARE(done_text(Action::compensate, plan->steps), std::string("done: compensated the heuristic damage at A"));
-        payment.branches[0].phase = view::BranchPhase::committed;  // whoever repeats the order is told the same
-        QVERIFY(meant_by(Action::deliver, A, payment) == Action::compensate);
     }
     void a_branch_that_was_forced_proves_the_decision_once_its_damage_is_made_good() {
         view::Transaction payment = in_doubt();

@@ -67,9 +67,6 @@ class NoteCodecTest : public QObject {
         shop.age_ms = 0;
         shop.tables = {{"orders", 2}};
         QVERIFY(event->note()->at_server->branches == std::vector{shop});
-        // Released clients read the prefix and the lines after the first, but not the summary.
-        QCOMPARE(events::text(std::vector{shop}),
-                 std::string("asked the server: 1 locked table, no waiting sessions\nbranch\tshop\tana\nage\t0\nlocked\torders\t2"));
         QCOMPARE(wire::encode_event(*event), older.SerializeAsString());
     }
 };

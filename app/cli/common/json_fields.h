@@ -4,6 +4,7 @@
 #pragma once
 #include <initializer_list>
 #include <memory>
+#include <optional>
 #include <string>
 #include <type_traits>
 #include <variant>
@@ -62,7 +63,6 @@ struct JsonFields : events::ByType<JsonFields> {
     void field(int number, const char* name, const Text& x) { field(number, name, x.english()); }
     // The JSON output has these as sentences, under the keys that scripts already read.
     void field(int, const char*, const events::NoteFacts&) {}
-    void field(int, const char*, const std::shared_ptr<const events::ServerReport>&) {}
     void field(int, const char* name, const base::NodeId& x) {
         if (!x.empty()) json[name] = x.name();
     }
@@ -87,6 +87,10 @@ struct JsonFields : events::ByType<JsonFields> {
         if (x) json[name] = json_of(*x);
     }
     template <class T>
+    void field(int, const char* name, const std::optional<T>& x) {
+        if (x) json[name] = *x;
+    }
+    template <class T>
     void field(int, const char* name, const std::vector<T>& x) {
         if (x.empty() && !all) return;
         json[name] = Json::array();
@@ -99,6 +103,8 @@ struct JsonFields : events::ByType<JsonFields> {
         return fields_of(x, all);
     }
     Json json_of(const base::Xid& x) const { return x.text(); }
+    Json json_of(const std::string& x) const { return x; }
+    Json json_of(const Text& x) const { return x.english(); }
     // Scripts read who ordered what, and why, from these keys, also where nothing was typed.
     Json json_of(const events::OperatorNote& x) const { return fields_of(x, true); }
     Json json_of(const events::Leg& x) const {

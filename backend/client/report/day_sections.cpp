@@ -369,7 +369,7 @@ std::string day_term(const std::string& field, const std::string& value) {
     return term + '"';
 }
 
-// Released clients and scripts know only `state:`, so it stays wherever it selects the same payments.
+// The shorter `state:` is used wherever it selects the same payments.
 std::string outcome_terms(const DayReport& report, events::Outcome outcome) {
     const bool by_result = has_forced_results(report);
     if (outcome == events::Outcome::commit) return by_result ? " result:paid is:finished" : " state:committed";

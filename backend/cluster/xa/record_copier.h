@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps the decision record and the event logs in step. Each entry of the record becomes the log records that released clients expect,
+// Keeps the decision record and the event logs in step. Each entry of the record becomes the log records that the view folds,
 // exactly once: the records carry its mark (logged_transactions.h), and a start goes through all entries again. Notes and claims that
 // arrive through the API go the other way. Nothing is decided here.
 //

@@ -205,11 +205,12 @@ void XaHost::publish_locks(const base::Xid& xid) {
         const std::lock_guard again(m_mutex);
         std::erase_if(m_reported, [now](const auto& one) { return one.second.until <= now; });
         Reported& last = m_reported[{xid, node}];
-        const std::string text = events::without_ages(branches);
-        if (text == last.text) continue;
-        last = {text, now + (waited_for ? repeat_with_waiters_after : repeat_after)};
+        events::ServerReport report = events::report_of(std::move(branches));
+        auto lasting = events::without_ages(report.branches);
+        if (lasting == last.branches) continue;
+        last = {std::move(lasting), now + (waited_for ? repeat_with_waiters_after : repeat_after)};
         events::Note note;
-        note.at_server = std::make_shared<const events::ServerReport>(events::report_of(std::move(branches)));
+        note.at_server = std::make_shared<const events::ServerReport>(std::move(report));
         note.text = events::text(note.at_server->branches);
         m_logs.annotate(node, xid, std::move(note));
         static_cast<void>(m_logs.commit());

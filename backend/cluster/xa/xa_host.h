@@ -14,6 +14,7 @@
 #include "base/periodic_task.h"
 #include "cluster/control/service_host.h"
 #include "cluster/xa/record_copier.h"
+#include "events/at_server.h"
 #include "service/host/worker.h"
 
 namespace indoubt::cluster {
@@ -97,7 +98,7 @@ class XaHost final : public ServiceHost {
     std::set<RecordedId> m_warned;                      // an operator has been told that one of its branches has vanished
     std::set<base::Xid> m_locks_wanted;
     struct Reported {
-        std::string text;
+        std::vector<events::AtServer> branches;
         std::chrono::steady_clock::time_point until;
     };
     std::map<std::pair<base::Xid, base::NodeId>, Reported> m_reported;  // locks that need not be published again yet

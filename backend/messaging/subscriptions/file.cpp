@@ -14,8 +14,7 @@ namespace indoubt::subscriptions {
 namespace {
 
 using Json = nlohmann::ordered_json;
-// The file has the oldest format that can express it. An older version refuses a newer format, instead of ignoring a restriction.
-constexpr int file_format = 3, format_with_webhooks = 2, first_format = 1;
+constexpr int file_format = 3;  // Earlier formats lack some optional members.
 
 base::Error damaged(const Text& why) { return base::data_loss(msg("cannot read %1: %2", file_name, why)); }
 
@@ -41,27 +40,22 @@ base::Result<> read_optional_members(const Json& entry, Stored& stored) {
     return base::Ok{};
 }
 
-// Returns the format that the members need.
-int write_optional_members(const Stored& stored, Json& entry) {
-    if (const outbox::BlockingEvent& event = stored.blocking_event; !event.id.empty())  // An older version may ignore it.
+void write_optional_members(const Stored& stored, Json& entry) {
+    if (const outbox::BlockingEvent& event = stored.blocking_event; !event.id.empty())
         entry["blocking_event"] = {
             {"id", event.id}, {"subject", event.subject}, {"http_status", event.http_status}, {"attempts", event.attempts}};
     if (!stored.application.empty())
         entry["application"] = {{"name", stored.application}, {"added_ns", stored.application_added_ns}, {"gone", stored.gone}};
     for (const auto& [id, records] : stored.skipped) entry["skipped"][id] = outbox::position_text(records);
-    const bool filters = !stored.application.empty() || !stored.skipped.empty();
     const outbox::Webhook& webhook = stored.webhook;
-    if (webhook.url.empty()) return filters ? file_format : first_format;
+    if (webhook.url.empty()) return;
 
     entry["webhook"] = {{"url", webhook.url},
                         {"secret", webhook.secret},
                         {"incarnation", stored.webhook_incarnation},
                         {"directory", stored.webhook_directory}};
-    const bool parallel = webhook.parallel > 1,
-               typed = !webhook.content_type.empty() && webhook.content_type != outbox::default_content_type;
-    if (parallel) entry["webhook"]["parallel"] = webhook.parallel;
-    if (typed) entry["webhook"]["content_type"] = webhook.content_type;
-    return filters || parallel || typed ? file_format : format_with_webhooks;
+    if (webhook.parallel > 1) entry["webhook"]["parallel"] = webhook.parallel;
+    if (!webhook.content_type.empty()) entry["webhook"]["content_type"] = webhook.content_type;
 }
 
 // Throws if a member is missing or has another type.
@@ -110,7 +104,6 @@ base::Result<> check_name(std::string_view name) {
 
 std::string file_text(const Table& table) {
     Json entries = Json::object();
-    int format = first_format;
     for (const auto& [name, stored] : table) {
         entries[name] = {{"types", outbox::short_names(stored.types)},
                          {"full", stored.full},
@@ -119,9 +112,9 @@ std::string file_text(const Table& table) {
                          {"acknowledged_ns", stored.acknowledged_ns},
                          {"last_error", stored.last_error},
                          {"partition_by_payment", stored.partition_by_payment}};
-        format = std::max(format, write_optional_members(stored, entries[name]));
+        write_optional_members(stored, entries[name]);
     }
-    return Json{{"format", format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+    return Json{{"format", file_format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 base::Result<Table> parse_file(std::string_view text) {

@@ -89,7 +89,7 @@ void Refusals::write(const Attempt& attempt, const std::string& actor, bool owne
     BulkAction& its = m_bulk_actions[press];
     its.at = now;
     ++its.count;
-    // A message that begins like such a number gets the true one, because released clients read the number from the text.
+    // A message that begins like such a number gets the true one, because a reader of the audit log would believe it.
     if (count == 0 || count > all_up_to || events::legacy_facts(note).rejection.bulk) add_number(its.count, true);
     if (count != 0) {
         its.last.reset();

@@ -18,7 +18,7 @@ static Result<> check_loan_leg(Host& host, const std::string& name, const events
     return base::Ok{};
 }
 
-// Only the ledger can enforce this limit for concurrent payments. Released clients expect an error, not an abort, where it is evident.
+// Only the ledger can enforce this limit for concurrent payments. Where it is evident, the caller gets an error, not an abort.
 static Result<> check_loan_debit(Host& host, const events::Payment& payment, const events::Leg& leg) {
     if (!events::takes(leg.kind) || types::purpose_of(leg.node, leg.account).empty()) return base::Ok{};
     const auto row = host.hub().with_view([&](const view::View& view) { return view.account(leg.node, leg.account); });

@@ -13,7 +13,7 @@ Result<rpcs::AccountClosing> preview_closing(Host& host, PaymentAdmission& admis
 Result<rpcs::AccountClosing> close_account(Host& host, PaymentAdmission& admission, const Caller& caller, Requester by,
                                            const rpcs::ClosingQuery& query);
 
-// Released clients take the steps one by one, so set_account() needs these two.
+// SetAccount can take the same steps one by one, so set_account() needs these two.
 Result<> has_no_obligations(Host& host, PaymentAdmission& admission, const view::AccountRow& row);
 Result<> cancel_closing_transfers(Host& host, const std::string& actor, const view::AccountRow& row);
 

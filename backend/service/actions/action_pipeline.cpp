@@ -196,10 +196,6 @@ class ActionPipeline::Job {
         if (m_action == Action::approve_request && !m_host.hub().catch_up())
             return base::unavailable(msg("the cluster is busy and the payment's state may be out of date; try again in a moment"));
         if (auto loaded = load_payment(); !loaded) return loaded;
-        if (const Action meant = meant_by(m_action, m_branch, *m_payment); meant != m_action) {
-            m_action = meant;
-            m_note.action = base::term(events::word(meant));
-        }
         set_facts();
         if (!answers_request()) return base::Ok{};
         if (!m_lock->acquired())

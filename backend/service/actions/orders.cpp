@@ -123,12 +123,6 @@ std::optional<OrderStep> ruling(Action action, const view::Transaction& transact
 
 }  // namespace
 
-Action meant_by(Action action, std::optional<NodeId> branch, const view::Transaction& transaction) {
-    const view::Branch* part = branch ? transaction.branch(*branch) : nullptr;
-    const bool damaged = part && (view::damage_open(transaction, *part) || view::compensated(transaction, *part));
-    return action == Action::deliver && damaged ? Action::compensate : action;
-}
-
 Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const std::string& reason, const view::Transaction& transaction,
                              const std::vector<NodeFacts>& nodes) {
     if (branch && !transaction.branch(*branch))
@@ -171,6 +165,8 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
                                                                     "for a NO vote"));
             break;
         case Action::deliver: {
+            if (branch && view::damage_open(transaction, *transaction.branch(*branch)))
+                return base::failed_precondition(msg("branch %1 was forced against the decision, and a delivery does not correct that; `tx compensate` does", branch->name()));
             auto proof = proof_of(transaction);
             if (!proof && is_stale(nodes, transaction.xid.coordinator))
                 return unreachable(nodes, transaction.xid.coordinator, msg("it may have decided, but no decision record has been received"));

@@ -29,9 +29,6 @@ struct OrderPlan {
     bool one_branch = false;       // the caller named the branch
 };
 
-// What a client orders by `action`. Programs of the first release ask for a compensation as for a delivery to the branch that was forced.
-Action meant_by(Action action, std::optional<NodeId> branch, const view::Transaction& transaction);
-
 // Errors: UNAVAILABLE names the node that cannot be reached; FAILED_PRECONDITION the state that forbids it; INVALID_ARGUMENT the field.
 Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const std::string& reason, const view::Transaction& transaction,
                              const std::vector<NodeFacts>& nodes);

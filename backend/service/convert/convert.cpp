@@ -81,7 +81,7 @@ void to_message(const view::CompleteUntil& bound, v1::CompleteUntil& out) {
 void to_message(const view::AccountRow& row, v1::AccountRow& out) {
     wire::to_generated(row, out);
     out.set_account(base::parts_of(row.account).number);
-    if (row.currency.is_instrument()) out.set_currency("XXX");  // Released clients reject an account without a currency.
+    if (row.currency.is_instrument()) out.set_currency("XXX");  // Every account has a currency code in the API.
 }
 
 RequestedAccount from_message(const v1::AccountLine& message) {

@@ -17,8 +17,7 @@
 namespace indoubt::operators {
 namespace {
 
-// Earlier programs refuse the second version. They would drop the applications, and let users pay with their keys.
-constexpr std::uint32_t version_of_users = 1, version_with_applications = 2;
+constexpr std::uint32_t users_file_version = 2;  // Version 1 has no applications.
 constexpr std::size_t file_bytes_max = 1u << 20, hash_digits = 64;
 
 base::Error damaged(const std::filesystem::path& file, const Text& why) {
@@ -51,7 +50,7 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
     options.ignore_unknown_fields = true;  // so that a newer file is reported as newer, not as damaged
     const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
     if (!parsed.ok()) return damaged(path, base::verbatim(std::string(parsed.message())));
-    if (file.version() > version_with_applications)
+    if (file.version() > users_file_version)
         return base::failed_precondition(msg("%1 was written by a newer version; start the cluster with that version", path.string()),
                                          base::ReasonCode::data_too_new);
     if (file.version() == 0) return damaged(path, msg("the version is missing"));
@@ -76,7 +75,7 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
 
 base::Result<> write_users_file(Host& host, const Users::State& state) {
     v1::PeopleFile file;
-    file.set_version(state.applications.empty() ? version_of_users : version_with_applications);
+    file.set_version(users_file_version);
     for (const auto& known : state.people) {
         auto* out = file.add_people();
         out->set_token_hash(known.token_hash);

@@ -89,7 +89,7 @@ Result<> accept_recovery(Host& host, const Users& users, RecoveryReview& review,
     auto accepted =
         request.items().empty() || !others.empty() ? review.accept(others, requester_of(request)) : std::vector<rpcs::RecoveryItem>();
     if (!accepted) return accepted.error();
-    if (has_result) {  // Released clients name every item that they see, so corrections without a result are left open.
+    if (has_result) {  // A script may name every item that it sees, so corrections without a result are left open.
         const auto open = open_corrections(host);
         for (const std::string& id : corrections)
             if (auto corrected = settlement.correct(id, as_paid, *note); !corrected) return corrected;

@@ -84,7 +84,7 @@ class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
     static events::Event gap(const Hub::Slice& slice) {
         auto note = std::make_shared<events::Note>();
         note->count = slice.lost;
-        note->text = msg("%1 events were dropped because this client fell behind; the state is told anew", slice.lost);  // released clients match the end
+        note->text = msg("%1 events were dropped because this client fell behind; the state is told anew", slice.lost);
         note->topic = events::NoteTopic::state_resent;
         events::Event event;
         event.kind = events::EventKind::gap;

@@ -38,8 +38,8 @@ inline Result<NodeId> node_named(const std::string& name, const char* field) {
     return *node;
 }
 
-// Released clients would take a reason that begins with "approved by" or "taken over from" for an approval or a take-over, and so might a
-// reader. Such a reason is marked.
+// A reader of the audit log might take a reason that begins with "approved by" or "taken over from" for an approval or a take-over. Such a
+// reason is marked.
 inline std::string as_typed(const std::string& reason) {
     return events::legacy_names_user(base::spelled(reason)) ? "typed: " + reason : reason;
 }

@@ -25,10 +25,7 @@ constexpr const char* history_tables =
     "CREATE TABLE keyframe(hlc INTEGER PRIMARY KEY, records INTEGER NOT NULL, places TEXT NOT NULL, bytes INTEGER NOT NULL,"
     " checksum INTEGER NOT NULL, state BLOB NOT NULL);"
     "CREATE TABLE activity(keyframe INTEGER NOT NULL, minute INTEGER NOT NULL, records INTEGER NOT NULL, PRIMARY KEY(keyframe, minute)) "
-    "WITHOUT ROWID;"
-    // Unused since the journal exists, but released versions expect it in a file of this version.
-    "CREATE TABLE mark(hlc INTEGER NOT NULL, node TEXT NOT NULL, incarnation INTEGER NOT NULL, seq INTEGER NOT NULL, kind INTEGER NOT NULL,"
-    " event BLOB NOT NULL, PRIMARY KEY(hlc, node, incarnation, seq, kind)) WITHOUT ROWID;";
+    "WITHOUT ROWID;";
 
 std::string written(const std::vector<Keyframe::Place>& places) {
     std::ostringstream out;

@@ -78,7 +78,7 @@ bool has_filter_value(const FilterNode& term, const FilterValue& value, const Tr
     const auto in_database = [&](const Branch& branch) { return fits(branch.listed.database); };
     const auto of_owner = [&](const Branch& branch) { return fits(branch.listed.owner); };
     const auto is_reference = [&] { return fits(transaction.maker.global) || is_manager_name(transaction, value.text); };
-    // Released versions also accept `file`, `bic` and `party` for the database, the owner and the manager.
+    // Stored filters may use `file`, `bic` and `party` for the database, the owner and the manager.
     if (is_own_field(term, "database") || term.field == FilterField::file) return any_branch(in_database);
     if (is_own_field(term, "owner") || term.field == FilterField::bic) return any_branch(of_owner);
     if (is_own_field(term, "advice")) return names_advice(term, transaction.advice);

@@ -54,10 +54,6 @@ def blocking(daemon):
     return listed(daemon)["blocking_event"] or defaultdict(int)
 
 
-def file_format(daemon):
-    return json.loads((daemon.data / "subscriptions.json").read_text())["format"]
-
-
 def follow_up(key, follows):
     return {"payment": {"idempotencyKey": key, "type": "return", "follows": follows, "reasonCode": "MD06", "amount": {"minor": 100, "currency": "EUR"}},
             "wait": "WAIT_APPLIED"}
@@ -73,7 +69,7 @@ def one_event_of_a_record_is_named_and_skipped(daemon):
     eventually(lambda: blocking(daemon)["attempts"] >= 3)
     equal([listed(daemon)["state"], *map(blocking(daemon).get, ("id", "subject", "http_status"))], ["failing", poison["id"], "b", 410])
     matches(f"event {poison['id']} of payment b .HTTP status 410 at attempt .*\n.*subscription skip shop {poison['id']}", daemon.ctl("subscription", "list"))
-    equal((file_format(daemon), receiver.content_types, receiver.most_open), (2, {"application/json"}, 1))
+    equal((receiver.content_types, receiver.most_open), ({"application/json"}, 1))
 
     daemon.kill()
     stored = json.loads((daemon.data / "subscriptions.json").read_text())["subscriptions"]["shop"]["blocking_event"]["attempts"]
@@ -90,12 +86,11 @@ def one_event_of_a_record_is_named_and_skipped(daemon):
     matches("not among", daemon.error(*command[:3], poison["id"].replace("committed", "aborted"), "--reason", "mistyped"))
     daemon.ctl("subscription", "pause", "shop")
     daemon.ctl(*command, "--reason", "entered by hand")
-    equal(file_format(daemon), 3)
     daemon.restart()
     daemon.ctl("subscription", "resume", "shop")
     wait_until_published(daemon.client, "shop")
     equal({json.loads(body)["id"] for body in receiver.accepted}, {event["id"] for event in feed} - {poison["id"]})
-    equal((listed(daemon)["blocking_event"], file_format(daemon)), (None, 2))
+    equal(listed(daemon)["blocking_event"], None)
     eventually(lambda: matches(f'skip event {poison["id"]} of subscription .*shop', daemon.json("audit")))
     matches("entered by hand", daemon.json("audit"))
 
@@ -160,12 +155,12 @@ def requests_overlap_and_failures_repeat_nothing_else(daemon):
         add(daemon, receiver, *option, codes=(2,))
     add(daemon, receiver, "--parallel", "6")
     wait_until_published(daemon.client, "shop")
-    equal((sorted(receiver.accepted), receiver.most_open, len(failed), file_format(daemon)), (sorted(read_feed(daemon.client)), 6, 9, 3))
+    equal((sorted(receiver.accepted), receiver.most_open, len(failed)), (sorted(read_feed(daemon.client)), 6, 9))
     check_order(receiver.log, events(daemon))
 
     replace = "subscription", "set", "shop", "--webhook", receiver.url, *secret_file(daemon)
     equal(daemon.json(*replace)["subscription"]["parallel"], 6)
-    equal((daemon.json(*replace, "--parallel", "1")["subscription"]["parallel"], file_format(daemon)), (1, 2))
+    equal(daemon.json(*replace, "--parallel", "1")["subscription"]["parallel"], 1)
 
 
 def chains_stay_in_order_through_failures_and_crashes(daemon):
@@ -217,7 +212,7 @@ def an_application_receives_only_its_own(daemon):
     daemon.ctl("subscription", "add", "idle", "--since", "start", "--application", "shop")
     other.pay("order-7", metadata={"note": "planted"})
     daemon.ok("Submit", **json.loads(transfer("order-7", metadata={"note": "planted"})))
-    equal((listed(daemon, "idle")["lag_ns"], file_format(daemon)), (0, 3))
+    equal(listed(daemon, "idle")["lag_ns"], 0)
 
     shop.pay("order-7", metadata={"cart": "42"})
     shop.pay("too-much", amount={"minor": 10**8, "currency": "EUR"})
