@@ -381,6 +381,7 @@ class Run:
             self.compare_story(wish)
         for state, alias in ("rejected", "refused"), ("held", "in-review"), ("cancelled", "withdrawn"):
             self.compare_list(f"state:{alias}", [one for one in self.wishes if one.state == state])
+        self.compare_list("is:rejected", [one for one in self.wishes if one.state == "rejected"])
         waiting = [one for one in self.wishes if one.state in ("scheduled", "held")]
         self.compare_list("state:waiting", waiting)
         self.compare_list("state:started", [one for one in self.wishes if one.attempts])

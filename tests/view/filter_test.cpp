@@ -161,7 +161,6 @@ class FilterTest : public QObject {
         row("is:open", "34");
         row("is:finished", "12");
         row("is:refused", "2");
-        row("is:rejected", "2");
         row("is:drill", "");
         row("is:heuristic,damaged", "");
         row("waiting>0", "3");

@@ -22,6 +22,7 @@
 #include "shell/sandbox_restart.h"
 #include "shell/startup/appearance.h"
 #include "shell/startup/gui_stats.h"
+#include "shell/startup/stored_filters.h"
 #include "shell/tour/drill.h"
 #include "shell/tour/first_steps.h"
 #include "shell/view_snapshot.h"
@@ -36,6 +37,7 @@ MainWindow::MainWindow(const Options& options, QWidget* parent)
     : QMainWindow(parent), m_language(options.languageGiven ? options.language : rememberedLanguage()), m_parts(std::make_unique<Parts>()) {
     m_parts->feed.setMemory(static_cast<std::size_t>(options.memoryMb) * 1'000'000);
     applyTheme(options);
+    migratePinnedFilters();
     shell::speak(m_language);
     m_stats = new GuiStats(this);
     for (const auto& [name, role] : {std::pair{"operator", feed::Role::Operator}, {"support", feed::Role::Support}, {"trainer", feed::Role::Trainer}})

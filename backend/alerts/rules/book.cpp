@@ -8,6 +8,7 @@
 #include "base/reason_code.h"
 #include "base/shown_text.h"
 #include "base/text.h"
+#include "view/filter/filter.h"
 
 namespace indoubt::rules {
 
@@ -30,7 +31,7 @@ Json to_json(const Rule& rule) {
 Rule rule_of(const Json& json) {
     Rule rule;
     rule.name = json.at("name").get<std::string>();
-    rule.filter = json.value("filter", std::string());
+    rule.filter = view::migrated_filter(json.value("filter", std::string()));
     rule.when = json.at("when").get<std::string>();
     rule.within_s = json.value("within_s", rule.within_s);
     for (const auto& name : json.value("ring", Json::array())) rule.notify_via.push_back(channel_of(name.get<std::string>()).value());

@@ -52,6 +52,8 @@ struct FilterContext {
 std::string filter_in_utc(std::string_view text, Zone zone, std::int64_t now_ns);
 // The filter for a reader who does not know who asks: claimed:me names the person.
 std::string filter_naming(std::string_view text, std::string_view actor);
+// A filter that was stored before 0.7.0, when is:rejected meant is:refused, with the same meaning today.
+std::string migrated_filter(std::string_view stored);
 
 struct FilterNode;
 using FilterNodePtr = std::shared_ptr<const FilterNode>;

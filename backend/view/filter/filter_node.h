@@ -104,7 +104,7 @@ enum class OtherFields : std::uint8_t { accepted, rejected, offered };  // offer
 // For payments, the choices of state: are their statuses, then the states of their last attempts, and then these.
 enum class RequestState : std::uint8_t { waiting, started, in_review, refused, withdrawn, was_rejected };
 OwnFields fields_of(Scope scope);
-base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others = OtherFields::accepted);
+base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others = OtherFields::accepted, Scope scope = Scope::attempts);
 
 // Whether the filter holds, where `term(node)` says it of each term.
 template <class Term>

@@ -17,10 +17,12 @@ std::string names_of_fields(OwnFields fields) {
 
 bool is_operator(std::string_view word) { return word.find_first_not_of("<>=!:") == std::string_view::npos; }
 
+const FilterFieldInfo& status_field() { return *std::ranges::find(fields_of(Scope::payments), FilterField::status, &FilterFieldInfo::field); }
+
 // An attempt has a status too, so its state accepts every status that is not reserved for requests: state:stuck, state:paid.
 const FilterFieldInfo& field_for_values(const FilterFieldInfo& field, const std::vector<FilterPiece>& pieces) {
     if (field.field != FilterField::state) return field;
-    const FilterFieldInfo& status = *std::ranges::find(fields_of(Scope::payments), FilterField::status, &FilterFieldInfo::field);
+    const FilterFieldInfo& status = status_field();
     constexpr std::uint64_t of_attempts = (std::uint64_t{1} << payment_statuses) - (std::uint64_t{1} << (static_cast<int>(PaymentStatus::in_progress) - 1));
     const auto is_status = [&](const FilterPiece& piece) {
         FilterValue value;
@@ -34,7 +36,7 @@ constexpr int depth_max = 64;
 
 class Parser {
   public:
-    Parser(std::string_view text, OwnFields own, OtherFields others, FilterError& error) : m_text(text), m_own(own), m_others(others), m_tokens(tokenize_filter(text, own)), m_error(error) {}
+    Parser(std::string_view text, OwnFields own, OtherFields others, Scope scope, FilterError& error) : m_text(text), m_own(own), m_others(others), m_scope(scope), m_tokens(tokenize_filter(text, own)), m_error(error) {}
 
     FilterNodePtr run() {
         if (m_tokens.empty()) return nullptr;
@@ -162,21 +164,45 @@ class Parser {
         node->field = field.field;
         node->info = &field;
         node->compare = token.compare;
-        for (const FilterPiece& piece : pieces) {
+        std::vector<FilterNodePtr> terms;
+        for (FilterPiece piece : pieces) {
             if (piece.text.empty() && token.to < m_text.size() && m_text[token.to] == '(')
                 return fail(token.to, token.to + 1, msg("separate multiple values with commas, without parentheses"));
             if (piece.text.empty()) return fail(piece.from, piece.to, msg("a value is missing after %1", m_text.substr(token.from, token.value_at - token.from)));
+            FilterNode* const term = same_but_for_case(piece.text, "rejected") ? rejected_term(*node, piece, terms) : node.get();
+            if (!term) return nullptr;
             FilterValue value;
             Text why;
-            if (!read_filter_value(field, token.compare, piece, value, why)) return fail(piece.from, piece.to, why);
-            node->values.push_back(std::move(value));
+            if (!read_filter_value(*term->info, token.compare, piece, value, why)) return fail(piece.from, piece.to, why);
+            term->values.push_back(std::move(value));
         }
         if (const auto one = filter_pieces_as_one(token, pieces)) {
             FilterValue value;
             Text why;
             if (read_filter_value(field, token.compare, *one, value, why)) node->values.push_back(std::move(value));
         }
-        return token.negated ? negated(node) : node;
+        if (!node->values.empty() || terms.empty()) terms.insert(terms.begin(), node);
+        const FilterNodePtr any = joined(FilterNode::Op::any_of, std::move(terms));
+        return token.negated ? negated(any) : any;
+    }
+
+    // The term that takes the value "rejected". For payments, is:rejected is state:rejected, which is added to `terms`. In the audit log it
+    // is a rejected action. No attempt is rejected, and a filter that silently matched none would hide failures.
+    FilterNode* rejected_term(FilterNode& term, FilterPiece& piece, std::vector<FilterNodePtr>& terms) {
+        const bool is_flag = term.field == FilterField::is && term.info->own_choices.empty();
+        const bool is_state = term.field == FilterField::state && term.info->own_choices.empty();
+        if (!is_flag && !is_state) return &term;
+        if (is_flag && m_scope == Scope::actions) {
+            piece.text = "refused";
+            return &term;
+        }
+        if (m_scope != Scope::payments) {
+            fail(piece.from, piece.to, msg("a rejected payment has no attempt, so only a list of payments can show it; for aborted attempts, use is:refused"));
+            return nullptr;
+        }
+        const auto state = std::make_shared<FilterNode>(FilterNode{FilterNode::Op::term, {}, FilterField::status, term.compare, {}, {}, &status_field()});
+        terms.push_back(state);
+        return state.get();
     }
 
     static FilterNodePtr negated(FilterNodePtr inner) {
@@ -190,6 +216,7 @@ class Parser {
     std::string_view m_text;
     OwnFields m_own;
     OtherFields m_others;
+    Scope m_scope;
     std::vector<FilterToken> m_tokens;
     FilterError& m_error;
     std::size_t m_next = 0;
@@ -257,9 +284,9 @@ bool without_currency(const FilterNode& node) {
     return std::any_of(node.children.begin(), node.children.end(), [](const auto& child) { return without_currency(*child); });
 }
 
-bool read_filter(std::string_view text, OwnFields own, OtherFields others, Filter& filter, FilterError& error) {
+bool read_filter(std::string_view text, OwnFields own, OtherFields others, Scope scope, Filter& filter, FilterError& error) {
     const FilterText plain = plain_filter(text);
-    Parser parser(plain.text, own, others, error);
+    Parser parser(plain.text, own, others, scope, error);
     auto root = parser.run();
     if (parser.failed()) {
         const std::size_t from = plain.written(error.at), to = plain.written(error.at + error.length);
@@ -273,13 +300,13 @@ bool read_filter(std::string_view text, OwnFields own, OtherFields others, Filte
 
 }  // namespace
 
-bool Filter::parse(std::string_view text, Filter& filter, FilterError& error, Scope scope) { return read_filter(text, fields_of(scope), OtherFields::offered, filter, error); }
-base::Result<Filter> Filter::parse(std::string_view text, Scope scope) { return parse_filter(text, fields_of(scope), OtherFields::offered); }
+bool Filter::parse(std::string_view text, Filter& filter, FilterError& error, Scope scope) { return read_filter(text, fields_of(scope), OtherFields::offered, scope, filter, error); }
+base::Result<Filter> Filter::parse(std::string_view text, Scope scope) { return parse_filter(text, fields_of(scope), OtherFields::offered, scope); }
 
-base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others) {
+base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others, Scope scope) {
     Filter filter;
     FilterError error;
-    if (read_filter(text, own, others, filter, error)) return filter;
+    if (read_filter(text, own, others, scope, filter, error)) return filter;
     const auto ahead = std::count_if(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(error.at), [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; });
     return base::invalid_argument(msg("filter, character %1: %2", ahead + 1, error.message));
 }

@@ -252,21 +252,29 @@ std::optional<FilterPiece> filter_pieces_as_one(const FilterToken& term, const s
     return one;
 }
 
-std::string filter_naming(std::string_view written, std::string_view actor) {
-    if (actor.empty() || actor.find('"') != actor.npos || !Filter::parse(written)) return std::string(written);  // an error is at its place
+static std::string with_value_replaced(std::string_view written, FilterField field, std::string_view value,
+                                       const std::string& replacement) {
     const FilterText plain = plain_filter(written);
     const std::string_view text = plain.text;
     std::string out;
     std::size_t reported = 0;
     for (const FilterToken& token : tokenize_filter(text)) {
-        if (!token.field || token.field->field != FilterField::claimed || !token.closed) continue;
+        if (!token.field || token.field->field != field || !token.closed) continue;
         for (const FilterPiece& piece : filter_pieces(text, token)) {
-            if (lower(piece.text) != "me") continue;
-            out += std::string(text.substr(reported, piece.from - reported)) + '"' + std::string(actor) + '"';
+            if (lower(piece.text) != value) continue;
+            out += std::string(text.substr(reported, piece.from - reported)) + replacement;
             reported = piece.to;
         }
     }
     return reported == 0 ? std::string(written) : out + std::string(text.substr(reported));
 }
+
+std::string filter_naming(std::string_view written, std::string_view actor) {
+    if (actor.empty() || actor.find('"') != actor.npos || !Filter::parse(written, Scope::actions))
+        return std::string(written);  // an error is at its place
+    return with_value_replaced(written, FilterField::claimed, "me", '"' + std::string(actor) + '"');
+}
+
+std::string migrated_filter(std::string_view stored) { return with_value_replaced(stored, FilterField::is, "rejected", "refused"); }
 
 }  // namespace indoubt::view

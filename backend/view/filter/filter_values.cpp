@@ -125,7 +125,6 @@ struct ValueReader {
         std::replace(wanted.begin(), wanted.end(), '_', '-');
         std::replace(wanted.begin(), wanted.end(), ' ', '-');
         if (field.field == FilterField::is && wanted == "damage") wanted = "damaged";
-        if (field.field == FilterField::is && wanted == "rejected") wanted = "refused";
         if (field.abbreviated) std::erase(wanted, '*');
         for (std::size_t i = 0; i < choices.size(); ++i)
             if (field.abbreviated ? choices[i].text.starts_with(wanted) : choices[i].text == wanted) value.bits |= std::uint64_t{1} << i;

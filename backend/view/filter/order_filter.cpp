@@ -175,7 +175,7 @@ NodeId node_of(const GivenOrder& order) {
 }
 
 base::Result<OrderFilter> OrderFilter::parse(std::string_view text) {
-    auto filter = Filter::parse(text);
+    auto filter = Filter::parse(text, Scope::actions);
     if (!filter) return filter.error();
     OrderFilter parsed;
     parsed.m_filter = std::move(*filter);

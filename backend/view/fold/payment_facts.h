@@ -58,6 +58,7 @@ struct PaymentFacts {
 };
 
 // What a list or a filter is about. `rows` is only for lists: every attempt and request, whether or not it leads.
-enum class Scope : std::uint8_t { attempts, payments, rows };
+// `actions` is only for filters: the operator actions of the audit log.
+enum class Scope : std::uint8_t { attempts, payments, rows, actions };
 
 }  // namespace indoubt::view

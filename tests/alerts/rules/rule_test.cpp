@@ -14,6 +14,12 @@ class RuleTest : public QObject {
     }
 
   private slots:
+    void a_stored_rule_on_rejected_payments_keeps_its_meaning() {
+        const auto book = rules::read_book(R"({"format": 1, "rules": [{"name": "r", "filter": "is:rejected node:B", "when": "count>3"}]})");
+        QVERIFY2(book.ok(), book ? "" : book.error().message.c_str());
+        QCOMPARE(book->rules.at(0).filter, std::string("is:refused node:B"));
+    }
+
     void a_threshold_survives_a_round_trip_data() {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("kept");

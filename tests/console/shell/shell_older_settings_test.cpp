@@ -4,6 +4,7 @@
 #include "console/support/desktop.h"
 #include "places/watch/payments_model.h"
 #include "shell/startup/language.h"
+#include "shell/startup/stored_filters.h"
 #include "support/paths.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
@@ -52,6 +53,24 @@ class ShellOlderSettingsTest : public QObject {
         QVERIFY(hasPinnedFilter(opened.window(), "Large, paid", "state:committed amount>100"));
         opened.go(4);
         QTRY_VERIFY(hasPinnedFilter(opened.window(), "Writes at B", "node:B kind:append"));
+    }
+
+    void pinned_filters_keep_their_meaning_and_are_migrated_once() {
+        const tests::EmptyHome home;
+        QSettings().clear();
+        QSettings().setValue("watch/pinned", QStringList{"is:rejected\tis:stuck,Rejected ref:rejected"});
+        QSettings().setValue("log/pins", QVariantMap{{"Failed", "-is:rejected node:B"}});
+        tests::ConsoleUnderTest opened(QStringList{"--data", home.file("data"), "--cluster", "Test"});
+        QVERIFY(tests::opens(opened, "Test"));
+        opened.go(1);
+        QTRY_VERIFY(hasPinnedFilter(opened.window(), "is:rejected", "is:stuck,refused ref:rejected"));
+        opened.go(4);
+        QTRY_VERIFY(hasPinnedFilter(opened.window(), "Failed", "-is:refused node:B"));
+
+        const QStringList pinnedToday{"Rejected\tis:rejected"};
+        QSettings().setValue("watch/pinned", pinnedToday);
+        shell::migratePinnedFilters();
+        QCOMPARE(QSettings().value("watch/pinned").toStringList(), pinnedToday);
     }
 
     void the_saved_connections_are_read() {

@@ -23,7 +23,7 @@ namespace indoubt::console::log {
 AuditPage::AuditPage(const feed::Context& context, QWidget* parent)
     : Page(parent), m_context(context), m_rows(new AuditModel(context, this)) {
     setObjectName(QStringLiteral("auditPage"));
-    m_language = feed::paymentFilterLanguage(m_context);
+    m_language = feed::paymentFilterLanguage(m_context, view::Scope::actions);
     auto* list = new widgets::ListPage({"auditTable", tr("Operator actions"), "auditFilter", tr("Audit filter"),
                                         QStringLiteral("by: at: since: ref: node: is:rejected"), m_language.get(), "audit.empty"},
                                        m_rows, this);
