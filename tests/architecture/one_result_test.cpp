@@ -52,7 +52,7 @@ QStringList protocol_code() {
             "backend/client/report/payment.cpp", "app/cli/common/json.cpp", "app/console/places/lab/",
             "app/console/places/timeline/lane_state.cpp", "app/console/places/timeline/timeline_panel.cpp",
             "app/console/places/watch/votes_cell.cpp", "app/console/shell/tour/first_run.cpp",
-            // Filters that are output. They keep the terms that released clients know wherever those select the same payments.
+            // Filters that are output. They use the shorter `state:` wherever it selects the same payments.
             "backend/client/report/day_sections.cpp", "backend/alerts/rules/rule.cpp"};
 }
 

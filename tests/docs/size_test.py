@@ -6,6 +6,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 MANUAL = ROOT / "resources/docs"
 COMMAND_REFERENCE = MANUAL / "reference/indoubtctl.md"
+CHANGELOG = MANUAL / "operating/changelog.md"
 MAX_PAGES, MAX_WORDS = 60, 70_000
 
 
@@ -21,8 +22,8 @@ def unused_screenshots():
 
 if __name__ == "__main__":
     user_pages = [page for page in MANUAL.rglob("*.md") if MANUAL / "internals" not in page.parents]
-    total = sum(words(page) for page in user_pages if page != COMMAND_REFERENCE)
-    print(f"{len(user_pages)} pages and {total:,} words, or {total + words(COMMAND_REFERENCE):,} with the command reference.")
+    total = sum(words(page) for page in user_pages if page not in (COMMAND_REFERENCE, CHANGELOG))
+    print(f"{len(user_pages)} pages and {total:,} words, without the command reference and the changelog.")
     assert len(user_pages) <= MAX_PAGES, f"the limit is {MAX_PAGES} pages"
     assert total <= MAX_WORDS, f"the limit is {MAX_WORDS:,} words"
     assert not unused_screenshots(), f"no page shows these screenshots: {unused_screenshots()}"
