@@ -1,8 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A private indoubtd, with command-line and gRPC access to it.
-
-Commands use the names of release f1b8ada6, which later versions accept as aliases.
-"""
+"""A private indoubtd, with command-line and gRPC access to it."""
 import json
 import re
 import shlex

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares JSON output, exit codes and gRPC status codes with those of release f1b8ada6."""
+"""Compares JSON output, exit codes and gRPC status codes with those of releases: f1b8ada6 for its stored directories, and 0.6.0 for new clusters."""
 import json
 import sys
 import time
@@ -12,7 +12,7 @@ sys.dont_write_bytecode = True
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 import golden
 from cluster import ComparedCluster
-from scenarios import SCENARIOS
+from scenarios import NEW_CLUSTERS, SCENARIOS
 from support.cases import argument_parser
 from support.checks import PATIENCE_S, attempts
 from support.clock import early_zone
@@ -81,8 +81,6 @@ class Checker:
 
 def run_scenario(name, arguments):
     with ComparedCluster(arguments.bin) as cluster:
-        if arguments.ctl:
-            cluster.ctl_program = arguments.ctl.resolve()
         cluster.environment["TZ"] = early_zone()  # Settlement windows close by themselves at fixed local times.
         checker = Checker(name, cluster, arguments.record)
         try:
@@ -95,11 +93,13 @@ def run_scenario(name, arguments):
 
 def main():
     parser = argument_parser(__doc__)
-    parser.add_argument("--ctl", type=Path, metavar="PATH", help="another indoubtctl, such as the released one")
     parser.add_argument("--only", choices=SCENARIOS, action="append", help="run only this scenario")
-    parser.add_argument("--record", action="store_true", help="write the golden files; use the programs of the release")
+    parser.add_argument("--record", action="store_true", help="write the golden files of new clusters; use the programs of release 0.6.0")
     arguments = parser.parse_args()
-    names = arguments.only or list(SCENARIOS)
+    allowed = NEW_CLUSTERS if arguments.record else SCENARIOS
+    names = arguments.only or list(allowed)
+    if not set(names) <= allowed.keys():
+        parser.error("the golden file of a stored directory is never recorded again")
     failed = False
     with ThreadPoolExecutor(len(names)) as pool:
         for name, checker in zip(names, pool.map(lambda name: run_scenario(name, arguments), names)):

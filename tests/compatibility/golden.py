@@ -13,12 +13,10 @@ PROSE_KEYS = {"text", "message", "why", "cause", "reason", "remark", "remarks", 
 # Values that depend on the clock, on thread timing or on the machine.
 VARYING_KEYS = {"age_ms", "as_of", "asks", "decided_us", "applied_us", "events", "messages", "repeats", "forced_writes", "syncs", "checkpoint_syncs",
                 "last_lsn", "synced_lsn", "last_hlc", "blocked_hlc", "address", "uri", "database", "token_file", "data", "pid", "seconds",
-                "bytes", "lag_ns", "records_behind"}
+                "bytes", "lag_ns", "records_behind", "free_bytes", "size_bytes", "reserve_bytes", "lasts_s", "sync_ns", "vote_ns"}
 # Values that are fixed in a stored directory, but differ between runs in a new cluster.
 NEW_CLUSTER_KEYS = {"lsn", "prepared_lsn", "decided_lsn", "previous", "identity", "xids_begin_with", "in_doubt", "instances",
                     "paid_on", "window"}
-# The parts of error messages that the released clients look for.
-PARSED_TEXT = re.compile(r"^the request is made|not carried out")
 # The stored directories end before the first of these times. The second precedes their reminders and execution dates.
 RUN_TIME_NS = range(1_738_368_000 * 10**9, 4_039_372_800 * 10**9)  # 2025-02-01 to 2098-01-01
 WILDCARDS = {"<text>": ".*", "<xid>": "[0-9a-f]{40}"}
@@ -51,8 +49,8 @@ def pattern_of(value, new_cluster, key="", parent=None):
         return "<number>" if varies or int(value) in RUN_TIME_NS else value
     if not isinstance(value, str):
         return value
-    if key == "message" and (parsed := PARSED_TEXT.search(value)):
-        return ("" if parsed[0] == "the request is made" else "<text>") + parsed[0] + "<text>"
+    if key == "reason" and parent.get("code", value) != value:
+        return value  # An error has a specific reason code. A generic one repeats the status code, and may become specific.
     if varies or (key in PROSE_KEYS and not is_stored_text(parent, key, new_cluster)):
         return "<text>"
     if new_cluster:

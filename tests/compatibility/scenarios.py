@@ -82,7 +82,7 @@ def approvals(check, cluster):
         check.read(f"tx list --filter {expression}", references)
     for expression in "is:refused", "by:Ben", "APPROVED":
         check.read(f"audit --filter {expression}")
-    for command in "alerts", "rule list", "person list", "tx advise PENDING", "account list":
+    for command in "alerts", "alert-rule list", "user list", "tx advise PENDING", "account list":
         check.read(command)
     check.read("report payment APPROVED", report_with("Ana Ruiz", "Ben Roth", "the customer is waiting", "we will call back", "CASE-1"))
     check.read(f"report incident {FIXTURE_DAYS}", report_with("Old payments", "Cleo Marsh", "a backup may exist", "my shift ends"))
@@ -94,7 +94,7 @@ def approvals(check, cluster):
               "--as 'Ana Ruiz' tx resolve DECLINED --commit --branch A --reason 'the goods were delivered' --ticket CASE-1 --key ask-DECLINED",
               "--as 'Ana Ruiz' tx resolve WITHDRAWN --rollback --branch A --reason 'the customer cancelled' --ticket CASE-1 --key ask-WITHDRAWN",
               "tx approve EXPIRED", "tx approve DECLINED", "tx approve WITHDRAWN", "tx approve APPROVED", "tx approve PENDING",
-              "tx approve PENDING-ALL", "tx release CLAIMED", "tx claim TAKEN-OVER --reason 'Ben has left'", "rule remove 'Old payments'")
+              "tx approve PENDING-ALL", "tx release CLAIMED", "tx claim TAKEN-OVER --reason 'Ben has left'", "alert-rule remove 'Old payments'")
     for reference in "PENDING", "PENDING-ALL":
         check.read(f"tx show {reference}", lambda payment: {
             "request": payment["request"], "heuristic": [branch["heuristic"] for branch in payment["branches"]]})
@@ -118,15 +118,15 @@ def operations(check, cluster):
     for reference in "FORGOTTEN", "DAMAGED":
         # The release offered to return these payments although the payer was never debited. That has been corrected.
         check.read(f"tx show {reference}", lambda payment: payment | {"next_types": type(payment["next_types"]).__name__})
-    for command in ("tx list", "tx advise DAMAGED", "tx compensate DAMAGED", "alerts", "rule list", "rule ways", "person list", "type list",
-                    "parked list", "parked show LATER", "account list", "account show W-1", "account show W-2", f"account history {MARA}",
+    for command in ("tx list", "tx advise DAMAGED", "tx compensate DAMAGED", "alerts", "alert-rule list", "channel list", "user list", "type list",
+                    "scheduled list", "scheduled show LATER", "account list", "account show W-1", "account show W-2", f"account history {MARA}",
                     "account locks", "settle positions", "fault list"):
         check.read(command)
     # The unpacked logs are copies, so they skip a random number of incarnations.
     check.read("node list", lambda listed: listed | {"nodes": [node | {"incarnation": type(node["incarnation"]).__name__} for node in listed["nodes"]]})
     check.read("report payment COMPENSATED", report_with("T is away", "T had decided COMMIT", "CASE-6"))
     check.read(f"report incident {FIXTURE_DAYS}", report_with("Any payment", "Large total", "court order 17"))
-    for command in "report shift", "tx timeline PAID", "events --from 1 --node A", "log verify", "rule suggest":
+    for command in "report shift", "tx timeline PAID", "events --since 1 --node A", "log verify", "alert-rule suggest":
         check.read(command, shape)
 
 
@@ -165,38 +165,38 @@ def payments(check, cluster):
     """Commands that write, and their errors, in a new cluster."""
     check.check("indoubtd --json", cluster.start)
     transfer = f"submit --from {MARA} --to {VELO} --wait applied"
-    check.run("submit --first --reference INV-1 --key key-1 --wait applied", "submit --first --reference INV-1 --key key-1 --wait applied",
+    check.run("submit --demo --reference INV-1 --key key-1 --wait applied", "submit --demo --reference INV-1 --key key-1 --wait applied",
               f"{transfer} --amount 1.00 --key key-1", f"{transfer} --amount 99999.00 --reference TOO-MUCH",
               f"{transfer} --amount 0", f"{transfer} --amount 1.001", f"{transfer} --amount many", f"{transfer} --amount 1 --currency XXY",
-              f"{transfer} --amount 1 --protocol none", f"{transfer} --amount 1 --type none", f"{transfer} --amount 1 --on 2099-13-01",
+              f"{transfer} --amount 1 --protocol none", f"{transfer} --amount 1 --type none", f"{transfer} --amount 1 --execution-date 2099-13-01",
               f"submit --from {MARA} --to NOBODY --amount 1", "submit", "submit --no-such-option", "no-such-command",
               f"{transfer} --amount 50.00 --type card-authorise --reference CARD --key key-card",
               "submit --type card-capture --of CARD --amount 60.00 --wait applied",
               "submit --type card-capture --of CARD --amount 40.00 --wait applied",
               "submit --type return --of INV-1 --amount 20.00 --code AC04 --wait applied",
               "submit --type return --of NOTHING --code AC04",
-              "submit --first --reference RENT --key key-rent --on 2099-12-31", "parked withdraw RENT --reason 'the lease has ended'",
-              "parked withdraw RENT --reason 'the lease has ended'", "parked withdraw NOTHING --reason none", "parked show NOTHING",
+              "submit --demo --reference RENT --key key-rent --execution-date 2099-12-31", "scheduled cancel RENT --reason 'the lease has ended'",
+              "scheduled cancel RENT --reason 'the lease has ended'", "scheduled cancel NOTHING --reason none", "scheduled show NOTHING",
               "tx show NOTHING", "tx advise NOTHING", "tx list --filter 'age>>'", "audit --filter 'at:never'", "report payment NOTHING")
 
     header = "end_to_end_id,debtor_account,creditor_account,amount,currency\n"
     (cluster.directory / "wages.csv").write_text(f"{header}WAGE-1,{MARA},{VELO},1.25,EUR\nWAGE-2,{MARA},NOBODY,2.25,EUR\n")
     (cluster.directory / "broken.csv").write_text("no,known,columns\n1,2,3\n")
     (cluster.directory / "types.txt").write_text("wage debit payer amount; credit payee amount\n")
-    check.run("import wages.csv --check", "import wages.csv", "import wages.csv", "import broken.csv", "import missing.csv",
+    check.run("import wages.csv --dry-run", "import wages.csv", "import wages.csv", "import broken.csv", "import missing.csv",
               "type load types.txt --reason 'wages get a type'", "type load broken.csv --reason none")
 
-    check.run("account open W-1 --at B --holder Noor --kind wallet --balance 50.00 --alias phone:+4940123",
-              "account open W-1 --at B --holder Other --currency USD", "account open W-2 --at Z", "account show NOBODY",
-              "account set W-1 --ceiling 1000.00 --day-limit 500.00 --reason limits", "account set NOBODY --ceiling 1.00",
+    check.run("account open W-1 --node B --holder Noor --kind wallet --balance 50.00 --alias phone:+4940123",
+              "account open W-1 --node B --holder Other --currency USD", "account open W-2 --node Z", "account show NOBODY",
+              "account set W-1 --max-balance 1000.00 --daily-limit 500.00 --reason limits", "account set NOBODY --max-balance 1.00",
               "account freeze W-1 --reason 'court order'", f"submit --from W-1 --to {MARA} --amount 1.00 --wait applied",
               "account unfreeze W-1 --reason lifted", "account close W-1 --reason moved", f"account close W-1 --to {VELO} --reason moved",
               "account unfreeze W-1 --reason mistake")
-    check.run("settle close", "settle agent Z", "settle agent C", "submit --first --reference CLEARED --wait applied", "settle close",
+    check.run("settle close", "settle agent Z", "settle agent C", "submit --demo --reference CLEARED --wait applied", "settle close",
               "settle run", "settle fund A 500.00 --key key-fund", "settle run", "settle cap A 10.00",
-              "submit --first --reference CAPPED --wait applied", "settle credit A 20.00 --reason bonds", "settle repay A 10.00")
-    check.run("rule add Slow --when 'took>2h' --reason latency", "rule add Bad --when sometimes", "rule add Bad --when 'count>1' --within 1s",
-              "rule remove Slow", "rule remove Slow", "rule ways --webhook not-a-url", "rule test mail", "rule test window")
+              "submit --demo --reference CAPPED --wait applied", "settle credit A 20.00 --reason bonds", "settle repay A 10.00")
+    check.run("alert-rule add Slow --when 'took>2h' --reason latency", "alert-rule add Bad --when sometimes", "alert-rule add Bad --when 'count>1' --within 1s",
+              "alert-rule remove Slow", "alert-rule remove Slow", "channel set --webhook not-a-url", "channel test mail", "channel test window")
     check.run("backup copy", "restore copy --data restored", select=shape)
     check.run("backup copy", "restore nothing --data other")
 
@@ -204,31 +204,31 @@ def payments(check, cluster):
 def actions(check, cluster):
     """Operator actions, permissions and approvals, and their errors, in a new cluster."""
     cluster.start()
-    check.run("person add Ana --may act --token-file ana.token", "person add Ben --may act,approve --token-file ben.token",
-              "person add Cleo --may look --token-file cleo.token", "person add Ana --may act --token-file other.token",
-              "person add Dan --may everything --token-file dan.token", "person set Nobody --may act", "person remove Nobody",
-              "person second 100EUR", "person second many", "@ana person remove Ben", "@cleo submit --first", "@missing tx list",
+    check.run("user add Ana --permissions act --token-file ana.token", "user add Ben --permissions act,approve --token-file ben.token",
+              "user add Cleo --permissions look --token-file cleo.token", "user add Ana --permissions act --token-file other.token",
+              "user add Dan --permissions everything --token-file dan.token", "user set Nobody --permissions act", "user remove Nobody",
+              "user approval-threshold 100EUR", "user approval-threshold many", "@ana user remove Ben", "@cleo submit --demo", "@missing tx list",
               "node crash Z", "node start A", "node resume A", "fault add nonsense", "fault clear 99",
-              "submit --first --reference PAID --wait applied", "tx abort PAID", "tx approve PAID", "tx forget PAID --branch A",
+              "submit --demo --reference PAID --wait applied", "tx abort PAID", "tx approve PAID", "tx forget PAID --branch A",
               "tx resolve PAID --rollback --branch A --reason late", "tx compensate PAID --reason none", "tx release PAID",
               "tx note PAID later --due 2099-01-01T09:00:00Z", "tx note PAID 'called back' --ticket CASE-1", "tx abort NOTHING",
               "fault add hold YES from C to T")
-    cluster.do("submit --first --reference HELD --wait none")
+    cluster.do("submit --demo --reference HELD --wait none")
     cluster.wait_for_branches("HELD", *PREPARED)
     check.run("tx deliver HELD", "tx refuse HELD --branch A", "tx abort HELD --reason 'the customer called'", "fault clear")
     cluster.wait_for_branches("HELD", *["aborted"] * 3)
 
     cluster.do("fault add crash before force COMMIT at T")
-    cluster.run("submit --first --reference STUCK --wait none")
+    cluster.run("submit --demo --reference STUCK --wait none")
     cluster.wait_for_node("T", "down")
     cluster.wait_for_branches("STUCK", *PREPARED)
     cluster.wait_for_payment("STUCK", state="blocked")
     ask = "@ana tx resolve STUCK --rollback --branch A --reason 'T is away'"
-    check.run("submit --first --reference NO-COORDINATOR", "tx abort STUCK", "@cleo tx claim STUCK", "@ana tx claim STUCK",
+    check.run("submit --demo --reference NO-COORDINATOR", "tx abort STUCK", "@cleo tx claim STUCK", "@ana tx claim STUCK",
               "@ben tx release STUCK")
     cluster.do_when_allowed("@ben tx claim STUCK --reason 'Ana is at lunch'")
     check.run("@ben tx release STUCK --reason 'my shift ends'",
-              "@ana tx note STUCK --told 'We will call back.'", "tx resolve STUCK --rollback --branch Z --reason none",
+              "@ana tx note STUCK --customer-informed 'We will call back.'", "tx resolve STUCK --rollback --branch Z --reason none",
               "tx resolve STUCK --branch A --reason none", f"{ask} --key ask-1", f"{ask} --key ask-1", f"{ask} --key ask-other",
               "@ana tx approve STUCK", "@ben tx decline STUCK", "@ben tx decline STUCK --reason 'T is back soon'", f"{ask} --key ask-1",
               f"{ask} --key ask-2", "@ana tx decline STUCK", f"{ask} --key ask-2", f"{ask} --key ask-3", "node pause C")
@@ -273,7 +273,7 @@ def actions(check, cluster):
         return sorted(rows, key=lambda row: (row["action"], row["actor"], row["payment"], row["reason"]))
 
     check.check("gRPC ListOrders: new notes", new_notes, repeatable=True)
-    check.run("person token Ana --token-file ana-2.token", "@ana tx list", "person set Ben --may look", "person remove Cleo")
+    check.run("user rotate-token Ana --token-file ana-2.token", "@ana tx list", "user set Ben --permissions look", "user remove Cleo")
 
 
 def startup(check, cluster):
@@ -296,4 +296,5 @@ def startup(check, cluster):
     check.check("indoubtd on data of a later version", start_fails)
 
 
-SCENARIOS = {scenario.__name__: scenario for scenario in (approvals, rejections, operations, xa, payments, actions, startup)}
+NEW_CLUSTERS = {scenario.__name__: scenario for scenario in (payments, actions, startup)}
+SCENARIOS = {scenario.__name__: scenario for scenario in (approvals, rejections, operations, xa)} | NEW_CLUSTERS
