@@ -99,14 +99,14 @@ def main():
         directory = source.directory
         with Redis(directory / "redis") as redis:
             for name in "redis", "few-accounts":
-                source.run("subscription", "add", name, "--from", "now")
+                source.run("subscription", "add", name, "--since", "now")
             publisher = source.publish(Stream(redis, "redis"))
             eventually(lambda: len(redis.client.client_list()) > 1)
             steady_load(source, redis, publisher, arguments.rate, arguments.seconds)
             redis.client.delete("redis")
             redis.kill()
             for name in "rabbitmq", "kafka":
-                source.run("subscription", "add", name, "--from", "now")
+                source.run("subscription", "add", name, "--since", "now")
             make_backlog(source.in_background("bench_load", 256, ACCOUNTS, source.ready["address"], source.ready["token_file"], "",
                                       stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True), arguments.events)
             catch_up(source, redis, publisher)

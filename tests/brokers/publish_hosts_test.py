@@ -17,7 +17,7 @@ def main():
     programs = argument_parser(__doc__).parse_args().bin
     with Cluster(programs, daemon_options=DAEMON_OPTIONS) as cluster, Redis(cluster.directory / "redis") as server:
         cluster.start()
-        cluster.retry("subscription", "add", "books", "--from", "start")
+        cluster.retry("subscription", "add", "books", "--since", "start")
         stream, primary, client = Stream(server, "books"), cluster.primary(), cluster.standby().client
         proxy = stream.insert_proxy()
         publisher = cluster.spawn("publisher", cluster.command("publish", "books", "--to", stream.address, *server.options))

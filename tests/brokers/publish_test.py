@@ -190,7 +190,7 @@ def redis_failover(source, server, name):
     with Redis(source.directory / "replica", "--replicaof", "127.0.0.1", str(proxy.port), "--masterauth", PASSWORD) as replica:
         server.client.config_set("repl-diskless-sync-delay", 0)
         eventually(lambda: equal(replica.client.info()["master_link_status"], "up"))
-        source.run("subscription", "add", f"{name}-unsafe", "--from", "now")
+        source.run("subscription", "add", f"{name}-unsafe", "--since", "now")
         matches("add replicas=1", source.once(f"{name}-unsafe", server.address("unsafe"), *server.options).messages)
         stream.address += "?replicas=1"
         publisher = source.publish(stream)
@@ -475,7 +475,7 @@ def main():
         source.pay(260)
         for case in arguments.only or (slow if arguments.slow else quick):
             name = case.__name__.replace("_", "-")
-            source.run("subscription", "add", name, "--from", "start")
+            source.run("subscription", "add", name, "--since", "start")
             case(source, server, name)
             report(f"passed: {case.__name__}")
 

@@ -11,7 +11,7 @@ class AccountHistoryTest : public QObject {
     void a_limited_list_shows_the_newest_bookings_and_mentions_the_rest() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        for (int i = 0; i < 3; ++i) QCOMPARE(daemon.ctl({"submit", "--first", "--wait", "applied"}).code, 0);
+        for (int i = 0; i < 3; ++i) QCOMPARE(daemon.ctl({"submit", "--demo", "--wait", "applied"}).code, 0);
         const QStringList history{"account", "history", "DE37900000010000471108"};
         const QJsonObject all = daemon.json(history).json();
         const QJsonArray bookings = all.value("postings").toArray();

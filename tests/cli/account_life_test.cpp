@@ -28,8 +28,8 @@ class AccountLifeTest : public QObject {
     void cleanup() { m_daemon.reset(); }
 
     void a_wallet_enforces_its_limits_and_is_found_by_its_phone_number() {
-        const Answer opened = m_daemon->ctl({"account", "open", "W-1", "--at", "B", "--holder", "Noor", "--kind", "wallet", "--ceiling",
-                                             "100.00", "--day-limit", "30.00", "--alias", "phone:+4940123"});
+        const Answer opened = m_daemon->ctl({"account", "open", "W-1", "--at", "B", "--holder", "Noor", "--kind", "wallet", "--max-balance",
+                                             "100.00", "--daily-limit", "30.00", "--alias", "phone:+4940123"});
         QVERIFY2(opened.code == 0, opened.text());
         const QJsonObject wallet = shown("phone:+4940123");
         QCOMPARE(wallet.value("account").toString(), QString("W-1"));
@@ -66,9 +66,9 @@ class AccountLifeTest : public QObject {
     void a_credit_line_lets_an_account_go_below_zero() {
         QCOMPARE(m_daemon->ctl({"account", "open", "CARD", "--node", "B", "--holder", "Noor"}).code, 0);
         QVERIFY(!refusal("CARD", m_mara, "10.00").isEmpty());
-        const Answer silent = m_daemon->ctl({"account", "set", "CARD", "--floor", "-500.00"});
+        const Answer silent = m_daemon->ctl({"account", "set", "CARD", "--min-balance", "-500.00"});
         QVERIFY2(silent.code == 2 && silent.err.contains("--reason is required"), silent.text());
-        const Answer set = m_daemon->ctl({"account", "set", "CARD", "--floor", "-500.00", "--reason", "regular income"});
+        const Answer set = m_daemon->ctl({"account", "set", "CARD", "--min-balance", "-500.00", "--reason", "regular income"});
         QVERIFY2(set.code == 0 && set.out.contains("overdraft limit 500.00 EUR"), set.text());
         QCOMPARE(refusal("CARD", m_mara, "10.00"), QString());
         QCOMPARE(shown("CARD").value("available_minor").toInt(), 49'000);

@@ -15,7 +15,7 @@ class AccountLocksTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer nobody = daemon.ctl({"account", "locks"});
         QVERIFY2(nobody.code == 0 && nobody.out == "No payment is waiting for a lock.\n", nobody.text());
-        QCOMPARE(daemon.ctl({"account", "set", mara, "--alone", "on"}).code, 0);
+        QCOMPARE(daemon.ctl({"account", "set", mara, "--serial-debits", "on"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "drop COMMIT from T to A always"}).code, 0);
         QVERIFY2(pay(daemon, "L-1")->waitForFinished(), "the first is decided");
         // A bank rejects a payment after a lock wait of one second. On a busy machine, that can happen before the query runs.

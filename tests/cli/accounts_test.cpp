@@ -191,7 +191,7 @@ class AccountsTest : public QObject {
         }
         QCOMPARE(answer.json().value("committed").toInteger(), 1);
         QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Velo"), -1, 30'000);  // no such account
-        QCOMPARE(daemon.json({"import", file, "--check"}).json().value("doubtful_accounts").toArray().size(), 3);
+        QCOMPARE(daemon.json({"import", file, "--dry-run"}).json().value("doubtful_accounts").toArray().size(), 3);
     }
 
     void a_payment_to_a_mistyped_iban_says_so() {
@@ -234,7 +234,7 @@ class AccountsTest : public QObject {
         const std::string file = transfers_file(
             "US-1", {{"U-1", "Velo Atelier", bic("HAFBDEH0"), other_number("0001234567")}});  // Mara Lindholm pays in dollars
         QCOMPARE(daemon.json({"import", daemon.write("us.xml", file), "--open-accounts", "5000"}).code, 0);
-        const Answer first = daemon.json({"submit", "--first"});
+        const Answer first = daemon.json({"submit", "--demo"});
         QVERIFY2(first.code == 0, first.text());
     }
 

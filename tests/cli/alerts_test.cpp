@@ -34,7 +34,7 @@ class AlertsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);
-        QVERIFY(daemon.ctl({"submit", "--first"}).code != 0);
+        QVERIFY(daemon.ctl({"submit", "--demo"}).code != 0);
         const Answer notified = daemon.ctl({"alerts"});
         QVERIFY2(notified.code == 1 && notified.out.contains("new payments are rejected"), notified.text());
     }
@@ -44,7 +44,7 @@ class AlertsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash after force COMMIT at T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 1);
         QCOMPARE(daemon.ctl({"fault", "add", "cut T to B"}).code, 0);
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
         // Until the payment is stuck, the alert counts it only while an inquiry is unanswered.
@@ -75,7 +75,7 @@ class AlertsTest : public QObject {
         const Daemon daemon(QStringList{"--prepare-timeout-ms", "600000"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "cut T and B"}).code, 0);
-        const Answer sent = daemon.ctl({"submit", "--first", "--wait", "none"});
+        const Answer sent = daemon.ctl({"submit", "--demo", "--wait", "none"});
         QCOMPARE(sent.code, 0);
         // Until the payment is stuck, the alert counts it only while an inquiry is unanswered, and would not outlast the cut.
         QTRY_COMPARE_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "is:stuck age>3s"}).json().value("transactions").toArray().size(),

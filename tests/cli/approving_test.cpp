@@ -12,9 +12,9 @@ class ApprovingTest : public QObject {
     void self_approval_is_refused_and_not_reported_as_bad_input() {
         tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"person", "second", "100EUR"}).code, 0);
+        QCOMPARE(daemon.ctl({"user", "approval-threshold", "100EUR"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 1);
         const QStringList force{"--as", "Ana", "tx", "resolve", "INV-2042", "--rollback", "--branch", "A", "--reason", "she waits"};
         Answer asked;
         // a repeated request prints a different message
@@ -29,7 +29,7 @@ class ApprovingTest : public QObject {
         QVERIFY2(asked.err.isEmpty(), asked.text());
         const Answer own = daemon.ctl({"--as", "Ana", "tx", "approve", "INV-2042"});
         QVERIFY2(own.code == 1 && own.err.contains("you cannot approve your own request"), own.text());
-        const Answer another = daemon.ctl({"--as", "Ben", "tx", "approve", "INV-2042", "--asked-at", "1"});
+        const Answer another = daemon.ctl({"--as", "Ben", "tx", "approve", "INV-2042", "--requested-at", "1"});
         QVERIFY2(another.code == 1 && another.err.contains("the request has changed"), another.text());
         const Answer other = daemon.ctl({"--as", "Ben", "tx", "approve", "INV-2042"});
         QVERIFY2(other.code == 0, other.text());
@@ -43,9 +43,9 @@ class ApprovingTest : public QObject {
         };
         // A payment is reported as not found only while every log can be searched.
         QTRY_COMPARE(error(daemon.ctl({"--json", "tx", "show", "INV-NONE"}), "reason"), QString("NOT_FOUND"));
-        QCOMPARE(daemon.ctl({"person", "second", "100EUR"}).code, 0);
+        QCOMPARE(daemon.ctl({"user", "approval-threshold", "100EUR"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 1);
         const QStringList force{"--json",     "--as",     "Ana", "tx",       "resolve",  "INV-2042",
                                 "--rollback", "--branch", "A",   "--reason", "she waits"};
         Answer asked = daemon.ctl(force);

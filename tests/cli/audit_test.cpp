@@ -37,13 +37,13 @@ class AuditTest : public QObject {
         QVERIFY2(daemon.ctl({"audit"}).out.startsWith("No operator actions yet"), daemon.ctl({"audit"}).text());
 
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-7"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "RENT-7", "--on", tomorrow}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-7"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "RENT-7", "--execution-date", tomorrow}).code, 0);
         const QList<QStringList> done{
             {"tx", "note", "INV-7", "=called the customer back", "--ticket", "CASE-7"},
             {"tx", "claim", "INV-7", "--as", "ben"},
-            {"parked", "withdraw", "RENT-7", "--reason", "paid in cash"},
-            {"account", "set", "DE37900000010000471108", "--alone", "on", "--reason", "for a lesson"},
+            {"scheduled", "cancel", "RENT-7", "--reason", "paid in cash"},
+            {"account", "set", "DE37900000010000471108", "--serial-debits", "on", "--reason", "for a lesson"},
             {"fault", "add", "cut", "A", "and", "T"},
             {"fault", "clear"},
             {"node", "restart", "B"},
@@ -105,8 +105,8 @@ class AuditTest : public QObject {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-8", "--as", "ben"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "RENT-8", "--on", tomorrow, "--as", "ben"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-8", "--as", "ben"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "RENT-8", "--execution-date", tomorrow, "--as", "ben"}).code, 0);
         const QString file = daemon.write("salaries.csv",
                                           "end_to_end_id,debtor_account,creditor_account,amount,currency\n"
                                           "PAY-1,DE37900000010000471108,LU289990000000471200,1.00,EUR\n"
@@ -146,14 +146,14 @@ class AuditTest : public QObject {
             }
             QCOMPARE(made, (QMap<QString, QString>{{"INV-8", "ben"}, {"PAY-1", "cem"}, {"PAY-2", "cem"}}));
             QVERIFY(daemon.ctl({"tx", "show", "INV-8"}).out.contains(QRegularExpression("submitted by +ben")));
-            QCOMPARE(daemon.json({"parked", "show", "RENT-8"}).json().value("by").toString(), "ben");
+            QCOMPARE(daemon.json({"scheduled", "show", "RENT-8"}).json().value("by").toString(), "ben");
         }
     }
 
     void a_long_name_does_not_cause_a_payment_to_be_rejected() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const Answer paid = daemon.ctl({"submit", "--first", "--as", QString(200, 'a')});
+        const Answer paid = daemon.ctl({"submit", "--demo", "--as", QString(200, 'a')});
         QVERIFY2(paid.code == 0, paid.text());
         QCOMPARE(orders(daemon).at(0).toObject().value("actor").toString(), QString(140, 'a'));
     }
@@ -184,7 +184,7 @@ class AuditTest : public QObject {
     void the_log_of_a_node_that_is_down_is_included() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"account", "set", "DE37900000010000471108", "--alone", "on"}).code, 0);  // in the log of A
+        QCOMPARE(daemon.ctl({"account", "set", "DE37900000010000471108", "--serial-debits", "on"}).code, 0);  // in the log of A
         QCOMPARE(daemon.ctl({"node", "stop", "A"}).code, 0);
         const Answer answer = daemon.json({"audit"});
         QCOMPARE(actions(answer.json().value("orders").toArray()), (QStringList{"stop node A", "set account"}));
@@ -201,9 +201,10 @@ class AuditTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
         Answer rent;
-        QTRY_VERIFY(!(rent = daemon.json({"submit", "--first", "--reference", "RENT-7", "--key", "rent", "--on", tomorrow})).too_early());
+        QTRY_VERIFY(!(rent = daemon.json({"submit", "--demo", "--reference", "RENT-7", "--key", "rent", "--execution-date", tomorrow}))
+                         .too_early());
         QVERIFY2(rent.code == 0, rent.text());
-        const Answer gone = daemon.ctl({"parked", "withdraw", "RENT-7", "--reason", "paid in cash"});
+        const Answer gone = daemon.ctl({"scheduled", "cancel", "RENT-7", "--reason", "paid in cash"});
         QVERIFY2(gone.code == 0, gone.text());
         QCOMPARE(daemon.ctl({"tx", "list"}).code, 0);
         const QStringList expected{"withdraw parked", "pay"};

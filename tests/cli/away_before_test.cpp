@@ -43,7 +43,7 @@ class AwayBeforeTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"node", how, "C"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash after receive YES at T"}).code, 0);
-        const auto submit = daemon.begin({"submit", "--first"});
+        const auto submit = daemon.begin({"submit", "--demo"});
         QTRY_COMPARE_WITH_TIMEOUT(why(daemon, "C"), is + " and has not voted: can still vote NO", 20'000);
         QTRY_COMPARE_WITH_TIMEOUT(advised(daemon, "T"), QString("not responding"), 20'000);
         QCOMPARE(advised(daemon, "C"), QString("has not voted"));
@@ -56,7 +56,7 @@ class AwayBeforeTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force PREPARED at C"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash after receive YES at T"}).code, 0);
-        const auto submit = daemon.begin({"submit", "--first"});
+        const auto submit = daemon.begin({"submit", "--demo"});
         QTRY_COMPARE_WITH_TIMEOUT(why(daemon, "C"), QString("C is down: vote unknown"), 20'000);
         QCOMPARE(advised(daemon, "C"), QString("not responding"));
     }

@@ -34,7 +34,7 @@ class BackupTest : public QObject {
     void one_damaged_log_does_not_prevent_the_backup_of_the_others() {
         indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-1"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-1"}).code, 0);
         daemon.stop();
         QVERIFY(QFile::resize(daemon.data() + "/B.db", 5000));
         daemon.start();

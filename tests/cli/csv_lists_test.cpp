@@ -12,8 +12,8 @@ class CsvListsTest : public QObject {
     void payments_and_accounts_are_tables_with_whole_ids() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-7", "--wait", "applied"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "=1+1", "--wait", "applied"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-7", "--wait", "applied"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "=1+1", "--wait", "applied"}).code, 0);
         const QString xid = daemon.json({"tx", "list", "--filter", "ref:INV-7"})
                                 .json()
                                 .value("transactions")
@@ -41,11 +41,11 @@ class CsvListsTest : public QObject {
     void events_are_a_table_over_the_whole_history() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "=OLD", "--wait", "applied"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "=OLD", "--wait", "applied"}).code, 0);
         daemon.stop();
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "NEW", "--wait", "applied"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "NEW", "--wait", "applied"}).code, 0);
         const Answer all = daemon.ctl({"events", "--csv"});
         QVERIFY2(all.code == 0, all.text());
         QStringList rows = all.out.trimmed().split('\n');

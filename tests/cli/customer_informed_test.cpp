@@ -25,19 +25,19 @@ class CustomerInformedTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-7"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-7"}).code, 1);
         QCOMPARE(informed(daemon.json({"report", "payment", "INV-7"}), "customer informed"), QString());
 
         const QString advised = daemon.json({"tx", "advise", "INV-7"}).json().value("tell_customer").toString();
         QVERIFY2(advised.contains("Please do not pay again"), qPrintable(advised));
         QVERIFY(daemon.ctl({"tx", "advise", "INV-7"}).out.contains("Customer message: " + advised));
-        const Answer noted = daemon.ctl({"tx", "note", "INV-7", "--told", "--as", "ben"});
+        const Answer noted = daemon.ctl({"tx", "note", "INV-7", "--customer-informed", "--as", "ben"});
         QVERIFY2(noted.code == 0, noted.text());
         const Answer report = daemon.json({"report", "payment", "INV-7"});
         QVERIFY2(informed(report, "customer informed") == advised, report.text());
         QVERIFY2(informed(report, "informed by").contains(QRegularExpression("^ben, .*\\d\\d:\\d\\d:\\d\\d")), report.text());
 
-        QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "We call back at noon.", "--told", "--as", "ana"}).code, 0);
+        QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "We call back at noon.", "--customer-informed", "--as", "ana"}).code, 0);
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "told the customer: nothing", "--as", "eve"}).code, 0);  // an ordinary note
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", QStringLiteral("told the customer:\u00a0nothing"), "--as", "eve"}).code, 0);
         const Answer later = daemon.json({"report", "payment", "INV-7"});

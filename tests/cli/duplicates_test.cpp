@@ -132,7 +132,7 @@ class DuplicatesTest : public QObject {
             one.refs.message_id = "MSG-4712";
         }
         const QString again = daemon.write("again.xml", pain001_text({orders}, {})), report = daemon.file("status.xml");
-        const Answer suspected = daemon.json({"import", again, "--report", report});
+        const Answer suspected = daemon.json({"import", again, "--output", report});
         QCOMPARE(import_counts(suspected), QString("0 2 0 2 1"));
         const auto line = suspected.json().value("results").toArray().at(0).toObject();
         QCOMPARE(line.value("outcome").toString(), QString("rejected"));

@@ -18,17 +18,17 @@ class EarlierTest : public QObject {
             return time;
         };
         const QString before = now();
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-1"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-1"}).code, 0);
         const QString between = now();
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-2"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-2"}).code, 0);
         for (int life = 0; life < 2; ++life) {
             const auto none = daemon.json({"tx", "list", "--at", before}), one = daemon.json({"tx", "list", "--at", between});
             QVERIFY2(none.code == 0 && none.json().value("transactions").toArray().isEmpty(), none.text());
             QVERIFY2(one.code == 0 && one.json().value("transactions").toArray().size() == 1 && one.out.contains("INV-1"), one.text());
             QCOMPARE(daemon.json({"tx", "list", "--at", between, "--filter", "state:in-doubt"}).json().value("matched").toInt(-1), 0);
-            const auto later = daemon.json({"events", "--from", between, "--limit", "50"});
+            const auto later = daemon.json({"events", "--since", between, "--limit", "50"});
             QVERIFY2(later.code == 0 && later.out.count("\"append BEGIN\"") == 1, later.text());
-            const auto all = daemon.json({"events", "--from", before, "--filter", "kind:append ref:INV", "--limit", "500"});
+            const auto all = daemon.json({"events", "--since", before, "--filter", "kind:append ref:INV", "--limit", "500"});
             QVERIFY2(all.code == 0 && all.out.count("\"append BEGIN\"") == 2, all.text());
             const auto sum = [&](const QString& at) {
                 qint64 moved = 0;
@@ -41,8 +41,8 @@ class EarlierTest : public QObject {
             daemon.start();
             QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         }
-        QVERIFY(daemon.ctl({"events", "--from", "soon"}).err.contains("is not a valid time"));
-        QCOMPARE(daemon.ctl({"events", "--from", "3", "--node", "T"}).code, 0);  // a plain number is still a record number
+        QVERIFY(daemon.ctl({"events", "--since", "soon"}).err.contains("is not a valid time"));
+        QCOMPARE(daemon.ctl({"events", "--since", "3", "--node", "T"}).code, 0);  // a plain number is still a record number
     }
 
     // Only the coordinator's log shows that a payment refused by a branch has finished. Without that log, it must not be reported as open.
@@ -51,7 +51,7 @@ class EarlierTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         for (const char* node : {"A", "B", "C"})
             QCOMPARE(daemon.ctl({"fault", "add", QString("drop PREPARE from T to %1 always").arg(node)}).code, 0);
-        const auto paying = daemon.begin({"submit", "--first", "--reference", "INV-9"});
+        const auto paying = daemon.begin({"submit", "--demo", "--reference", "INV-9"});
         const auto open = [&] { return daemon.json({"tx", "list", "--filter", "ref:INV-9 is:open"}).json().value("matched").toInt(); };
         QTRY_COMPARE_WITH_TIMEOUT(open(), 1, 8000);
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);

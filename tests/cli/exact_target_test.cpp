@@ -92,7 +92,7 @@ class ExactTargetTest : public QObject {
         VERIFY_EXIT(bank.submit("--type refund --of " + first), 1);
         QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 91000, 30'000);
         QVERIFY(bank.run("tx show CARD").out.contains("still reserved 70.00 EUR, net paid 20.00 EUR"));
-        VERIFY_EXIT(bank.pay("--amount 1.00 --key RENT --on " + QDate::currentDate().addDays(3).toString(Qt::ISODate)), 0);
+        VERIFY_EXIT(bank.pay("--amount 1.00 --key RENT --execution-date " + QDate::currentDate().addDays(3).toString(Qt::ISODate)), 0);
         QVERIFY(bank.run("tx show RENT").err.contains("indoubtctl scheduled show"));
     }
 
@@ -103,7 +103,7 @@ class ExactTargetTest : public QObject {
              {"--type return --of INV --amount 5.00 --currency USD", "--type return --of INV --currency USD",
               "--type return --of INV --to-name Eve", "--type deposit --from PAYER --to SHOP --amount 1.00",
               "--type cash --from PAYER --to SHOP --amount 1.00", "--from PAYER --to SHOP --amount 1.00 --fee-account SHOP",
-              "--first --currency USD", "--type transfer --from PAYER --to SHOP --amount 1.00 --expires 1h"})
+              "--demo --currency USD", "--type transfer --from PAYER --to SHOP --amount 1.00 --expires 1h"})
             VERIFY_EXIT(bank.submit(options), 2);
         VERIFY_EXIT(bank.ctl({"submit", "--type", "return", "--of", "INV", "--amount", ""}), 2);
         for (const char* option : {"--key", "--type", "--execution-date"})

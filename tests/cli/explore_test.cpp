@@ -93,7 +93,7 @@ class ExploreTest : public QObject {
     }
     void what_it_found_is_a_scenario_that_simulate_takes() {
         const QString file = m_nobody.file("failure.scenario.textproto");
-        QCOMPARE(m_nobody.ctl({"explore", "--mutant", "x-premature-end", "--out", file}).code, 1);
+        QCOMPARE(m_nobody.ctl({"explore", "--mutant", "x-premature-end", "--output", file}).code, 1);
         const Answer played = m_nobody.json({"simulate", file});
         QVERIFY2(played.code == 1, played.text());
         bool broken = false;
@@ -102,7 +102,7 @@ class ExploreTest : public QObject {
             broken = broken || (invariant["name"].toString() == "TCConsistent" && !invariant["holds"].toBool(true) && !invariant["event"].toObject().isEmpty());
         }
         QVERIFY2(broken, played.text());
-        const Answer nothing = m_nobody.ctl({"explore", "--protocol", "2pc-pa", "--participants", "1", "--out", file + "2"});
+        const Answer nothing = m_nobody.ctl({"explore", "--protocol", "2pc-pa", "--participants", "1", "--output", file + "2"});
         QVERIFY2(nothing.code == 0 && nothing.err.contains("not written"), nothing.text());
         QVERIFY(!QFile::exists(file + "2"));
     }

@@ -27,14 +27,14 @@ class FirstScriptsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         if (people) {
-            const Answer added = daemon.ctl({"person", "add", "Ben Roth", "--may", "act", "--token-file", daemon.file("ben.token")});
+            const Answer added = daemon.ctl({"user", "add", "Ben Roth", "--permissions", "act", "--token-file", daemon.file("ben.token")});
             QVERIFY2(added.code == 0, added.text());
         }
         const Line lines[] = {
-            {"submit --first --reference INV-2050"},
+            {"submit --demo --reference INV-2050"},
             {"tx timeline INV-2050", 0, "COMMIT"},
             {"fault add crash after force COMMIT at T"},
-            {"submit --first --reference INV-2051", 1},
+            {"submit --demo --reference INV-2051", 1},
             {"tx show INV-2051", 0, "120.00 EUR"},
             {"tx abort INV-2051", 1},
             {"tx advise INV-2051"},
@@ -45,14 +45,14 @@ class FirstScriptsTest : public QObject {
             {"fault clear"},
             {"tx list --filter 'state:in-doubt,blocked age>2s'"},
             {"tx list --filter 'is:damaged since:09:15'"},
-            {"import $SOURCE/tests/payments/files/samples/two-payments.pain.001.001.03.xml --open-accounts 5000 --report status.xml"},
+            {"import $SOURCE/tests/payments/files/samples/two-payments.pain.001.001.03.xml --open-accounts 5000 --output status.xml"},
             {"account list --at 00:00"},
             {"simulate --seed 17"},
             {"explore --protocol 2pc-pa --crashes 1 --restarts 1"},
-            {"explore --mutant x-premature-end --out failure.scenario.textproto", 1},
+            {"explore --mutant x-premature-end --output failure.scenario.textproto", 1},
             {"simulate failure.scenario.textproto", 1},
             {"cost --protocol paxos-commit --participants 5 --faults 1"},
-            {"ready --participants 5 --ready 0.9"},
+            {"commit-probability --participants 5 --ready 0.9"},
         };
         for (const Line& line : lines) {
             QProcess shell;
@@ -72,7 +72,7 @@ class FirstScriptsTest : public QObject {
         const auto refused = daemon.json({"audit", "--filter", "is:refused"}).json().value("orders").toArray();
         QCOMPARE(refused.size(), 1);
         QVERIFY2(!refused[0].toObject().value("reason").toString().contains("permission denied"), "the owner has every permission");
-        const QJsonObject you = daemon.json({"person", "list"}).json();
+        const QJsonObject you = daemon.json({"user", "list"}).json();
         QVERIFY2(you.value("owner").toBool(), QJsonDocument(you).toJson());
     }
 };

@@ -50,7 +50,7 @@ class FoundElsewhereTest : public QObject {
         Daemon first, second({"--name", "Second"}, &first);
         QVERIFY(first.up() && second.up());
         first.runtime = session(first, "one");
-        const Answer asked = first.ctl({"submit", "--first"});
+        const Answer asked = first.ctl({"submit", "--demo"});
         QVERIFY2(asked.code == 2, asked.text());
         for (const QString& word : {where(first), where(second), QString("INDOUBT_CONNECT"), QString("Second")})
             QVERIFY2(asked.err.contains(word), asked.text());
@@ -60,7 +60,7 @@ class FoundElsewhereTest : public QObject {
         Daemon first, second({"--name", "Second"}, &first);
         restart_under(first, session(first, "one"));
         QVERIFY2(first.up() && second.up(), qPrintable(first.problem()));
-        const Answer paid = first.json({"submit", "--first"});
+        const Answer paid = first.json({"submit", "--demo"});
         QVERIFY2(paid.code == 0 && !paid.json().isEmpty(), paid.text());
         QVERIFY2(paid.err.contains(where(second)) && paid.err.contains("--connect"), paid.text());
         QCOMPARE(first.json({"--connect", where(first), "tx", "list"}).json().value("transactions").toArray().size(), 1);

@@ -23,7 +23,7 @@ class ImportAccountsTest : public QObject {
     // A word for each row: "now", "unknown", "paid_before" or the reason code.
     QString preview(const QStringList& arguments) {
         QStringList words;
-        for (const auto& row : m_daemon->json(QStringList{"import", "--check"} + arguments).json().value("rows").toArray()) {
+        for (const auto& row : m_daemon->json(QStringList{"import", "--dry-run"} + arguments).json().value("rows").toArray()) {
             const QString code = row.toObject().value("code").toString();
             words << (code.isEmpty() ? row.toObject().value("fate").toString() : code);
         }
@@ -33,7 +33,7 @@ class ImportAccountsTest : public QObject {
     QString import(const QStringList& arguments) {
         const QString expected = preview(arguments);
         QStringList words;
-        m_answer = m_daemon->json(QStringList{"import", "--report", m_daemon->file("report.xml")} + arguments);
+        m_answer = m_daemon->json(QStringList{"import", "--output", m_daemon->file("report.xml")} + arguments);
         for (const auto& value : m_answer.json().value("results").toArray()) {
             const QJsonObject result = value.toObject();
             words << (result.value("duplicate").toBool()       ? "paid_before"
@@ -112,7 +112,8 @@ class ImportAccountsTest : public QObject {
     }
 
     void funds_and_maximum_balance_add_up_over_the_rows() {
-        QVERIFY(run("account set PAYER --floor=-20.00 --reason test") && run("account set WALLET-7 --ceiling 50.00 --reason test"));
+        QVERIFY(run("account set PAYER --min-balance=-20.00 --reason test") &&
+                run("account set WALLET-7 --max-balance 50.00 --reason test"));
         QVERIFY(run("account open SHOP --at C"));
         QCOMPARE(import({csv({"F-1,PAYER,WALLET-7,40.00", "F-2,PAYER,WALLET-7,11.00", "F-3,WALLET-7,SHOP,30.00", "F-4,PAYER,WALLET-7,39.00",
                               "F-5,PAYER,SHOP,42.00", "F-6,PAYER,SHOP,41.00", "F-7,SHOP,PAYER,71.00", "F-8,PAYER,SHOP,70.00"})}),
@@ -121,7 +122,7 @@ class ImportAccountsTest : public QObject {
 
     void the_daily_limit_counts_only_what_the_bank_counted() {
         QCOMPARE(import({csv({"D-1,PAYER,WALLET-7,25.00"})}), QString("now"));  // before the limit is set
-        QVERIFY(run("account set PAYER --day-limit 30.00 --reason test"));
+        QVERIFY(run("account set PAYER --daily-limit 30.00 --reason test"));
         QCOMPARE(import({csv({"D-2,PAYER,WALLET-7,10.00"})}), QString("now"));
         m_daemon->stop();
         m_daemon->start();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// `import --check` predicts what `import` does with each payment.
+// `import --dry-run` predicts what `import` does with each payment.
 #include "cli/process.h"
 #include "support/midnight.h"
 #include "support/test_main.h"
@@ -50,9 +50,9 @@ class ImportCheckTest : public QObject {
         const qint64 balance = daemon.balance(checked_payer);
         const auto accounts = daemon.json({"account", "list", "--limit", "1000"}).json().value("matched");
 
-        const Answer words = daemon.ctl({"import", path, "--check"});
+        const Answer words = daemon.ctl({"import", path, "--dry-run"});
         QVERIFY2(words.code == 0, words.text());
-        const Answer said = daemon.json({"import", path, "--check"});
+        const Answer said = daemon.json({"import", path, "--dry-run"});
         QVERIFY2(said.code == 0, said.text());
         for (const char* key : {"file", "version", "message_id", "payments", "doubtful_accounts"}) QVERIFY2(said.json().contains(key), key);
         QVERIFY2(said.json().value("compared").toBool(), said.text());
@@ -88,7 +88,7 @@ class ImportCheckTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString path = daemon.write("large.csv", checked_columns + checked_line("I-1", checked_payee, "9000000.00") +
                                                            checked_line("I-2", "NL09KSTL0009999999", "1.00"));
-        const Answer words = daemon.ctl({"import", path, "--check", "--open-accounts", "10"});
+        const Answer words = daemon.ctl({"import", path, "--dry-run", "--open-accounts", "10"});
         QVERIFY2(words.code == 0 && words.out.contains("today's payments from it total 9,000,001.00 EUR"), words.text());
         QVERIFY2(words.out.contains("1 account would be opened with 10 each"), words.text());
         QVERIFY2(daemon.json({"account", "show", "NL09KSTL0009999999"}).code != 0, "it was opened");
@@ -97,12 +97,12 @@ class ImportCheckTest : public QObject {
     void without_a_cluster_only_the_file_is_checked() {
         const Daemon nobody(QStringList{"--version"});
         const QString path = nobody.write("one.csv", checked_columns + checked_line("I-1", "LU479990000000990003", "1.00"));
-        const Answer words = nobody.ctl({"import", path, "--check"});
+        const Answer words = nobody.ctl({"import", path, "--dry-run"});
         QVERIFY2(words.code == 0 && words.out.contains("1 payment;") && words.out.contains("Only the file was checked"), words.text());
-        const Answer json = nobody.json({"import", path, "--check"});
+        const Answer json = nobody.json({"import", path, "--dry-run"});
         QVERIFY2(json.code == 0 && !json.json().value("compared").toBool(true), json.text());
         QCOMPARE(json.json().value("doubtful_accounts").toArray().size(), 1);
-        QCOMPARE(nobody.ctl({"import", nobody.write("bad.csv", "hello\n"), "--check"}).code, 2);
+        QCOMPARE(nobody.ctl({"import", nobody.write("bad.csv", "hello\n"), "--dry-run"}).code, 2);
     }
 };
 

@@ -68,11 +68,11 @@ class ImportQuestionTest : public QObject {
                                     day + "\n");
         };
         QString path = dated("21-03-22");
-        for (const char* word : {"ymd", "year", "Year-First"}) QCOMPARE(nobody.ctl({"import", path, "--check", "--dates", word}).code, 0);
+        for (const char* word : {"ymd", "year", "Year-First"}) QCOMPARE(nobody.ctl({"import", path, "--dry-run", "--dates", word}).code, 0);
         path = dated("03/04/2025");
         for (const char* word : {"dmy", "DMY", "day", "day-first", "mdy", "month"})
-            QCOMPARE(nobody.ctl({"import", path, "--check", "--dates", word}).code, 0);
-        const Answer wrong = nobody.ctl({"import", path, "--check", "--dates", "yes"});
+            QCOMPARE(nobody.ctl({"import", path, "--dry-run", "--dates", word}).code, 0);
+        const Answer wrong = nobody.ctl({"import", path, "--dry-run", "--dates", "yes"});
         QVERIFY2(wrong.code == 2 && wrong.err.contains("must be day-first, month-first or year-first"), wrong.text());
     }
 };

@@ -35,7 +35,7 @@ class ImportTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString file = daemon.write("payroll.xml", file_of(50)), report = daemon.file("status.xml");
-        const Answer first = daemon.json({"import", file, "--open-accounts", "5000", "--report", report});
+        const Answer first = daemon.json({"import", file, "--open-accounts", "5000", "--output", report});
         QVERIFY2(first.code == 0, first.text());
         for (const char* key : {"file", "payments", "accepted", "committed", "rejected", "duplicates", "results"})
             QVERIFY2(first.json().contains(key), key);
@@ -81,7 +81,7 @@ class ImportTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString file = daemon.write("one.xml", file_of(1)), report = daemon.file("status.xml");
         for (const char* rule : {"drop COMMIT from T to A always", "drop COMMIT from T to B always", "drop COMMIT from T to C always"}) QCOMPARE(daemon.json({"fault", "add", rule}).code, 0);
-        const Answer answer = daemon.json({"import", file, "--open-accounts", "5000", "--report", report, "--patience", "1"});
+        const Answer answer = daemon.json({"import", file, "--open-accounts", "5000", "--output", report, "--timeout", "1"});
         QCOMPARE(answer.json().value("committed").toInteger(), 1);
         const auto said = [&] {
             QFile status(report);
@@ -89,7 +89,7 @@ class ImportTest : public QObject {
         };
         QVERIFY2(said().contains("<TxSts>PDNG</TxSts>") && said().contains("<GrpSts>PDNG</GrpSts>") && said().contains("not yet posted at every participant"), said().constData());
         QCOMPARE(daemon.json({"fault", "clear"}).code, 0);
-        QCOMPARE(daemon.json({"import", file, "--report", report}).json().value("duplicates").toInteger(), 1);
+        QCOMPARE(daemon.json({"import", file, "--output", report}).json().value("duplicates").toInteger(), 1);
         QVERIFY2(said().contains("<TxSts>ACSC</TxSts>") && said().contains("<GrpSts>ACSC</GrpSts>"), said().constData());
     }
 
@@ -98,7 +98,7 @@ class ImportTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const int count = 400;
         const QString file = daemon.write("payroll.xml", file_of(count));
-        const auto import = daemon.begin({"import", file, "--open-accounts", "100000", "--patience", "2", "--json"});
+        const auto import = daemon.begin({"import", file, "--open-accounts", "100000", "--timeout", "2", "--json"});
         QTRY_VERIFY_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "e2e:E2E", "--limit", "1"}).json().value("matched").toInteger() > 5,
                                  20'000);
         daemon.kill();
@@ -174,7 +174,7 @@ class ImportTest : public QObject {
         };
         for (const auto& [text, expected] : files) {
             const QString report = daemon.file("report.xml");
-            const Answer answer = daemon.json({"import", daemon.write("bad.xml", text), "--open-accounts", "1000", "--report", report});
+            const Answer answer = daemon.json({"import", daemon.write("bad.xml", text), "--open-accounts", "1000", "--output", report});
             QVERIFY2(answer.code == 2, answer.text());
             QVERIFY2(answer.err.contains(expected) && answer.err.contains("Nothing was paid"), answer.text());
             QCOMPARE(answer.json().value("accepted").toInteger(), 0);
@@ -193,7 +193,7 @@ class ImportTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString file = daemon.write("payroll.xml", file_of(2));
         for (const QString& place : {daemon.file("nowhere/report.xml"), daemon.data()}) {
-            const Answer answer = daemon.json({"import", file, "--open-accounts", "1000", "--report", place});
+            const Answer answer = daemon.json({"import", file, "--open-accounts", "1000", "--output", place});
             QVERIFY2(answer.code == 2 && answer.err.contains("--output"), answer.text());
             QVERIFY2(!answer.json().value("error").toObject().isEmpty(), answer.text());
         }

@@ -28,7 +28,7 @@ class InputChecksTest : public QObject {
             {{"import", list, "--mapping", "/dev/zero"}, larger},
             {{"manual", "indoubtd"}, larger},
             {{"completion", "bash", "--program", "indoubtd"}, larger},
-            {{"rule", "ways", "--mail", "-"}, "longer than the limit of"},
+            {{"channel", "set", "--mail", "-"}, "longer than the limit of"},
             {{"--connect", daemon.address(), "--token-file", "/dev/zero", "node", "list"}, "not a regular file"}};
         for (const auto& [arguments, message] : cases) {
             QProcess process;

@@ -18,7 +18,7 @@ class LimitsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(::kill(static_cast<pid_t>(daemon.process_id()), SIGHUP), 0);
         QCOMPARE(daemon.wait_for_exit(500), -1);
-        const Answer paid = daemon.ctl({"submit", "--first"});
+        const Answer paid = daemon.ctl({"submit", "--demo"});
         QVERIFY2(paid.code == 0, paid.text());
         daemon.stop();
         QCOMPARE(daemon.wait_for_exit(), 0);
@@ -33,7 +33,7 @@ class LimitsTest : public QObject {
         QCOMPARE(::prlimit(pid, RLIMIT_FSIZE, nullptr, &limit), 0);
         limit.rlim_cur = 4096;  // below what the logs have already
         QCOMPARE(::prlimit(pid, RLIMIT_FSIZE, &limit, nullptr), 0);
-        daemon.ctl({"submit", "--first"});
+        daemon.ctl({"submit", "--demo"});
         QString problem;
         const auto reported = [&] {
             const Answer nodes = daemon.json({"node", "list"});
@@ -45,7 +45,7 @@ class LimitsTest : public QObject {
         limit.rlim_cur = limit.rlim_max;
         QCOMPARE(::prlimit(pid, RLIMIT_FSIZE, &limit, nullptr), 0);
         for (const char* node : {"T", "A", "B", "C"}) daemon.ctl({"node", "restart", node});
-        const Answer paid = daemon.ctl({"submit", "--first", "--reference", "INV-2"});
+        const Answer paid = daemon.ctl({"submit", "--demo", "--reference", "INV-2"});
         QVERIFY2(paid.code == 0, paid.text());
     }
 };

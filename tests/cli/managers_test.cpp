@@ -37,11 +37,11 @@ class ManagersTest : public QObject {
     void a_payment_that_is_repeated_at_another_manager_is_shown_as_it_was_paid() {
         const Daemon daemon({"--protocol", "raft-2pc", "--faults", "1"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const QStringList order{"submit", "--first", "--reference", "BESIDE", "--key", "key-1", "--wait", "applied"};
+        const QStringList order{"submit", "--demo", "--reference", "BESIDE", "--key", "key-1", "--wait", "applied"};
         const Answer first = daemon.json(order + QStringList{"--protocol", "paxos-commit"});
         QVERIFY2(first.code == 0 && first.json().value("outcome") == "committed", first.text());
         QVERIFY(daemon.json({"node", "stop", "T"}).code == 0);
-        const QStringList meanwhile{"submit", "--first", "--reference", "MEANWHILE", "--key", "key-2", "--wait", "decided"};
+        const QStringList meanwhile{"submit", "--demo", "--reference", "MEANWHILE", "--key", "key-2", "--wait", "decided"};
         QTRY_COMPARE_WITH_TIMEOUT(daemon.json(meanwhile).json().value("outcome").toString(), QString("committed"),
                                   30'000);  // another node is the leader
         QVERIFY(daemon.json({"node", "start", "T"}).code == 0);

@@ -47,7 +47,7 @@ class ManyPaymentsTest : public QObject {
         const Answer paid = daemon.json({"import", daemon.write("payroll.xml", payroll_of(count)), "--open-accounts", "1000000000"});
         QVERIFY2(paid.json().value("committed").toInteger() == count, paid.text().left(2000));
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 1);
         QTRY_COMPARE_WITH_TIMEOUT(stuck(daemon), count + 1, 20'000);
     }
     static int stuck(const Daemon& daemon) {
@@ -156,7 +156,7 @@ class ManyPaymentsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         for (const char* reference : {"INV-1", "INV-2", "INV-3"})
-            QCOMPARE(daemon.ctl({"submit", "--first", "--reference", reference}).code, 0);
+            QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", reference}).code, 0);
         const QStringList note{"tx", "note", "--filter", "ref:INV-*", "the shop was told", "--key", "k-note", "--yes"};
         for (int turn = 0; turn < 2; ++turn) {
             const Answer written = daemon.ctl(note);
@@ -205,7 +205,7 @@ class ManyPaymentsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop PREPARE from T to B always"}).code, 0);
-        const auto paying = daemon.begin({"submit", "--first"});
+        const auto paying = daemon.begin({"submit", "--demo"});
         QTRY_COMPARE_WITH_TIMEOUT(stuck(daemon), 1, 8000);
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);
         const QString filter = "is:open not party:\"D'Arc\"";
@@ -226,7 +226,7 @@ class ManyPaymentsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop ABORT from T always"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 1);
         QTRY_COMPARE_WITH_TIMEOUT(stuck(daemon), 1, 20'000);
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
         const auto decided = [&] {

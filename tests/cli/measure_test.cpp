@@ -14,7 +14,7 @@ class MeasureTest : public QObject {
     void a_seed_runs_checks_everything_and_repeats_itself() {
         const Daemon nobody(QStringList{"--version"});
         const QString trace = nobody.file("trace.txt");
-        const Answer first = nobody.json({"simulate", "--seed", "17", "--trace", trace}),
+        const Answer first = nobody.json({"simulate", "--seed", "17", "--output", trace}),
                      second = nobody.json({"simulate", "--seed", "17"});
         QVERIFY2(first.code == 0, first.text());
         QCOMPARE(first.json().value("trace_hash").toString(), second.json().value("trace_hash").toString());

@@ -32,7 +32,7 @@ class NextStepTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", fault}).code, 0);
-        const auto submit = daemon.begin({"submit", "--first"});
+        const auto submit = daemon.begin({"submit", "--demo"});
         const QString step = "indoubtctl node restart " + node;
         QTRY_COMPARE_WITH_TIMEOUT(advised(daemon), step, 20'000);
         QCOMPARE(reported(daemon), step);
@@ -49,7 +49,7 @@ class NextStepTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop PREPARE from T to C"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash after receive YES at T"}).code, 0);
-        const auto submit = daemon.begin({"submit", "--first"});
+        const auto submit = daemon.begin({"submit", "--demo"});
         QTRY_VERIFY_WITH_TIMEOUT(advised(daemon).contains("tx refuse"), 20'000);
         const Answer forced = daemon.ctl({"tx", "resolve", "INV-2042", "--commit", "--branch", "A", "--reason", "she waits"});
         QVERIFY2(forced.code == 0, forced.text());

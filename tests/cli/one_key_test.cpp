@@ -80,7 +80,7 @@ class OneKeyTest : public QObject {
         for (const char* link : {"cut T and T2", "cut T and T3"}) QCOMPARE(daemon.ctl({"fault", "add", link}).code, 0);
         QCOMPARE(daemon.ctl(keyed("paid", "AB")).code, 0);
         QCOMPARE(daemon
-                     .ctl(keyed("scheduled", "AB") << "--on"
+                     .ctl(keyed("scheduled", "AB") << "--execution-date"
                                                    << "2099-01-03")
                      .code,
                  0);

@@ -16,7 +16,7 @@ class OperationsTest : public QObject {
 
     void a_coordinator_lost_after_its_decision_leaves_branches_in_doubt_until_it_returns() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "before", "send", "COMMIT", "at", "T"}).code, 0);
-        const auto submit = m_daemon->begin({"submit", "--first", "--json"});
+        const auto submit = m_daemon->begin({"submit", "--demo", "--json"});
         QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("in-doubt"), 10'000);
         QVERIFY(row().value("held_minor").toInteger() == 12000);
@@ -45,7 +45,7 @@ class OperationsTest : public QObject {
     // The order rests on the record at T, which lies in its past: no checker misses the votes that came before.
     void a_decision_that_is_delivered_by_hand_breaks_no_invariant() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "before", "send", "COMMIT", "at", "T"}).code, 0);
-        const auto submit = m_daemon->begin({"submit", "--first", "--json"});
+        const auto submit = m_daemon->begin({"submit", "--demo", "--json"});
         QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("in-doubt"), 10'000);
         QCOMPARE(m_daemon->ctl({"tx", "deliver", "INV-2042"}).code, 0);
@@ -58,7 +58,7 @@ class OperationsTest : public QObject {
     void a_vote_held_back_lets_the_operator_abort_safely() {
         const Answer fault = m_daemon->json({"fault", "add", "hold YES from C to T"});
         QVERIFY2(fault.code == 0, fault.text());
-        const auto submit = m_daemon->begin({"submit", "--first", "--json"});
+        const auto submit = m_daemon->begin({"submit", "--demo", "--json"});
         QTRY_VERIFY_WITH_TIMEOUT(
             m_daemon->json({"fault", "list"}).json().value("faults").toArray().at(0).toObject().value("held").toInteger() == 1, 10'000);
         const Answer aborted = m_daemon->json({"tx", "abort", "INV-2042", "--reason", "the customer called", "--ticket", "CASE-7"});
@@ -69,13 +69,13 @@ class OperationsTest : public QObject {
         QCOMPARE(m_daemon->ctl({"fault", "clear"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(m_daemon->total("EUR", "held_minor"), 0, 10'000);
         // Who, why, on what ticket stays in the log.
-        const QString log = m_daemon->json({"events", "--from", "1", "--node", "T"}).out;
+        const QString log = m_daemon->json({"events", "--since", "1", "--node", "T"}).out;
         QVERIFY2(log.contains("the customer called") && log.contains("CASE-7") && log.contains("ana"), qPrintable(log));
     }
 
     void a_decision_that_did_not_arrive_is_sent_again_by_order() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "hold COMMIT from T to B always"}).code, 0);
-        QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 0);
+        QCOMPARE(m_daemon->ctl({"submit", "--demo"}).code, 0);
         // Committing; in doubt once B has asked, for what answers it is held back too.
         QTRY_VERIFY_WITH_TIMEOUT((QStringList{"committing", "in-doubt"}.contains(state())), 10'000);
         const auto held = [&] { return m_daemon->json({"fault", "list"}).json().value("faults").toArray().at(0).toObject().value("held").toInteger(); };
@@ -95,7 +95,7 @@ class OperationsTest : public QObject {
 
     void branches_can_be_rolled_back_by_force_and_forgotten_once_the_coordinator_presumed_abort() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
-        const auto submit = m_daemon->begin({"submit", "--first", "--json"});
+        const auto submit = m_daemon->begin({"submit", "--demo", "--json"});
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("in-doubt"), 10'000);
         QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         const Answer advised = m_daemon->ctl({"tx", "advise", "INV-2042"});
@@ -124,7 +124,7 @@ class OperationsTest : public QObject {
     void damage_says_what_is_at_stake_and_is_not_forgotten_without_a_reason() {
         // As the guide tells it: the decision is on disk, and its coordinator gone before anybody hears.
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
-        const Answer paid = m_daemon->json({"submit", "--first"});
+        const Answer paid = m_daemon->json({"submit", "--demo"});
         QVERIFY2(paid.code == 1 && paid.json().value("outcome").toString() == "in-doubt", paid.text());
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("in-doubt"), 10'000);
         QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
@@ -146,7 +146,7 @@ class OperationsTest : public QObject {
 
     void damage_is_compensated_by_order_and_then_the_sums_agree() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(m_daemon->json({"submit", "--first"}).code, 1);
+        QCOMPARE(m_daemon->json({"submit", "--demo"}).code, 1);
         QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         QCOMPARE(m_daemon->ctl({"tx", "resolve", "INV-2042", "--rollback", "--branch", "A", "--reason", "T is lost"}).code, 0);
         QCOMPARE(m_daemon->ctl({"node", "restart", "T"}).code, 0);
@@ -190,17 +190,17 @@ class OperationsTest : public QObject {
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
         for (const char* rule : {"crash before force COMMIT at T", "drop STATE-REQUEST always"})
             QCOMPARE(m_daemon->ctl(QStringList{"fault", "add"} + QString(rule).split(' ')).code, 0);
-        QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(m_daemon->ctl({"submit", "--demo"}).code, 1);
         QTRY_VERIFY_WITH_TIMEOUT(m_daemon->ctl({"tx", "show", "INV-2042"}).out.contains("blocked, pre-committed"), 20'000);
     }
 
     void the_tour_can_be_taken_twice_on_the_same_cluster() {
         for (int round = 0; round < 2; ++round) {
-            QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 0);
+            QCOMPARE(m_daemon->ctl({"submit", "--demo"}).code, 0);
             const Answer drawn = m_daemon->ctl({"tx", "timeline", "INV-2042"});
             QVERIFY2(drawn.code == 0 && (round == 0 || drawn.err.contains("2 payments match INV-2042; showing the newest")), drawn.text());
             QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
-            QCOMPARE(m_daemon->ctl({"submit", "--first", "--reference", "INV-2043"}).code, 1);
+            QCOMPARE(m_daemon->ctl({"submit", "--demo", "--reference", "INV-2043"}).code, 1);
             QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
             const Answer shown = m_daemon->ctl({"tx", "show", "INV-2043"});
             QVERIFY2(shown.out.contains("prepared") || shown.out.contains("blocked"), shown.text());
@@ -217,13 +217,13 @@ class OperationsTest : public QObject {
     // The newest of one reference may be settled while an older one has money wrong: what to do is asked of that one.
     void advice_is_on_the_payment_that_an_order_would_go_to() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(m_daemon->ctl({"submit", "--demo"}).code, 1);
         QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         QCOMPARE(m_daemon->ctl({"tx", "resolve", "INV-2042", "--rollback", "--branch", "A", "--reason", "T is lost"}).code, 0);
         QCOMPARE(m_daemon->ctl({"node", "restart", "T"}).code, 0);
         const auto damaged = [this] { return m_daemon->json({"tx", "list", "--filter", "is:uncorrected"}).json().value("transactions").toArray(); };
         QTRY_COMPARE_WITH_TIMEOUT(damaged().size(), 1, 20'000);
-        QCOMPARE(m_daemon->ctl({"submit", "--first", "--wait", "applied"}).code, 0);
+        QCOMPARE(m_daemon->ctl({"submit", "--demo", "--wait", "applied"}).code, 0);
         const QString xid = damaged().at(0).toObject().value("xid").toString();
         const Answer advised = m_daemon->json({"tx", "advise", "INV-2042"});
         QCOMPARE(advised.json().value("xid").toString(), xid);
@@ -233,7 +233,7 @@ class OperationsTest : public QObject {
     }
 
     void an_order_on_a_finished_payment_says_how_it_ended() {
-        QCOMPARE(m_daemon->ctl({"submit", "--first", "--wait", "applied"}).code, 0);
+        QCOMPARE(m_daemon->ctl({"submit", "--demo", "--wait", "applied"}).code, 0);
         for (const QStringList& order : {QStringList{"resolve", "INV-2042", "--rollback", "--branch", "A", "--reason", "x"}, {"refuse", "INV-2042", "--branch", "B"}, {"forget", "INV-2042", "--branch", "C"},
                                          {"abort", "INV-2042"}, {"retry", "INV-2042"}, {"deliver", "INV-2042"}, {"compensate", "INV-2042", "--reason", "x"}}) {
             const Answer answer = m_daemon->ctl(QStringList{"tx"} + order);
@@ -266,7 +266,7 @@ class OperationsTest : public QObject {
         QCOMPARE(node_state("C"), QString("suspended"));
         QCOMPARE(m_daemon->json({"node", "resume", "C"}).code, 0);
         QCOMPARE(node_state("C"), QString("up"));
-        const Answer paid = m_daemon->json({"submit", "--first"});
+        const Answer paid = m_daemon->json({"submit", "--demo"});
         QVERIFY2(paid.code == 0, paid.text());
     }
 

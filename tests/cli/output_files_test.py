@@ -106,7 +106,7 @@ def all_options(bank):
     matches("writes XML to .*x.pdf", statement.write("x.pdf"))
     matches("writes CSV to .*x.xml", Output(bank, (*STATEMENT[:3], "--format", "csv", "--output"), "", "").write("x.xml"))
     bank("user", "add", "Ida", "--reason", "test", "--token-file", "first.token")
-    for output in [report, statement, Output(bank, (*IMPORT, "--check", "--save-map"), "units", ".map"),
+    for output in [report, statement, Output(bank, (*IMPORT, "--dry-run", "--save-map"), "units", ".map"),
                    Output(bank, ("report", "day", "--output"), "EUR", ".csv"), Output(bank, ("report", "shift", "--output"), "Shift", ".html"),
                    Output(bank, ("lesson", "export", bank("lesson", "list")["lessons"][0]["name"], "--output"), "</html>", ".htm"),
                    Output(bank, ("simulate", "--seed", "17", "--output"), "(?i)prepare", ".json"),

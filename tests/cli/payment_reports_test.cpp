@@ -26,7 +26,7 @@ class PaymentReportsTest : public QObject {
         const std::string text =
             with_remittance(sample_pain001(), "<Strd><RfrdDocInf><Nb>INV-98761</Nb></RfrdDocInf></Strd><Ustrd>first line</Ustrd>");
         const QString file = daemon.write("one.xml", replaced_in(text, "E2E-1<", "E2E  1<")), report = daemon.file("status.xml");
-        const Answer paid = daemon.json({"import", file, "--open-accounts", "500000", "--report", report});
+        const Answer paid = daemon.json({"import", file, "--open-accounts", "500000", "--output", report});
         QVERIFY2(paid.code == 0, paid.text());
         const QString xid = paid.json().value("results").toArray().at(0).toObject().value("xid").toString();
         QVERIFY2(broken_rule(read_report(report)).empty(), (broken_rule(read_report(report)) + "\n" + read_report(report)).c_str());
@@ -55,7 +55,7 @@ class PaymentReportsTest : public QObject {
                 QVERIFY2(found({"tx", "list", "--filter", filter}) == xid, qPrintable(filter));
         }
         // Importing the file again reports the same payment and the time of its original decision.
-        QCOMPARE(daemon.json({"import", file, "--report", report}).json().value("duplicates").toInteger(), 1);
+        QCOMPARE(daemon.json({"import", file, "--output", report}).json().value("duplicates").toInteger(), 1);
         document.load_string(read_report(report).c_str());
         QCOMPARE(QString(first_payment(document).child_value("AccptncDtTm")), decided);
         QCOMPARE(QString(first_payment(document).child_value("AcctSvcrRef")), reference);
@@ -71,7 +71,7 @@ class PaymentReportsTest : public QObject {
         for (auto& order : orders) order.creditor.name = "Velo";
         const std::string text = replaced_in(pain001_text({orders}, {}), "</Id></DbtrAcct>", "</Id><Ccy>EUR</Ccy></DbtrAcct>");
         const Answer answer =
-            daemon.json({"import", daemon.write("two.xml", text), "--open-accounts", "500000", "--report", daemon.file("status.xml")});
+            daemon.json({"import", daemon.write("two.xml", text), "--open-accounts", "500000", "--output", daemon.file("status.xml")});
         const QJsonArray results = answer.json().value("results").toArray();
         QVERIFY2(results.at(0).toObject().value("code") == "AM03", answer.text());
         QVERIFY2(results.at(1).toObject().value("outcome") == "committed", answer.text());

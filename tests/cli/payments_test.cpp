@@ -20,7 +20,7 @@ class PaymentsTest : public QObject {
     void cleanupTestCase() { m_daemon.reset(); }
 
     void the_first_payment_commits_and_every_view_of_it_agrees() {
-        const Answer paid = m_daemon->json({"submit", "--first", "--wait", "applied"});
+        const Answer paid = m_daemon->json({"submit", "--demo", "--wait", "applied"});
         QVERIFY2(paid.code == 0, paid.text());
         QCOMPARE(paid.json().value("outcome").toString(), QString("committed"));
         QVERIFY(paid.json().value("applied").toBool());
@@ -169,7 +169,7 @@ class PaymentsTest : public QObject {
         const Answer drawn = m_daemon->ctl({"tx", "timeline", "INV-2042"});
         const auto own = m_daemon->json({"tx", "timeline", "INV-2042"}).json().value("events").toArray().size();
         QVERIFY2(drawn.out.contains(QString(", %1 events").arg(own)), drawn.text());
-        const Answer log = m_daemon->json({"events", "--from", "1", "--node", "T", "--limit", "3"});
+        const Answer log = m_daemon->json({"events", "--since", "1", "--node", "T", "--limit", "3"});
         QVERIFY2(log.code == 0 && log.json().value("events").toArray().size() == 3, log.text());
         QCOMPARE(log.json().value("events").toArray().at(0).toObject().value("lsn").toInteger(), 1);
     }

@@ -20,7 +20,7 @@ class RefusedOrdersTest : public QObject {
     // log while it is down.
     void stick() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(m_daemon->ctl({"submit", "--first", "--reference", "STUCK-1"}).code, 1);
+        QCOMPARE(m_daemon->ctl({"submit", "--demo", "--reference", "STUCK-1"}).code, 1);
         const QStringList force{"tx", "resolve", "STUCK-1", "--rollback", "--branch", "A", "--reason", "she waits", "--as", "Ana"};
         Answer asked;
         const auto written_down = [&] { return asked.out.contains("requires four-eyes approval"); };
@@ -36,14 +36,14 @@ class RefusedOrdersTest : public QObject {
             const Answer answer = m_daemon->ctl(words);
             QVERIFY2(answer.code == 0, answer.text());
         };
-        done({"submit", "--first", "--reference", "PAID-1"});
+        done({"submit", "--demo", "--reference", "PAID-1"});
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
-        done({"submit", "--first", "--reference", "RENT-1", "--on", tomorrow});
-        done({"parked", "withdraw", "RENT-1", "--reason", "paid in cash"});
+        done({"submit", "--demo", "--reference", "RENT-1", "--execution-date", tomorrow});
+        done({"scheduled", "cancel", "RENT-1", "--reason", "paid in cash"});
         done({"tx", "claim", "PAID-1", "--as", "Ana"});
         done({"tx", "note", "PAID-1", "refused: she says so", "--key", "note-1"});  // not a rejection, despite its text
-        done({"person", "add", "Chen Li", "--token-file", m_daemon->file("chen")});
-        done({"person", "second", "100EUR"});
+        done({"user", "add", "Chen Li", "--token-file", m_daemon->file("chen")});
+        done({"user", "approval-threshold", "100EUR"});
     }
 
     void every_rejection_is_audited_with_its_reason_data() {
@@ -63,14 +63,15 @@ class RefusedOrdersTest : public QObject {
         row("somebody else's claim", {"tx", "release", "PAID-1", "--as", "Ben"}, "Ben", "release claim", "PAID-1",
             "only Ana, who claimed it");
         row("nothing to approve", {"tx", "approve", "PAID-1", "--as", "Ben"}, "Ben", "approve", "PAID-1", "no approval request");
-        row("withdrawn before", {"parked", "withdraw", "NEVER-1", "--reason", "why not"}, "ana", "withdraw parked: NEVER-1", "", "NEVER-1");
+        row("withdrawn before", {"scheduled", "cancel", "NEVER-1", "--reason", "why not"}, "ana", "withdraw parked: NEVER-1", "",
+            "NEVER-1");
         row("unknown node", {"node", "restart", "Q"}, "ana", "restart node Q", "", "Q");
         row("no such fault", {"fault", "add", "make", "coffee"}, "ana", "add fault: make coffee", "", "");
-        row("no such account", {"account", "set", "NOBODY-1", "--alone", "on"}, "ana", "set account: NOBODY-1", "", "NOBODY-1");
-        row("no such person", {"person", "remove", "Nobody"}, "ana", "change people", "", "Nobody");
+        row("no such account", {"account", "set", "NOBODY-1", "--serial-debits", "on"}, "ana", "set account: NOBODY-1", "", "NOBODY-1");
+        row("no such person", {"user", "remove", "Nobody"}, "ana", "change people", "", "Nobody");
         row("one's own request", {"tx", "approve", "STUCK-1", "--as", "Ana"}, "Ana", "approve", "STUCK-1",
             "you cannot approve your own request");
-        row("stale approval", {"tx", "approve", "STUCK-1", "--as", "Ben", "--asked-at", "1"}, "Ben", "approve", "STUCK-1",
+        row("stale approval", {"tx", "approve", "STUCK-1", "--as", "Ben", "--requested-at", "1"}, "Ben", "approve", "STUCK-1",
             "the request has changed");
         row("asked for again", {"tx", "resolve", "STUCK-1", "--rollback", "--branch", "A", "--reason", "she waits", "--as", "Ana"}, "Ana",
             "force ROLLBACK", "STUCK-1", "you already requested this");

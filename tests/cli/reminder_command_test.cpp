@@ -16,7 +16,7 @@ class ReminderCommandTest : public QObject {
         Daemon daemon(QStringList{"--prepare-timeout-ms", "60000"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 1);
         const auto again_at = [&] { return daemon.json({"tx", "show", "INV-2042"}).json().value("look_again_at"); };
         QTRY_VERIFY_WITH_TIMEOUT(again_at().isNull(), 10'000);
         const Answer claimed = daemon.ctl({"tx", "claim", "INV-2042", "--due", "tomorrow 9:00", "--as", "Ana"});

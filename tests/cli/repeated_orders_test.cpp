@@ -27,7 +27,7 @@ class RepeatedOrdersTest : public QObject {
     // The decision is on disk but has not been delivered.
     void decide_and_crash() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 1);
+        QCOMPARE(m_daemon->ctl({"submit", "--demo"}).code, 1);
         QTRY_COMPARE_WITH_TIMEOUT(state("T"), QString("down"), 10'000);
         QVERIFY(undecided());
     }
@@ -63,8 +63,10 @@ class RepeatedOrdersTest : public QObject {
         const auto orders_in_logs = [&] {
             qsizetype count = 0;
             for (const char* node : {"T", "A", "B", "C"})
-                for (const auto& event :
-                     m_daemon->json({"events", "--from", "1", "--node", node, "--filter", "record:order"}).json().value("events").toArray())
+                for (const auto& event : m_daemon->json({"events", "--since", "1", "--node", node, "--filter", "record:order"})
+                                             .json()
+                                             .value("events")
+                                             .toArray())
                     count += event.toObject().value("xid").toString().isEmpty() ? 0 : 1;  // An alert may resolve at any time.
             return count;
         };
@@ -89,7 +91,7 @@ class RepeatedOrdersTest : public QObject {
         std::vector<std::unique_ptr<QProcess>> submits;
         const auto hold_back = [&] {
             QCOMPARE(m_daemon->ctl({"fault", "add", "hold YES from C to T"}).code, 0);
-            submits.push_back(m_daemon->begin({"submit", "--first", "--json"}));
+            submits.push_back(m_daemon->begin({"submit", "--demo", "--json"}));
             QVERIFY(undecided());
         };
         hold_back();

@@ -35,7 +35,7 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
         const QString reference = "<b>INV-7</b>\nState: committed";
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", reference}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", reference}).code, 1);
         const QString note = "called\x1b[2K <i>Mara</i>";
         QCOMPARE(daemon.ctl({"tx", "note", reference, note, "--ticket", "CASE-7", "--due", "tomorrow 9:00"}).code, 0);
         QCOMPARE(daemon.ctl({"tx", "claim", reference, "--as", "ben"}).code, 0);
@@ -84,13 +84,13 @@ class ReportCommandsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop YES from B to T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "FIRST"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "FIRST"}).code, 1);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(
             fact(daemon.json({"report", "payment", "FIRST"}), "customer message").contains("you may pay again", Qt::CaseInsensitive),
             20'000);
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "SECOND"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "SECOND"}).code, 1);
         const Answer report = daemon.json({"report", "payment", "FIRST"});
         QVERIFY2(fact(report, "customer message").contains("please do not pay again"), report.text());
         QVERIFY2(fact(report, "debtor's other open payments").startsWith("SECOND 120.00 EUR"), report.text());
@@ -100,16 +100,16 @@ class ReportCommandsTest : public QObject {
     void an_incident_is_reported_after_it_is_over() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "BEFORE"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "BEFORE"}).code, 0);
         // Charts use whole seconds, and the previous payment must not fall into the first one.
         const qint64 before = QDateTime::currentSecsSinceEpoch();
         QTRY_VERIFY(QDateTime::currentSecsSinceEpoch() > before);
         const QString begin = QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs);
         QCOMPARE(daemon.ctl({"fault", "add", "crash after force COMMIT at T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-7"}).code, 1);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-7"}).code, 1);
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "=called", "--as", "ben"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(daemon.ctl({"tx", "list", "--filter", "is:stuck age>2s"}).out.contains("INV-7"), 15'000);
-        QVERIFY(daemon.ctl({"submit", "--first", "--reference", "NOBODY"}).code != 0);
+        QVERIFY(daemon.ctl({"submit", "--demo", "--reference", "NOBODY"}).code != 0);
         // A pause is reported after at least three seconds without a commit.
         QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentSecsSinceEpoch() > before + 5, 15'000);
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
@@ -169,7 +169,7 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer unknown = daemon.ctl({"report", "payment", "NOBODY"});
         QVERIFY2(unknown.code == 2 && unknown.out.isEmpty(), unknown.text());
-        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-8"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-8"}).code, 0);
         const Answer nowhere = daemon.ctl({"report", "payment", "INV-8", "--output", daemon.file("none/x.txt")});
         QVERIFY2(nowhere.code == 2 && nowhere.err.contains("--output"), nowhere.text());
         const Answer pdf = daemon.ctl({"report", "payment", "INV-8", "--output", daemon.file("x.pdf")});

@@ -22,12 +22,12 @@ class RestrictionsTest : public QObject {
     void closing_an_account_names_only_scheduled_payments_that_still_wait() {
         Bank bank;
         const QString later = QDate::currentDate().addDays(3).toString(Qt::ISODate);
-        for (const QString key : {"KEPT", "GONE"}) VERIFY_EXIT(bank.pay("--amount 1.00 --on " + later + " --key " + key), 0);
-        VERIFY_EXIT(bank.run("parked withdraw GONE --reason test"), 0);
+        for (const QString key : {"KEPT", "GONE"}) VERIFY_EXIT(bank.pay("--amount 1.00 --execution-date " + later + " --key " + key), 0);
+        VERIFY_EXIT(bank.run("scheduled cancel GONE --reason test"), 0);
         const auto closed = bank.run("account close SHOP --reason moved --json");
         QCOMPARE(closed.json().value("plan").toObject().value("parked").toArray(), QJsonArray{"KEPT"});
-        VERIFY_EXIT(bank.pay("--amount 1.00 --on " + later), 1);
-        VERIFY_EXIT(bank.run("account set SHOP --floor -5.00 --reason test"), 1);
+        VERIFY_EXIT(bank.pay("--amount 1.00 --execution-date " + later), 1);
+        VERIFY_EXIT(bank.run("account set SHOP --min-balance -5.00 --reason test"), 1);
     }
 
     void a_banks_own_accounts_cannot_be_restricted() {
@@ -35,8 +35,9 @@ class RestrictionsTest : public QObject {
         VERIFY_EXIT(bank.run("settle agent C"), 0);
         VERIFY_EXIT(bank.pay("--amount 1.00"), 0);
         VERIFY_EXIT(bank.pay("--type card-authorise --amount 1.00"), 0);
-        for (const QString change : {"freeze A/clearing", "freeze A/reserved --outgoing", "set A/reserved --floor -5.00",
-                                     "set A/reserved --floor 5.00", "set A/reserved --ceiling 1.00", "set A/clearing --day-limit 1.00"})
+        for (const QString change :
+             {"freeze A/clearing", "freeze A/reserved --outgoing", "set A/reserved --min-balance -5.00",
+              "set A/reserved --min-balance 5.00", "set A/reserved --max-balance 1.00", "set A/clearing --daily-limit 1.00"})
             VERIFY_EXIT(bank.run("account " + change + " --reason test"), 1);
         VERIFY_EXIT(bank.run("settle cap A 500.00"), 0);
         VERIFY_EXIT(bank.pay("--amount 2.00"), 0);
@@ -67,7 +68,7 @@ class RestrictionsTest : public QObject {
 
     void reserved_money_returns_to_a_full_or_frozen_wallet() {
         Bank bank;
-        VERIFY_EXIT(bank.run("account open W --at A --holder Wanda --kind wallet --balance 100.00 --ceiling 100.00"), 0);
+        VERIFY_EXIT(bank.run("account open W --at A --holder Wanda --kind wallet --balance 100.00 --max-balance 100.00"), 0);
         for (const QString key : {"ONE", "TWO", "THREE"})
             VERIFY_EXIT(bank.submit("--type card-authorise --from W --to SHOP --amount 20.00 --key " + key), 0);
         VERIFY_EXIT(bank.submit("--type top-up --from PAYER --to W --amount 60.00"), 0);
@@ -83,7 +84,7 @@ class RestrictionsTest : public QObject {
     void a_return_is_outside_the_daily_limit_but_not_a_freeze() {
         Bank bank;
         for (const QString key : {"ONE", "TWO"}) VERIFY_EXIT(bank.pay("--amount 100.00 --key " + key), 0);
-        VERIFY_EXIT(bank.run("account set SHOP --day-limit 30.00 --reason test"), 0);
+        VERIFY_EXIT(bank.run("account set SHOP --daily-limit 30.00 --reason test"), 0);
         VERIFY_EXIT(bank.submit("--type return --of ONE"), 0);
         bank.restart();
         VERIFY_EXIT(bank.submit("--from SHOP --to PAYER --amount 30.00"), 0);  // the return has used none of the limit
@@ -138,7 +139,7 @@ class RestrictionsTest : public QObject {
         const auto rejected = bank.run("tx compensate INV --reason test");
         VERIFY_EXIT(rejected, 1);
         QVERIFY2(rejected.err.contains("account set PAYER --overdraft 70.00"), rejected.text());
-        VERIFY_EXIT(bank.run("account set PAYER --floor -70.00 --reason test"), 0);
+        VERIFY_EXIT(bank.run("account set PAYER --min-balance -70.00 --reason test"), 0);
         VERIFY_EXIT(bank.run("tx compensate INV --reason test"), 0);
         VERIFY_EXIT(bank.submit("--type return --of INV"), 0);
         QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 3000, 30'000);

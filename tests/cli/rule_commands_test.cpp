@@ -25,8 +25,8 @@ class RuleCommandsTest : public QObject {
     void an_alert_fires_survives_a_restart_and_agrees_with_history() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const Answer added = daemon.json({"rule", "add", "many refusals", "--when", "refused > 20 %", "--within", "5m", "--filter",
-                                          "account:471108", "--ring", "window"});
+        const Answer added = daemon.json({"alert-rule", "add", "many refusals", "--when", "refused > 20 %", "--within", "5m", "--filter",
+                                          "account:471108", "--notify", "window"});
         QVERIFY2(
             added.code == 0 && added.json().value("when") == QJsonValue("refused>20%") && added.json().value("within_s") == QJsonValue(300),
             added.text());
@@ -40,23 +40,23 @@ class RuleCommandsTest : public QObject {
         const Answer alerts = daemon.ctl({"alerts"});  // a rule is not listed as a cause of stuck payments
         QVERIFY2(alerts.out.contains(QRegularExpression("ALERT RULE +NEXT STEP\\n.*many refusals")), alerts.text());
 
-        const Answer tried = daemon.json({"rule", "try", "many refusals"});
+        const Answer tried = daemon.json({"alert-rule", "try", "many refusals"});
         QVERIFY2(tried.code == 0 && tried.json().value("count") == QJsonValue(1), tried.text());
         const QJsonObject past = tried.json().value("alerts").toArray().at(0).toObject();
         QCOMPARE(past.value("since").toInteger(), live.value("since").toInteger());
         QVERIFY(past.value("until").isNull());
-        const Answer other = daemon.json({"rule", "try", "--when", "refused>20%", "--filter", "party:nobody"});
+        const Answer other = daemon.json({"alert-rule", "try", "--when", "refused>20%", "--filter", "party:nobody"});
         QVERIFY2(other.json().value("count") == QJsonValue(0) && other.json().value("payments") == QJsonValue(0), other.text());
 
         daemon.stop();
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QTRY_COMPARE_WITH_TIMEOUT(alert_of(daemon).value("id"), live.value("id"), 10'000);
-        const Answer listed = daemon.json({"rule", "list"});
+        const Answer listed = daemon.json({"alert-rule", "list"});
         const QJsonObject kept = listed.json().value("rules").toArray().at(0).toObject();
         QVERIFY2(kept.value("rings").toBool() && kept.value("since") == live.value("since"), listed.text());
 
-        QCOMPARE(daemon.ctl({"rule", "remove", "many refusals", "--reason", "it was a drill"}).code, 0);
+        QCOMPARE(daemon.ctl({"alert-rule", "remove", "many refusals", "--reason", "it was a drill"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(alert_of(daemon).isEmpty(), 10'000);
         const QString audit = daemon.ctl({"audit"}).out;
         for (const char* line :
@@ -70,9 +70,9 @@ class RuleCommandsTest : public QObject {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         refuse_payments(daemon, 21);
-        const auto suggested = [&] { return daemon.json({"rule", "suggest"}).json().value("suggested").toArray(); };
+        const auto suggested = [&] { return daemon.json({"alert-rule", "suggest"}).json().value("suggested").toArray(); };
         QTRY_VERIFY_WITH_TIMEOUT(suggested().at(0).toObject().value("count") == QJsonValue(1), 30'000);
-        QVERIFY(daemon.json({"rule", "list"}).json().value("rules").toArray().isEmpty());
+        QVERIFY(daemon.json({"alert-rule", "list"}).json().value("rules").toArray().isEmpty());
         const auto before = suggested();
         QVERIFY(before.size() >= 2);
         QStringList command = QProcess::splitCommand(before.at(0).toObject().value("command").toString().replace(u'\'', u'"'));
@@ -84,7 +84,7 @@ class RuleCommandsTest : public QObject {
     void a_damaged_file_of_rules_is_named_and_left_alone() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"rule", "add", "slow", "--when", "took>2s"}).code, 0);
+        QCOMPARE(daemon.ctl({"alert-rule", "add", "slow", "--when", "took>2s"}).code, 0);
         daemon.stop();
         QFile file(daemon.data() + "/rules.json");
         QVERIFY(file.open(QIODevice::ReadWrite));
@@ -93,12 +93,12 @@ class RuleCommandsTest : public QObject {
         file.close();
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const Answer refused = daemon.ctl({"rule", "add", "other", "--when", "took>2s"});
+        const Answer refused = daemon.ctl({"alert-rule", "add", "other", "--when", "took>2s"});
         QVERIFY2(refused.code != 0 && refused.err.contains("cannot read rules.json"), refused.text());
         QCOMPARE(file.size(), whole.size() / 2);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(whole) == whole.size());
         file.close();
-        const Answer repaired = daemon.ctl({"rule", "list"});  // without a restart
+        const Answer repaired = daemon.ctl({"alert-rule", "list"});  // without a restart
         QVERIFY2(repaired.code == 0 && repaired.out.contains("slow"), repaired.text());
     }
 
@@ -106,8 +106,8 @@ class RuleCommandsTest : public QObject {
     void rules_are_backed_up_and_the_copy_sends_no_notifications_until_enabled() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"rule", "add", "slow", "--when", "took>2s", "--ring", "mail"}).code, 0);
-        QCOMPARE(daemon.ctl({"rule", "ways", "--mail", "ops@example.org"}).code, 0);
+        QCOMPARE(daemon.ctl({"alert-rule", "add", "slow", "--when", "took>2s", "--notify", "mail"}).code, 0);
+        QCOMPARE(daemon.ctl({"channel", "set", "--mail", "ops@example.org"}).code, 0);
         QCOMPARE(daemon.ctl({"backup", daemon.file("backup")}).code, 0);
         const Answer restored = daemon.ctl({"restore", daemon.file("backup"), "--data", daemon.file("copy")});
         QVERIFY2(restored.code == 0 && restored.out.contains("Notifications are disabled"), restored.text());
@@ -119,11 +119,11 @@ class RuleCommandsTest : public QObject {
         QVERIFY(rules.remove() && QFile::copy(daemon.file("copy") + "/rules.json", rules.fileName()));
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const Answer listed = daemon.ctl({"rule", "list"});
+        const Answer listed = daemon.ctl({"alert-rule", "list"});
         QVERIFY2(listed.out.contains("slow") && listed.err.contains("channel set --enable"), listed.text());
-        const Answer test = daemon.ctl({"rule", "test", "mail"});
+        const Answer test = daemon.ctl({"channel", "test", "mail"});
         QVERIFY2(test.code != 0 && test.err.contains("restored from a backup"), test.text());
-        const Answer on = daemon.json({"rule", "ways", "--on"});
+        const Answer on = daemon.json({"channel", "set", "--enable"});
         QVERIFY2(on.code == 0 && on.json().value("off") == QJsonValue(false), on.text());
         QCOMPARE(on.json().value("mail").toArray(), QJsonArray{"ops@example.org"});
         QVERIFY(rules.open(QIODevice::ReadOnly));
@@ -140,13 +140,13 @@ class RuleCommandsTest : public QObject {
                           {"DBUS_SESSION_BUS_ADDRESS", "unix:path=" + daemon.file("no-bus")}};
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const Answer window = daemon.ctl({"rule", "test", "window"});
+        const Answer window = daemon.ctl({"channel", "test", "window"});
         QVERIFY2(window.code == 0, window.text());
         QCOMPARE(alert_of(daemon).value("rule").toString(), QString("Test of the window"));
-        QVERIFY(daemon.ctl({"rule", "test", "mail"}).err.contains("no recipient is configured"));
-        QVERIFY(daemon.ctl({"rule", "test", "desktop"}).err.contains("no session bus"));
-        QCOMPARE(daemon.ctl({"rule", "ways", "--mail", "ops@example.org"}).code, 0);
-        const Answer mail = daemon.ctl({"rule", "test", "mail"});
+        QVERIFY(daemon.ctl({"channel", "test", "mail"}).err.contains("no recipient is configured"));
+        QVERIFY(daemon.ctl({"channel", "test", "desktop"}).err.contains("no session bus"));
+        QCOMPARE(daemon.ctl({"channel", "set", "--mail", "ops@example.org"}).code, 0);
+        const Answer mail = daemon.ctl({"channel", "test", "mail"});
         QVERIFY2(mail.code == 0, mail.text());
         QFile taken(mails);
         QVERIFY(taken.open(QIODevice::ReadOnly));
@@ -158,7 +158,7 @@ class RuleCommandsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto channels = [&](const QStringList& options, const QByteArray& input) {
-            const auto process = daemon.begin(QStringList{"rule", "ways", "--json"} + options);
+            const auto process = daemon.begin(QStringList{"channel", "set", "--json"} + options);
             process->write(input);
             process->closeWriteChannel();
             Answer answer;
@@ -189,7 +189,7 @@ class RuleCommandsTest : public QObject {
         const Daemon daemon({"--metrics", "127.0.0.1:0"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QVERIFY(daemon.metrics().startsWith("http://127.0.0.1:"));
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 0);
         QFile token(daemon.token_file());
         QVERIFY(token.open(QIODevice::ReadOnly));
         const auto get = [&](const QString& header) {

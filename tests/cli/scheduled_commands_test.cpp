@@ -24,7 +24,7 @@ void restart_in_zone(Daemon& daemon, const QString& zone) {
 void wake_up_tomorrow(Daemon& daemon) { restart_in_zone(daemon, "EAST-24"); }  // POSIX: 24 hours ahead of UTC
 
 QJsonArray rows(const Daemon& daemon, const QStringList& more = {}) {
-    return daemon.json(QStringList{"parked", "list"} + more).json().value("parked").toArray();
+    return daemon.json(QStringList{"scheduled", "list"} + more).json().value("parked").toArray();
 }
 
 std::string wages(const QStringList& ids) {
@@ -46,8 +46,8 @@ class ScheduledCommandsTest : public QObject {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const qint64 before = daemon.balance(scheduled_payer);
-        const QStringList words{"submit",      "--from",  scheduled_payer, "--to", scheduled_payee, "--amount", "700.00",
-                                "--reference", "RENT-01", "--key",         "rent", "--on",          tomorrow()};
+        const QStringList words{"submit",      "--from",  scheduled_payer, "--to", scheduled_payee,    "--amount", "700.00",
+                                "--reference", "RENT-01", "--key",         "rent", "--execution-date", tomorrow()};
         const Answer taken = daemon.json(words);
         QVERIFY2(taken.code == 0, taken.text());
         QCOMPARE(taken.json().value("outcome").toString(), QString("parked"));
@@ -61,8 +61,8 @@ class ScheduledCommandsTest : public QObject {
                                 "over_at", "actor", "reason"})
             QVERIFY2(row.contains(key), key);
         QCOMPARE(row.value("why").toString(), QString("dated"));
-        QVERIFY2(daemon.ctl({"parked", "show", "RENT-01"}).out.contains("waiting to be paid; its execution date is " + tomorrow()),
-                 daemon.ctl({"parked", "show", "RENT-01"}).text());
+        QVERIFY2(daemon.ctl({"scheduled", "show", "RENT-01"}).out.contains("waiting to be paid; its execution date is " + tomorrow()),
+                 daemon.ctl({"scheduled", "show", "RENT-01"}).text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before, 30'000);
 
         wake_up_tomorrow(daemon);
@@ -71,7 +71,7 @@ class ScheduledCommandsTest : public QObject {
         const Answer paid = daemon.json(words);  // no longer in the future, and already paid
         QVERIFY2(paid.code == 0 && paid.json().value("outcome").toString() == "committed" && paid.json().value("duplicate").toBool(),
                  paid.text());
-        const Answer late = daemon.json({"parked", "withdraw", "RENT-01", "--reason", "too late"});
+        const Answer late = daemon.json({"scheduled", "cancel", "RENT-01", "--reason", "too late"});
         QVERIFY2(late.code == 1 && late.err.contains("already executed"), late.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 70000, 30'000);
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 0);
@@ -81,18 +81,18 @@ class ScheduledCommandsTest : public QObject {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const qint64 before = daemon.balance(scheduled_payer);
-        const QStringList gift{"submit",      "--from", scheduled_payer, "--to", scheduled_payee, "--amount", "5.00",
-                               "--reference", "GIFT",   "--key",         "gift", "--on",          tomorrow()};
+        const QStringList gift{"submit",      "--from", scheduled_payer, "--to", scheduled_payee,    "--amount", "5.00",
+                               "--reference", "GIFT",   "--key",         "gift", "--execution-date", tomorrow()};
         QCOMPARE(daemon.ctl(gift).code, 0);
         QCOMPARE(daemon
                      .ctl({"submit", "--from", scheduled_payer, "--to", scheduled_payee, "--amount", "7.00", "--reference", "BEHIND-IT",
-                           "--on", tomorrow()})
+                           "--execution-date", tomorrow()})
                      .code,
                  0);
-        QCOMPARE(daemon.ctl({"parked", "withdraw", "GIFT"}).code, 2);  // without a reason
-        QCOMPARE(daemon.ctl({"parked", "withdraw", "GOFT", "--reason", "a typing error"}).code, 2);
+        QCOMPARE(daemon.ctl({"scheduled", "cancel", "GIFT"}).code, 2);  // without a reason
+        QCOMPARE(daemon.ctl({"scheduled", "cancel", "GOFT", "--reason", "a typing error"}).code, 2);
         for (int i = 0; i < 2; ++i) {
-            const Answer gone = daemon.json({"parked", "withdraw", "GIFT", "--reason", "given by hand"});
+            const Answer gone = daemon.json({"scheduled", "cancel", "GIFT", "--reason", "given by hand"});
             QVERIFY2(gone.code == 0, gone.text());
             QCOMPARE(gone.json().value("state").toString(), QString("withdrawn"));
             QCOMPARE(gone.json().value("actor").toString(), QString("ana"));
@@ -122,7 +122,7 @@ class ScheduledCommandsTest : public QObject {
         const QString today = QDateTime::currentDateTimeUtc().date().toString(Qt::ISODate);
         const QStringList made[] = {{"NOW", today, "key-1"}, {"LATER", tomorrow(), "key-2"}, {"key-2", tomorrow(), "key-3"}};
         for (const QStringList& one : made) {  // the reference of one is the key of another
-            const Answer taken = daemon.ctl({"submit", "--first", "--reference", one[0], "--on", one[1], "--key", one[2]});
+            const Answer taken = daemon.ctl({"submit", "--demo", "--reference", one[0], "--execution-date", one[1], "--key", one[2]});
             QVERIFY2(taken.code == 0, taken.text());
         }
         const auto paid = [&] {
@@ -143,12 +143,12 @@ class ScheduledCommandsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer unknown = daemon.json({"submit", "--from", scheduled_payer, "--to", "LU479990000000990002", "--to-node", "B",
-                                            "--amount", "5.00", "--on", tomorrow()});
+                                            "--amount", "5.00", "--execution-date", tomorrow()});
         QVERIFY2(unknown.code == 1, unknown.text());
         QCOMPARE(unknown.json().value("refusal").toString(), QString("unknown account"));
         for (const QString& day : {QString("2020-01-01"), QString("2027-02-30"), QString("3.1.2027")}) {
             const Answer wrong =
-                daemon.ctl({"submit", "--from", scheduled_payer, "--to", scheduled_payee, "--amount", "5.00", "--on", day});
+                daemon.ctl({"submit", "--from", scheduled_payer, "--to", scheduled_payee, "--amount", "5.00", "--execution-date", day});
             QVERIFY2(wrong.code == 2 && wrong.err.contains("--execution-date"), wrong.text());
         }
         QCOMPARE(rows(daemon).size(), 0);
@@ -168,9 +168,9 @@ class ScheduledCommandsTest : public QObject {
         const Answer corrected = daemon.json({"import", daemon.write("corrected.csv", wages({"W-3", "W-2", "W-1"}))});
         QVERIFY2(corrected.code == 0, corrected.text());
         QCOMPARE(rows(daemon).size(), 3);
-        QCOMPARE(daemon.json({"parked", "withdraw", "W-2", "--reason", "she has left"}).code, 0);
+        QCOMPARE(daemon.json({"scheduled", "cancel", "W-2", "--reason", "she has left"}).code, 0);
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 2);
-        const Answer check = daemon.json({"import", daemon.file("wages.csv"), "--check"});
+        const Answer check = daemon.json({"import", daemon.file("wages.csv"), "--dry-run"});
         QVERIFY2(check.json().value("rows").toArray().at(1).toObject().value("fate").toString() == "suspected", check.text());
         const Answer after = daemon.json({"import", daemon.file("wages.csv")});
         QVERIFY2(after.code == 1 && after.json().value("suspected").toInt() == 1 && after.json().value("parked").toInt() == 1,
@@ -200,7 +200,7 @@ class ScheduledCommandsTest : public QObject {
         const auto code = [&](const QString& key, std::optional<int> days) {
             QStringList words{"submit",      "--from", scheduled_payer, "--to", scheduled_payee, "--amount", "5.00",
                               "--reference", key,      "--key",         key};
-            if (days) words << "--on" << QDateTime::currentDateTimeUtc().date().addDays(*days).toString(Qt::ISODate);
+            if (days) words << "--execution-date" << QDateTime::currentDateTimeUtc().date().addDays(*days).toString(Qt::ISODate);
             return daemon.ctl(words).code;
         };
         QCOMPARE(code("today", 0), 0);
@@ -222,8 +222,8 @@ class ScheduledCommandsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString today = QDateTime::currentDateTimeUtc().date().toString(Qt::ISODate);
         const QString too_much = QString::number(daemon.balance(scheduled_payer) / 100 + 1) + ".00";
-        const Answer taken = daemon.ctl(
-            {"submit", "--from", scheduled_payer, "--to", scheduled_payee, "--amount", too_much, "--reference", "YACHT", "--on", today});
+        const Answer taken = daemon.ctl({"submit", "--from", scheduled_payer, "--to", scheduled_payee, "--amount", too_much, "--reference",
+                                         "YACHT", "--execution-date", today});
         QVERIFY2(taken.code == 0, taken.text());
         const auto alert = [&] {
             for (const auto& one : daemon.json({"alerts"}).json().value("alerts").toArray())
@@ -257,10 +257,10 @@ class ScheduledCommandsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const qint64 before = daemon.balance(scheduled_payer);
         const QStringList rent{"submit", "--from", scheduled_payer, "--to", scheduled_payee, "--amount", "3000.00", "--reference", "RENT"};
-        QCOMPARE(daemon.ctl(rent + QStringList{"--on", tomorrow()}).code, 0);
+        QCOMPARE(daemon.ctl(rent + QStringList{"--execution-date", tomorrow()}).code, 0);
         wake_up_tomorrow(daemon);
         QTRY_VERIFY_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "state:aborted"}).out.contains("RENT"), 30'000);
-        QCOMPARE(daemon.ctl({"account", "set", scheduled_payer, "--floor", "-1000.00", "--reason", "regular income"}).code, 0);
+        QCOMPARE(daemon.ctl({"account", "set", scheduled_payer, "--min-balance", "-1000.00", "--reason", "regular income"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 300'000, 30'000);
     }
 
@@ -271,11 +271,11 @@ class ScheduledCommandsTest : public QObject {
         for (const char* reference : {"ONE", "TWO"})
             QCOMPARE(daemon
                          .ctl({"submit", "--from", scheduled_payer, "--to", scheduled_payee, "--amount", "5.00", "--reference", reference,
-                               "--on", tomorrow()})
+                               "--execution-date", tomorrow()})
                          .code,
                      0);
         QCOMPARE(daemon.json({"node", "crash", "T"}).code, 0);
-        const Answer gone = daemon.json({"parked", "withdraw", "ONE", "--reason", "paid by hand"});
+        const Answer gone = daemon.json({"scheduled", "cancel", "ONE", "--reason", "paid by hand"});
         QVERIFY2(gone.code == 0, gone.text());
         wake_up_tomorrow(daemon);
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

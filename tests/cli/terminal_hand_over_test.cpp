@@ -22,7 +22,7 @@ class TerminalHandOverTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         for (const char* reference : {"INV-1", "INV-2", "INV-3"})
-            QCOMPARE(daemon.ctl({"submit", "--first", "--reference", reference}).code, 0);
+            QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", reference}).code, 0);
         QCOMPARE(daemon.ctl({"tx", "claim", "INV-1", "--as", "mia"}).code, 0);
         QCOMPARE(daemon.ctl({"tx", "claim", "INV-2", "--as", "ben"}).code, 0);
         QCOMPARE(listed(daemon, "claimed:me", "mia"), QStringList{"INV-1"});
@@ -70,7 +70,7 @@ class TerminalHandOverTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop", "COMMIT", "from", "T", "to", "B", "always"}).code, 0);
         for (const char* reference : {"INV-1", "INV-2", "INV-3"}) {
-            (void)daemon.ctl({"submit", "--first", "--wait", "none", "--reference", reference});
+            (void)daemon.ctl({"submit", "--demo", "--wait", "none", "--reference", reference});
             const auto known = [&] { return daemon.ctl({"tx", "claim", reference, "--as", "mia"}).code == 0; };
             QTRY_VERIFY_WITH_TIMEOUT(known(), 10'000);
         }
@@ -81,7 +81,7 @@ class TerminalHandOverTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(listed(daemon, "is:open", "ben"), QStringList(), 20'000);
         QCOMPARE(listed(daemon, "claimed:none is:look-again", "ben"), (QStringList{"INV-1", "INV-2"}));
 
-        const Answer reported = daemon.ctl({"tx", "note", "INV-1", "--told", "--as", "ben"});
+        const Answer reported = daemon.ctl({"tx", "note", "INV-1", "--customer-informed", "--as", "ben"});
         QVERIFY2(reported.code == 0, reported.text());
         QCOMPARE(listed(daemon, "is:look-again", "ben"), QStringList{"INV-2"});
         const Answer taken = daemon.ctl({"tx", "claim", "--filter", "claimed:none is:look-again", "--yes", "--as", "ben"});

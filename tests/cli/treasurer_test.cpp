@@ -15,7 +15,7 @@ class TreasurerTest : public QObject {
     int ofA(const char* key) { return euros().value("banks").toArray().at(0).toObject().value(QLatin1String(key)).toInt(-1); }
     Answer settle(const QStringList& words) { return m_daemon->json(QStringList{"settle"} + words); }
     Answer maraPays(const QString& reference) {
-        return m_daemon->json({"submit", "--first", "--reference", reference, "--wait", "applied"});
+        return m_daemon->json({"submit", "--demo", "--reference", reference, "--wait", "applied"});
     }
 
   private slots:

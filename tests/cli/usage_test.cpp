@@ -42,7 +42,7 @@ class UsageTest : public QObject {
 
     void an_argument_that_is_no_text_is_told_in_words() {
         const QString program = indoubt::tests::program("indoubtctl");
-        for (const char* words : {"submit --first --reference $'caf\\xe9'", "--as $'caf\\xe9' node pause A", "tx list --filter $'caf\\xe9'", "fault add $'caf\\xe9'", "tx note X $'caf\\xe9' --json"}) {
+        for (const char* words : {"submit --demo --reference $'caf\\xe9'", "--as $'caf\\xe9' node pause A", "tx list --filter $'caf\\xe9'", "fault add $'caf\\xe9'", "tx note X $'caf\\xe9' --json"}) {
             QProcess shell;
             shell.start("bash", {"-c", program + " " + words});
             QVERIFY(shell.waitForFinished(20'000));
@@ -56,7 +56,7 @@ class UsageTest : public QObject {
         QTest::addColumn<QStringList>("says");
         QTest::newRow("no command") << QStringList{} << QStringList{"requires a command", "submit", "simulate", "indoubtctl --help"};
         QTest::newRow("unknown command") << QStringList{"xyzzy"} << QStringList{"unknown command \"xyzzy\"", "submit", "node", "indoubtctl --help"};
-        QTest::newRow("mistyped command") << QStringList{"sbmit", "--first"} << QStringList{"unknown command \"sbmit\"; did you mean submit?"};
+        QTest::newRow("mistyped command") << QStringList{"sbmit", "--demo"} << QStringList{"unknown command \"sbmit\"; did you mean submit?"};
         QTest::newRow("mistyped subcommand") << QStringList{"tx", "lst"} << QStringList{"unknown command \"lst\"; did you mean list?", "indoubtctl tx --help"};
         QTest::newRow("with options of the one meant") << QStringList{"tx", "lst", "--filter", "state:blocked"} << QStringList{"unknown command \"lst\"; did you mean list?"};
         QTest::newRow("half a command") << QStringList{"account"} << QStringList{"indoubtctl account requires a command: list, show, history"};
@@ -77,7 +77,7 @@ class UsageTest : public QObject {
     void what_contradicts_itself_is_refused_data() {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QString>("says");
-        QTest::newRow("first and another payer") << QStringList{"submit", "--first", "--from", "X"} << "--from excludes --demo";
+        QTest::newRow("first and another payer") << QStringList{"submit", "--demo", "--from", "X"} << "--from excludes --demo";
         QTest::newRow("nothing paid") << QStringList{"submit", "--from", "X", "--to", "Y", "--amount", "0"} << "--amount: must be greater than zero";
         QTest::newRow("no rows") << QStringList{"tx", "list", "--limit", "0"} << "--limit";
         QTest::newRow("fewer than no rows") << QStringList{"account", "list", "--limit", "-1"} << "--limit";
@@ -99,7 +99,7 @@ class UsageTest : public QObject {
     void an_answer_that_cannot_be_written_is_no_success() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        for (const char* command : {"node list", "tx list --json", "account list", "events", "events --follow", "simulate --seed 3", "--help", "submit --first"})
+        for (const char* command : {"node list", "tx list --json", "account list", "events", "events --follow", "simulate --seed 3", "--help", "submit --demo"})
             for (const char* where : {">/dev/full", ">&-"}) {
                 QProcess shell;
                 shell.setProcessEnvironment(daemon.environment());
@@ -146,7 +146,7 @@ class UsageTest : public QObject {
         QCOMPARE(found.json().value("nodes").toArray().size(), 4);
         const QString begin = found.json().value("xids_begin_with").toString();
         QCOMPARE(begin.size(), 8);
-        QVERIFY(daemon.json({"submit", "--first"}).json().value("xid").toString().startsWith(begin));
+        QVERIFY(daemon.json({"submit", "--demo"}).json().value("xid").toString().startsWith(begin));
         const QString address = found.json().value("address").toString();
         const Answer named = daemon.json({"node", "list", "--connect", address, "--token-file", daemon.data() + "/token"});
         QVERIFY2(named.code == 0, named.text());
@@ -168,7 +168,7 @@ class UsageTest : public QObject {
         const QString address = first.json({"node", "list"}).json().value("address").toString();
         Daemon second(QStringList{"--name", "Evening"}, &first);
         QVERIFY2(second.up(), qPrintable(second.problem()));
-        for (const QStringList& words : {QStringList{"submit", "--first"}, {"node", "list"}}) {
+        for (const QStringList& words : {QStringList{"submit", "--demo"}, {"node", "list"}}) {
             const Answer refused = first.json(words);
             QVERIFY2(refused.code == 2, refused.text());
             for (const QString& word : {QString("Morning"), QString("Evening"), address, first.data(), second.data(), QString("--connect")})

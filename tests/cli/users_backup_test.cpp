@@ -12,9 +12,9 @@ namespace {
 
 struct ReportedState {
     explicit ReportedState(const tests::Daemon& daemon)
-        : people(daemon.json({"person", "list"}).json()),
-          rules(daemon.json({"rule", "list"}).json()),
-          channels(daemon.json({"rule", "ways"}).json()),
+        : people(daemon.json({"user", "list"}).json()),
+          rules(daemon.json({"alert-rule", "list"}).json()),
+          channels(daemon.json({"channel", "list"}).json()),
           silent(channels.take("off").toBool()) {
         rules.remove("coverage");
         rules.remove("ways");
@@ -35,11 +35,11 @@ class UsersBackupTest : public QObject {
         m_daemon = std::make_unique<tests::Daemon>();
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
         m_token = m_daemon->file("ana.token");
-        for (const QStringList& words :
-             {QStringList{"person", "add", "Ana Ruiz", "--may", "act", "--token-file", m_token}, QStringList{"person", "second", "100EUR"},
-              QStringList{"rule", "add", "slow", "--when", "took>2s", "--ring", "webhook"},
-              QStringList{"rule", "ways", "--webhook", "http://127.0.0.1:9/hook", "--mail", "ops@example.org"},
-              QStringList{"backup", m_daemon->file("backup")}}) {
+        for (const QStringList& words : {QStringList{"user", "add", "Ana Ruiz", "--permissions", "act", "--token-file", m_token},
+                                         QStringList{"user", "approval-threshold", "100EUR"},
+                                         QStringList{"alert-rule", "add", "slow", "--when", "took>2s", "--notify", "webhook"},
+                                         QStringList{"channel", "set", "--webhook", "http://127.0.0.1:9/hook", "--mail", "ops@example.org"},
+                                         QStringList{"backup", m_daemon->file("backup")}}) {
             const tests::Answer answer = m_daemon->ctl(words);
             QVERIFY2(answer.code == 0, answer.text());
         }
@@ -58,7 +58,7 @@ class UsersBackupTest : public QObject {
         QCOMPARE(after.channels.value("mail").toArray(), QJsonArray{"ops@example.org"});
         QVERIFY(!before.silent && after.silent);
         QVERIFY(after.people == before.people && after.rules == before.rules && after.channels == before.channels);
-        const tests::Answer hers = copy.json({"--token-file", m_token, "person", "list"});
+        const tests::Answer hers = copy.json({"--token-file", m_token, "user", "list"});
         QVERIFY2(hers.json().value("you").toObject().value("name") == QJsonValue("Ana Ruiz"), hers.text());
     }
     void a_backup_with_a_damaged_or_missing_settings_file_is_not_restored_data() {

@@ -15,7 +15,7 @@ class ZonesTest : public QObject {
     void a_printed_time_finds_its_payment_from_everywhere() {
         tests::Daemon daemon;  // in UTC
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const Answer paid = daemon.json({"submit", "--first", "--reference", "INV-1", "--wait", "applied"});
+        const Answer paid = daemon.json({"submit", "--demo", "--reference", "INV-1", "--wait", "applied"});
         QVERIFY2(paid.code == 0, paid.text());
         const auto found = [&](const QString& filter) {
             const Answer answer = daemon.json({"tx", "list", "--filter", filter});

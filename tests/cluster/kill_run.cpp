@@ -23,7 +23,7 @@ class Daemon {
     ~Daemon() { kill(); }
     std::string start() {
         m_process.start(program("indoubtd"),
-                        {"--data", QString::fromStdString(m_directory + "/data"), "--bench-accounts", QString::number(load_accounts), "--no-story-accounts", "--hidden", "--json", "--log-level", "off", "--protocol",
+                        {"--data", QString::fromStdString(m_directory + "/data"), "--bench-accounts", QString::number(load_accounts), "--no-demo-accounts", "--hidden", "--json", "--log-level", "off", "--protocol",
                          QString::fromStdString(m_protocol), "--faults", QString::number(m_faults)});
         if (!m_process.waitForReadyRead(wait_limit_ms)) return "the daemon did not start: " + m_process.readAllStandardError().toStdString();
         const QByteArray line = m_process.readLine();

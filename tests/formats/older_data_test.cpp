@@ -217,7 +217,7 @@ class OlderDataTest : public QObject {
         for (const auto& one : payments) {
             const QString reference = one.toObject().value("refs").toObject().value("reference").toString();
             if (one.toObject().value("state") != "committed" || reference.isEmpty() || reference != reference.toUpper()) continue;
-            const Answer again = daemon.json({"submit", "--first", "--reference", reference, "--key", "key-" + reference});
+            const Answer again = daemon.json({"submit", "--demo", "--reference", reference, "--key", "key-" + reference});
             const bool is_partly_booked = one.toObject().value("iso_status") == "PDNG";
             const bool is_same_payment =
                 again.json().value("duplicate").toBool() && again.json().value("xid") == one.toObject().value("xid");
@@ -226,7 +226,7 @@ class OlderDataTest : public QObject {
             QVERIFY2(is_partly_booked ? again.code == 1 && awaits_or_is_spent : is_same_payment, again.text());
         }
         QCOMPARE(changed(), QString());
-        const Answer fresh = daemon.json({"submit", "--first", "--reference", "TODAY", "--wait", "applied"});
+        const Answer fresh = daemon.json({"submit", "--demo", "--reference", "TODAY", "--wait", "applied"});
         QVERIFY2(fresh.code == 0 && !fresh.json().value("duplicate").toBool(), fresh.text());
         QCOMPARE(daemon.json({"tx", "show", "TODAY"}).json().value("by").toString(), "ana");
     }
@@ -254,7 +254,7 @@ class OlderDataTest : public QObject {
         const qint64 before = balance(mara);
         const std::pair<int, QStringList> steps[] = {
             {0, {"account", "freeze", mara, "--reason", "a court says so"}},
-            {1, {"submit", "--first", "--reference", "FROZEN"}},
+            {1, {"submit", "--demo", "--reference", "FROZEN"}},
             {0, {"account", "unfreeze", mara, "--reason", "it was a mistake"}},
             {0, {"settle", "agent", "C"}},
             {0, {"submit", "--type", "card-authorise", "--from", mara, "--to", shop, "--amount", "120.00", "--reference", "BIKE"}},
@@ -281,8 +281,8 @@ class OlderDataTest : public QObject {
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto says = [&](const QStringList& command, const char* text) { return daemon.ctl(command).out.contains(text); };
-        QVERIFY(says({"person", "list"}, "Ben Roth") && says({"person", "list"}, "100.00 EUR"));
-        QVERIFY(says({"rule", "list"}, "many refusals"));
+        QVERIFY(says({"user", "list"}, "Ben Roth") && says({"user", "list"}, "100.00 EUR"));
+        QVERIFY(says({"alert-rule", "list"}, "many refusals"));
         QTRY_VERIFY(says({"audit", "--json"}, "we are looking into it") && says({"audit", "--json"}, "Ben Roth"));
     }
 

@@ -31,7 +31,7 @@ def a_bank_joins_one_process(daemon):
     balances = lambda: eventually(lambda: equal(daemon.client.balances(), dict(books().balances)))
     first = pay(daemon.client, "before")
     daemon.ctl("settle", "agent", "C")
-    daemon.ctl("submit", "--demo", "--key", "rent", "--on", "2099-01-01")
+    daemon.ctl("submit", "--demo", "--key", "rent", "--execution-date", "2099-01-01")
     matches("next bank must be D", daemon.error("cluster", "apply", daemon.data, "--bank", "E=DONAATW1:Donau Credit", "--yes"))
     matches("same BIC", daemon.error("cluster", "apply", daemon.data, "--bank", "D=HAFBDEH0:Twin", "--yes"))
     stored = (daemon.data / "configuration.json").read_text()

@@ -268,7 +268,7 @@ def assert_nothing_failed(cluster, client):
     report(f"{len(client.history)} payments; the longest took {client.longest_s:.1f} s")
     equal(client.failures(), [])
     if not client.long_pauses:
-        equal(critical_alerts(cluster.retry("rule", "list").json, [host.data for host in cluster.hosts.values()]), set())
+        equal(critical_alerts(cluster.retry("alert-rule", "list").json, [host.data for host in cluster.hosts.values()]), set())
 
 
 def restart_each_host(cluster, client, stopped=lambda host: None):
@@ -434,7 +434,7 @@ def pay_when_ready(cluster, bank):
 def a_bank_joins_although_hosts_are_killed(cluster):
     """One host is killed before its turn, and the others at some point of their restart."""
     with Workload([gateway.client for gateway in cluster.gateways], "kills", clients=3) as workload:
-        cluster.retry("submit", "--demo", "--key", "rent", "--on", "2099-01-01")
+        cluster.retry("submit", "--demo", "--key", "rent", "--execution-date", "2099-01-01")
         apply_live(cluster, *DONAU)
         eventually(lambda: all(host.file.read_text() == cluster.file.read_text() for host in cluster.hosts.values()))
         cluster.hosts["h2"].kill()

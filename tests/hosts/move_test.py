@@ -28,7 +28,7 @@ def everything_moves(daemon, *options, rows=300):
     daemon.ctl("user", "add", "Ana", "--permissions", "act", "--token-file", "ana.token")
     daemon.ctl("subscription", "add", "books")
     daemon.ctl("account", "open", "TENANT", "--node", "B")
-    rent = "--from", "TENANT", "--to", "C-000020", "--amount", 10, "--every", "month", "--on", TODAY
+    rent = "--from", "TENANT", "--to", "C-000020", "--amount", 10, "--every", "month", "--execution-date", TODAY
     for key in "rent", "cancelled", "cancelled-later":
         daemon.ctl("submit", "--key", key, *rent, "--protocol", "3pc-quorum")
     eventually(lambda: daemon.json("scheduled", "cancel", "cancelled", "--reason", "moved out"), retrying=[UNAVAILABLE, ATTEMPT_RUNNING])

@@ -92,7 +92,7 @@ def a_user_works_from_another_machine(cluster):
 
     keys = [f"rent-{number}" for number in range(4)]  # They are spread over the coordinators.
     for key in keys + keys[:1]:
-        ana("submit", "--demo", "--key", key, "--on", "2099-01-01")
+        ana("submit", "--demo", "--key", key, "--execution-date", "2099-01-01")
     eventually(lambda: equal(scheduled(), [(key, "waiting") for key in keys]))
     for key in keys:
         ana("scheduled", "cancel", key, "--reason", "moved out")

@@ -43,7 +43,7 @@ class Tenant:
         (cluster.directory / "rules").write_text("rule odd 60 amount:77\n")
         cluster.retry("risk", "load", "rules", "--reason", "a test")
         for key in *RENTS, "cancelled", "cancelled-later":
-            cluster.retry("submit", "--key", key, "--from", self.account, "--to", self.landlord, "--amount", 10, "--every", "month", "--on", TODAY)
+            cluster.retry("submit", "--key", key, "--from", self.account, "--to", self.landlord, "--amount", 10, "--every", "month", "--execution-date", TODAY)
         self.cancel("cancelled")
         assert cluster.retry("submit", "--key", "held", "--from", self.employer, "--to", self.account, "--amount", 77).json["held"]
 
@@ -107,7 +107,7 @@ def the_owners_disk_is_lost(cluster):
     survivor.start()
     victim.start_accepting_loss()
     cluster.wait_until_healthy()
-    cluster.retry("submit", "--key", "later", "--from", "A-000009", "--to", "B-000009", "--amount", 1, "--on", "2099-01-01")
+    cluster.retry("submit", "--key", "later", "--from", "A-000009", "--to", "B-000009", "--amount", 1, "--execution-date", "2099-01-01")
     verify(cluster)
     cluster.hosts["h3"].kill()
     eventually(lambda: not cluster.primary().client.hosts()["h3"].reachable)

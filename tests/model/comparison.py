@@ -101,7 +101,7 @@ class Comparison:
 
     def check_schedule(self):
         def check():
-            rows = self.query("parked", "list", "--limit", "10000")["parked"]
+            rows = self.query("scheduled", "list", "--limit", "10000")["parked"]
             # A payment that failed can be scheduled again under its name; the newest entry counts.
             listed = {row["refs"]["reference"]: row for row in sorted(rows, key=lambda row: row["parked_at"])}
             expect("scheduled payments", sorted(listed), sorted(scheduled))

@@ -53,7 +53,7 @@ class Run:
             self.cluster.stop()
         self.offset_s = seconds_until(text + "+00:00")
         self.cluster.daemon_environment = fake_clock(self.offset_s)
-        self.cluster.start(f"--no-story-accounts --memory-payments 10 --protocol {self.protocol}")
+        self.cluster.start(f"--no-demo-accounts --memory-payments 10 --protocol {self.protocol}")
 
     def now_ns(self):
         return time.time_ns() + self.offset_s * 10**9

@@ -65,7 +65,7 @@ class Run:
 
     def start(self):
         self.started_ns = time.time_ns()
-        self.cluster.start("--no-story-accounts --memory-payments 10")
+        self.cluster.start("--no-demo-accounts --memory-payments 10")
 
     def new_payment(self, funded=True):
         payer = self.random.choice(self.accounts)

@@ -138,7 +138,7 @@ class OutageSequence(Sequence):
         """The dead host could have a payment whose key is this reference."""
         command = super().cancel_command(payment)
         if self.dead_bank:
-            rows = self.query("parked", "list", "--limit", "10000")["parked"]
+            rows = self.query("scheduled", "list", "--limit", "10000")["parked"]
             named = (row for row in rows if row["refs"]["reference"] == payment.reference)
             command.arguments[2] = max(named, key=lambda row: row["parked_at"])["key"]
         return command

@@ -61,7 +61,7 @@ class Run:
     def start(self):
         self.starts += 1
         self.cluster.daemon_environment = fake_clock(seconds_until(f"{self.day}T{self.starts:02}:00+00:00"))
-        self.cluster.start("--no-story-accounts --memory-payments 10")
+        self.cluster.start("--no-demo-accounts --memory-payments 10")
 
     def load_rules(self, text):
         (self.cluster.directory / "rules.txt").write_text(text)

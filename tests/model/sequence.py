@@ -37,6 +37,11 @@ def options(**values):
     return [word for name, value in given.items() for word in (f"--{name}", decimal(value) if isinstance(value, int) else value)]
 
 
+def limit_options(floor=None, ceiling=None, day_limit=None):
+    """Command-line options for the limits of the model's accounts."""
+    return options(min_balance=floor, max_balance=ceiling, daily_limit=day_limit)
+
+
 class Sequence(Comparison):
     def __init__(self, seed, make_service, patience_s):
         super().__init__(make_service, patience_s)
@@ -155,7 +160,7 @@ class Sequence(Comparison):
     # Accounts
 
     def open_command(self, account):
-        settings = options(floor=account.floor or None, ceiling=account.ceiling or None, day_limit=account.day_limit or None)
+        settings = limit_options(floor=account.floor or None, ceiling=account.ceiling or None, day_limit=account.day_limit or None)
         arguments = options(at=account.bank, kind=account.kind, currency=account.currency, balance=account.balance, holder="Noor Haddad")
         aliases = [word for alias in account.aliases for word in ("--alias", alias)]
         return Command("open", ["account", "open", account.name, *arguments, *settings, *aliases], self.model.open(account))
@@ -167,7 +172,7 @@ class Sequence(Comparison):
         elif "aliases" in settings:
             kind, verb, arguments = "alias", "set", [word for alias in settings["aliases"] or [""] for word in ("--alias", alias)]
         else:
-            kind, verb, arguments = "limit", "set", options(**settings)
+            kind, verb, arguments = "limit", "set", limit_options(**settings)
         return Command(kind, ["account", verb, name, *arguments, "--reason", "test"], self.model.change(name, **settings))
 
     def change(self, account, **settings):
@@ -244,7 +249,7 @@ class Sequence(Comparison):
         arguments = options(
             type=request.type, from_=request.payer, to=request.payee, of=of, amount=request.amount, currency=request.currency
         )
-        arguments += options(fee=request.fee or None, fee_account=request.fee_account, on=self.date(request))
+        arguments += options(fee=request.fee or None, fee_account=request.fee_account, execution_date=self.date(request))
         arguments += options(key=request.key, reference=reference, wait="applied")
         cases = (f"type: {request.type or 'none'}",)
         return Command(kind, ["submit", *arguments], self.model.submit(request), request, reference, cases)
@@ -557,7 +562,7 @@ class Sequence(Comparison):
             arguments += ["--open-accounts", "10"]
             if any(name not in self.model.accounts for row in rows for name in (row.request.payer, row.request.payee)):
                 self.note("import: alias with --open-accounts")
-        preview = self.run_command(*arguments, "--check")
+        preview = self.run_command(*arguments, "--dry-run")
         if preview.exit_code != 0:
             raise Failure(f"the preview failed with {preview}")
         self.check_accounts()
@@ -601,7 +606,7 @@ class Sequence(Comparison):
 
     def cancel_command(self, payment):
         name = self.pick((payment.key or payment.reference, payment.reference))
-        return Command("cancel", ["parked", "withdraw", name, "--reason", "test"], self.model.cancel(payment))
+        return Command("cancel", ["scheduled", "cancel", name, "--reason", "test"], self.model.cancel(payment))
 
     def cancel(self):
         if payments := [each for each in self.model.payments if each.was_scheduled and each.state in ("scheduled", "committed")]:

@@ -27,7 +27,7 @@ class Service(Daemon):
     actor, fixed_options, connects_explicitly = "model", ("--prepare-timeout-ms", PATIENCE_S * 1000), True
 
     def __init__(self, programs, directory, log):
-        super().__init__(programs, "--no-story-accounts", directory=directory)
+        super().__init__(programs, "--no-demo-accounts", directory=directory)
         self.log = log
         self.first_day = int(time.time()) // DAY_S + 1
         self.environment["TZ"] = f":{directory / 'zone'}"

@@ -63,7 +63,7 @@ def advice_invites_no_second_payment(cluster):
 def main():
     with Cluster(argument_parser(__doc__).parse_args().bin) as cluster:
         cluster.daemon_environment = fake_clock(seconds_until("2055-03-01T12:00+00:00"))  # a Monday
-        cluster.start("--no-story-accounts")
+        cluster.start("--no-demo-accounts")
         cluster.do("account open SHOP --node B --holder Shop --balance 0")
         for key, (name, amount) in PAYMENTS.items():
             cluster.do(f"account open ACC{key.upper()} --node A --holder {shlex.quote(name)} --balance 9000")

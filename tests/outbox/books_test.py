@@ -201,11 +201,11 @@ def a_bank_that_was_added_after_the_backup_is_void(bank):
 def a_subscription_that_is_added_again_learns_of_the_takeover(bank):
     bank.ctl("subscription", "remove", "books")
     copy = bank.restored(bank.back_up())
-    bank.ctl("subscription", "add", "books", "--from", "start")
+    bank.ctl("subscription", "add", "books", "--since", "start")
     add_a_bank(bank)
     bank.check()
     bank.restart(copy)
-    bank.ctl("subscription", "add", "books", "--from", "start")
+    bank.ctl("subscription", "add", "books", "--since", "start")
     bank.check()
 
 

@@ -40,7 +40,7 @@ def main():
 
         def published():
             return [json.loads(line) for line in source.once("analytics", "-").output.splitlines()]
-        source.run("subscription", "add", "analytics", "--from", "start")
+        source.run("subscription", "add", "analytics", "--since", "start")
         pay(0, 1)
         source.run("backup", "backup")
         pay(2, 3, 4)  # The restore makes these void.

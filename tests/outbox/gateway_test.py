@@ -29,7 +29,7 @@ def follow(consumer, gateway, done):
 def main():
     with Cluster(argument_parser(__doc__).parse_args().bin, daemon_options=DAEMON_OPTIONS) as cluster:
         cluster.start()
-        cluster.retry("subscription", "add", "books", "--from", "start", "--full")
+        cluster.retry("subscription", "add", "books", "--since", "start", "--full")
         consumer = Consumer()
         with Workload([host.client for host in cluster.gateways], seed=1, clients=4) as load:
             follow(consumer, cluster.standby, lambda: len(consumer.subjects()) > 30)

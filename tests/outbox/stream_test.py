@@ -32,7 +32,7 @@ def every_type(source):
         equal(consumer.balances(), source.client.balances())
         return consumer
 
-    source.run("subscription", "add", "books", "--from", "start", "--full")
+    source.run("subscription", "add", "books", "--since", "start", "--full")
     source.run("account", "open", "12345678", "--node", "B", "--holder", 'Noor "李" \\', "--max-balance", "1000.00")
     source.run("account", "set", PAYER, "--overdraft", "500.00", "--daily-limit", "2000.00", "--reason", "Mara asked")
     pay(source, "paid")
@@ -125,7 +125,7 @@ def bad_requests(source):
     Consumer("A:1:99999").fails(source.client, "OUT_OF_RANGE", "A:1:99999")
     Consumer().fails(source.client, "INVALID_ARGUMENT", "the types are payment.committed", types=["paid"])
     Consumer("now").fails(source.client, "INVALID_ARGUMENT", "its own position", subscription="books")
-    source.run("subscription", "add", "books", "--from", "start")
+    source.run("subscription", "add", "books", "--since", "start")
     streams = [feed_replies(source.client, "ReadFeed", follow=True) for _ in range(64)]
     assert all(next(stream).events for stream in streams)
     Consumer().fails(source.client, "RESOURCE_EXHAUSTED", "64 readers")

@@ -35,7 +35,7 @@ class Commands(Rule):
         return lambda: self.sandbox.execute(["sh", self.program, *line.split()]).exit_code == 0
 
     def test_a_read_is_repeated(self):
-        for line in "tx show one", "--json --token-file ana --as Ana node list", "alerts", "import list --check", "tx compensate one":
+        for line in "tx show one", "--json --token-file ana --as Ana node list", "alerts", "import list --dry-run", "tx compensate one":
             eventually(self.failing_once(line))
 
     def test_any_other_command_is_not(self):

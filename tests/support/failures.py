@@ -45,7 +45,7 @@ FEED_INTERRUPTED = (r"some events may be missing|already has a reader|was rewoun
 GLOBAL_OPTIONS = re.compile(r"(--json |--(connect|cluster|context|token-file|as|actor) \S* )*")
 READ_COMMANDS = re.compile(r"(status|audit|doctor|events|report|payment|log verify|alerts(?!.* --acknowledge)|(cluster|branches) check"
                            r"|(?!import |reconcile )\S+ (list|show|timeline|advise|history|locks|statement|positions|try|suggest|compare)"
-                           r"|tx compensate(?!.* --reason)|.* --(dry-run|check))( |$)")
+                           r"|tx compensate(?!.* --reason)|.* --dry-run)( |$)")
 READ_METHODS = re.compile(r"Get|List|Read|Try|Export|Watch|CompareStore|ResolveReference")
 
 

@@ -288,7 +288,7 @@ class Banks(Indoubt):
     """A has the ledger account `shop`. B has `alice` and `anna`, and C has `bob` and `bert`."""
 
     def __init__(self, stack, programs, kind, server):
-        super().__init__(stack, programs, "--no-story-accounts")
+        super().__init__(stack, programs, "--no-demo-accounts")
         self.stack, self.kind, self.server, self.data = stack, kind, server, self.directory / "data"
 
     def new_store(self):

@@ -60,7 +60,7 @@ def imports_and_scheduled_payments(site):
         "C-000001,KSTLNLA0,LU289990000000471200,BLACLUL0,2.00,EUR,IBAN,\n"
         f"{D},,NEW-1,HAFBDEH0,4.00,EUR,NEW-PAYEE,\n"
         f"C-000001,KSTLNLA0,D-000002,FJRDNOO0,8.00,EUR,LATER,{later}\n")
-    matches("external, so the result cannot be predicted", site.run("import", "pay.csv", "--open-accounts", "0", "--check"))
+    matches("external, so the result cannot be predicted", site.run("import", "pay.csv", "--open-accounts", "0", "--dry-run"))
     expected = {"A-000002": 100, "LU289990000000471200": 200, "C-000001": -200, "D-000001": -400}
     for _ in range(2):
         eventually(lambda: site.do("--json", "import", "pay.csv", "--open-accounts", "0"), retrying=[UNAVAILABLE, ROW_INTERRUPTED])

@@ -71,7 +71,7 @@ def banks_in_any_spelling(site):
     received(site, "C", {"bob": 100})
     matches(r"16\.00", site.do("account", "show", "880042@deutdeffxxx"))
     fails(site, "built-in ledger", "account", "freeze", "bob@blaclul0xxx", "--reason", "test")
-    site.do("subscription", "add", "books", "--from", "start", "--full")
+    site.do("subscription", "add", "books", "--since", "start", "--full")
     feed = [json.loads(line) for line in site.do("publish", "books", "--to", "-", "--once").output.splitlines()]
     equal({(leg["node"], leg["account"], leg.get("bic")) for event in feed if event.get("subject") in keys["bob@BLACLUL0"]
            for leg in event["data"].get("legs", [])}, {("A", PAYER, None), ("B", "bob", None)})
@@ -124,7 +124,7 @@ def external_accounts_are_never_opened(site):
     start(site, B=[IBAN, "alice"])
     accounts = set(site.client.balances())
     for name, bic in ((IBAN, ""), ("alice", ""), (IBAN, "BLACLUL0123")):
-        for options in ([], ["--check"], ["--open-accounts", "0"]):
+        for options in ([], ["--dry-run"], ["--open-accounts", "0"]):
             reply = run_import(site, [(name, bic)], *options)
             assert matches(f"{name}@BLACLUL0 for B", reply) and "--open-accounts" not in str(reply), reply
     reply = run_import(site, [("nobody", "BLACLUL0")])

@@ -172,7 +172,7 @@ class Benchmark:
         report = self.command("eight-hour report", ["--json", "report", "shift", "--hours", "8"], json.load, "3 s")
         show("  payments in it", f"{sum(sum(series['values']) for series in report['plots'][0]['series']):,.0f}")
         since = utc(self.history["first_ns"] - 10**9)[:19] + "Z"
-        trial = self.command("rule trial", ["--json", "rule", "try", "--when", "refused>20%", "--since", since], json.load)
+        trial = self.command("rule trial", ["--json", "alert-rule", "try", "--when", "refused>20%", "--since", since], json.load)
         expect("the payments of the rule trial", trial["payments"], payments)
         lines = self.command("export of everything", ["tx", "list", "--csv"], lambda output: sum(1 for _ in output))
         expect("the rows of the export", lines - 1, payments)

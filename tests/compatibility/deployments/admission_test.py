@@ -69,10 +69,10 @@ def write(programs, fixture):
         bank("application", "add", "shop", "--accounts", "TILL", "--pay", "--daily", "2000.00EUR", "--token-file", "shop.token")
         bank.load_rules("rule large 60 amount>=500\n")
         bank.pay("before-agent", 5, "--wait", "applied")
-        bank.pay("old-rent", 40, "--every", "month", "--count", 3, "--on", WRITTEN_ON)
-        bank.pay("old-dated", 7, "--on", WRITTEN_ON, payer="PAYEE", payee="SAVER")
-        bank.pay("old-later", 8, "--on", "2091-02-28")
-        assert bank.pay("old-released", 600)["held"] and bank.pay("old-held", 700, "--on", WRITTEN_ON)["held"]
+        bank.pay("old-rent", 40, "--every", "month", "--count", 3, "--execution-date", WRITTEN_ON)
+        bank.pay("old-dated", 7, "--execution-date", WRITTEN_ON, payer="PAYEE", payee="SAVER")
+        bank.pay("old-later", 8, "--execution-date", "2091-02-28")
+        assert bank.pay("old-released", 600)["held"] and bank.pay("old-held", 700, "--execution-date", WRITTEN_ON)["held"]
         for node in "AB":
             bank.open(f"{node}-GBP", node, 2000, "GBP")
         for key, minor in ("old-pounds", 51000), ("forced-pounds", FORCED_POUNDS):
@@ -107,7 +107,7 @@ def write(programs, fixture):
         bank.pay("names-a-bank", 3, "--to-node", "B", "--wait", "applied", payee=f"12345678@{STORED_BANK}")
         call_as_shop(bank, "order-1", 3000)
         call_as_shop(bank, "order-2", 50000)
-        bank.pay("new-rent", 9, "--every", "month", "--count", 2, "--on", "2091-02-28")
+        bank.pay("new-rent", 9, "--every", "month", "--count", 2, "--execution-date", "2091-02-28")
         eventually(lambda: equal({currency: positions(bank, currency) for currency in CLEARED}, CLEARED))
         equal(bank.stop(), 0)
         fixture.pack(bank.directory, "data", "ben.token", "shop.token")

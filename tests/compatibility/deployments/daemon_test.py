@@ -59,7 +59,7 @@ def write(programs, fixture):
         bank("import", "wages.csv")
         bank.expect_balances({"PAYEE": 88000, "shop-7": 3000, "880042": 2500, IBAN: 2500})
 
-        bank("subscription", "add", "books", "--from", "start", "--type", "payment.committed")
+        bank("subscription", "add", "books", fixture.since, "start", "--type", "payment.committed")
         bank.ctl("publish", "books", "--to", "-", "--once")
         bank("subscription", "pause", "books", "--reason", "maintenance")
         bank.ctl("account", "statement", "shop-7", "--output", "statement.xml")
@@ -94,7 +94,7 @@ def check(programs, fixture):
         bank.restart(OPENED_ON)
         fixture.compare_output(output, "account list", "tx list --filter state:committed",
                                "scheduled list --filter 'not LATE'", "review list", "risk list", "risk try", "loan show CAR", "loan show LATE",
-                               "difference list --all", "subscription list", "user list", "audit", "import wages.csv --check",
+                               "difference list --all", "subscription list", "user list", "audit", f"import wages.csv {fixture.dry_run}",
                                "reconcile statement.xml --account shop-7 --dry-run", f"report day --day {WRITTEN_ON}")
         fixture.compare_feed(bank.ctl)
 

@@ -79,7 +79,7 @@ def check(programs, fixture):
         mariadb.sql(*json.loads((bank.directory / "mariadb.json").read_text()))
         bank.restart(OPENED_ON)
         eventually(lambda: equal(list(map(bank("tx", "show", "unlogged").get, ("state", "damage"))), ["committed", False]))
-        fixture.compare_output(bank, "account list", "tx list --filter 'not unlogged'", "scheduled list", "import wages.csv --check")
+        fixture.compare_output(bank, "account list", "tx list --filter 'not unlogged'", "scheduled list", f"import wages.csv {fixture.dry_run}")
         fixture.compare_feed(bank.ctl)
 
         equal([row["duplicate"] for row in bank("import", "wages.csv")["results"]], [True] * 5)

@@ -26,7 +26,10 @@ class Fixture:
     def __init__(self, schema, name, record):
         self.archive, self.output = (ROOT / f"tests/formats/{schema}/deployments" / (name + suffix) for suffix in (".tar.gz", ".json"))
         self.schema, self.record = schema, record
-        self.expected = {} if record else json.loads(self.output.read_text(encoding="utf-8"))
+        # The release of schema 7 has other names for two options, and the stored output is filed under one of them.
+        self.dry_run, self.since = ("--check", "--from") if record and schema == 7 else ("--dry-run", "--since")
+        stored = {} if record else json.loads(self.output.read_text(encoding="utf-8"))
+        self.expected = {command.replace("--check", "--dry-run"): output for command, output in stored.items()}
 
     def pack(self, directory, *names):
         excluded = [f"--exclude={name}" for name in ("run", "token", "cluster.lock", "*-shm")]

@@ -113,7 +113,7 @@ class ShellKilledTest : public QObject {
         };
         QProcess console, next;
         QVERIFY(start(console));
-        QVERIFY(!ctl({"submit", "--first", "--wait", "applied"}).isEmpty());
+        QVERIFY(!ctl({"submit", "--demo", "--wait", "applied"}).isEmpty());
         QVERIFY(!ctl({"--as", "Mara", "tx", "note", "INV-2042", "the shop has called"}).isEmpty());
         QVERIFY(!ctl({"--as", "Ana", "tx", "claim", "INV-2042"}).isEmpty());
         console.kill();

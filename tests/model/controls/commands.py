@@ -124,7 +124,7 @@ class Commands(Sequence):
     def import_rows(self, rows, **layout):
         """Returns the results, each with what the preview has predicted."""
         name = self.write_rows(rows, **layout)
-        preview = self.do("import", name, "--check")["rows"] if "preview" in self.features else []
+        preview = self.do("import", name, "--dry-run")["rows"] if "preview" in self.features else []
         reply = self.run_command("import", name)
         if "results" not in reply.json:
             raise Failure(f"the import failed with {reply}")
@@ -227,7 +227,7 @@ class Commands(Sequence):
             expect("bookings in the feed", sorted(actual - expected), sorted(expected - actual))
 
         events = {}
-        self.do("subscription", "add", "books", "--from", "start", "--full", "--type", "branch.booked")
+        self.do("subscription", "add", "books", "--since", "start", "--full", "--type", "branch.booked")
         self.eventually(check, retrying=FEED_INTERRUPTED)
         self.check_schedule()
         self.check_reviews()

@@ -43,7 +43,7 @@ def all_cases(entries):
 
 
 def check_feed(service, cases):
-    service.do("subscription", "add", "books", "--from", "start")
+    service.do("subscription", "add", "books", "--since", "start")
     events = {}
 
     def agrees():

@@ -48,7 +48,7 @@ def expect_paid(bank, euros):
 
 
 def feed(bank):
-    bank("subscription", "add", "books", "--from", "start")
+    bank("subscription", "add", "books", "--since", "start")
     return [json.loads(line) for line in bank.ctl("publish", "books", "--to", "-", "--once").splitlines()]
 
 

@@ -35,7 +35,7 @@ def one_number_at_two_banks_is_two_payments(bank):
     for _ in range(2):
         for key, amount, *date in ("before", 1), ("after", 2), ("dated", 4, "--execution-date", "2056-02-01"):
             assert bank.pay(key, amount, *date, payee="1001@aaaadeffxxx")["duplicate"]
-            for changed in ((amount, *date), "1001@BBBBDEFF"), ((amount + 1, *date), "1001@AAAADEFF"), ((amount, "--on", "2056-03-01"), "1001@AAAADEFF"):
+            for changed in ((amount, *date), "1001@BBBBDEFF"), ((amount + 1, *date), "1001@AAAADEFF"), ((amount, "--execution-date", "2056-03-01"), "1001@AAAADEFF"):
                 matches("different payment", bank.pay(key, *changed[0], payee=changed[1], codes=(2,))["error"]["message"])
         bank.restart("2056-02-01")
         bank.expect_balances({"PAYER": 999300})

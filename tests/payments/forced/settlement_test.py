@@ -228,7 +228,7 @@ def each_invariant_stops_settlement_until_an_adjustment(bank):
 def a_large_adjustment_needs_an_administrator_and_an_approver(bank):
     set_up(bank)
     for name, rights in ("Cleo", "act"), ("Ida", "act,approve,administer"), ("Ben", "approve"):
-        bank("user", "add", name, "--may", rights, "--token-file", f"{name}.token")
+        bank("user", "add", name, "--permissions", rights, "--token-file", f"{name}.token")
     bank("user", "approval-threshold", "100EUR", "--reason", "policy")
 
     def run_as(name, *words, codes=(0,)):

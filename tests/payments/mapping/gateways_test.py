@@ -17,7 +17,7 @@ def main():
             return cluster.retry(*arguments, via=cluster.standby().name, retrying=ROW_INTERRUPTED).json
 
         def fates(*options):
-            return [row["fate"] for row in ctl(*command, "--check", *options).get("rows", [])]
+            return [row["fate"] for row in ctl(*command, "--dry-run", *options).get("rows", [])]
 
         cluster.start()
         ctl("account", "open", "PAYER", "--node", "A", "--holder", "Payer", "--balance", "5000")

@@ -21,7 +21,7 @@ BY_POSITION = ("--map", "1=creditor_account,2=amount", "--currency", "EUR")
 
 def check(bank, text, *options, code=0):
     (bank.directory / "list.csv").write_text(text)
-    return bank("import", "list.csv", "--from", "PAYER", "--check", *options, codes=(code,))
+    return bank("import", "list.csv", "--from", "PAYER", "--dry-run", *options, codes=(code,))
 
 
 def payments(preview):
@@ -109,7 +109,7 @@ def unclear_columns(bank):
 
 def a_due_date_beside_the_date_paid(bank):
     def fates(*options):
-        return [row["fate"] for row in bank("import", "open.csv", "--check", "--from", "PAYER", *options)["rows"]]
+        return [row["fate"] for row in bank("import", "open.csv", "--dry-run", "--from", "PAYER", *options)["rows"]]
 
     (bank.directory / "open.csv").write_text("Account,Amount,Currency,Due date,Date paid\nPAYEE,1.00,EUR,2028-01-10,2028-01-09\n"
                                              "PAYEE,2.00,EUR,2028-01-31,\nPAYEE,4.00,EUR,2028-02-01,\n")
@@ -186,7 +186,7 @@ def sheets(bank):
     book.save(bank.directory / "book.xlsx")
     command, mapping = ("import", "book.xlsx", "--from", "PAYER"), (*BY_POSITION, "--header-line", 0)
     equal(bank(*command, *mapping, codes=(2,))["error"]["question"]["about"], "sheet")
-    bank(*command, *mapping, "--minor-units", "--sheet", 'Week "#2"', "--save-map", "book.map", "--check")
+    bank(*command, *mapping, "--minor-units", "--sheet", 'Week "#2"', "--save-map", "book.map", "--dry-run")
     equal(bank(*command, "--map-file", "book.map")["results"][0]["amount_minor"], 7)
     equal(bank(*command, "--map-file", "book.map", "--sheet", "March")["committed"], 1)
     equal(bank(*command, *mapping, "--sheet", "March", codes=(1,))["suspected"], 1)

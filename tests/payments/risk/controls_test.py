@@ -18,7 +18,7 @@ def write_rows(bank, name, rows, date=""):
 
 
 def fates(bank, file, *options):
-    return [row["fate"] for row in bank("import", file, "--check", *options)["rows"]]
+    return [row["fate"] for row in bank("import", file, "--dry-run", *options)["rows"]]
 
 
 def is_refused(reply):
@@ -160,7 +160,7 @@ def an_account_stays_idle_after_90_days(bank):
     equal(rules_of(pay(bank, "first", 1)), [])
     restart(bank, "2056-05-10")
     equal(rules_of(pay(bank, "second", 1)), ["dormant"])
-    eventually(lambda: equal(bank("risk", "try", "--from", "2056-05-10")["rules"][0]["payments"], 1))
+    eventually(lambda: equal(bank("risk", "try", "--since", "2056-05-10")["rules"][0]["payments"], 1))
 
 
 def rules_that_cannot_match_get_warnings(bank):

@@ -24,7 +24,7 @@ def random_payments_equal_the_model(backtest):
                                     fraud=rng.choice([True, False, None]), labelled=now + seed * DAY))
         rows = [f"{one.currency},{one.time},{one.payer},{one.payee},{one.minor // (100 if one.currency == 'EUR' else 1)},"
                 f"{'' if one.fraud is None else one.fraud}\n" for one in sorted(payments, key=lambda one: -one.time)]
-        result = backtest(TEXT, "currency," + HEADER + "".join(rows), "--label-delay", f"{seed}d", "--from", "1970-01-03T00:00:00Z")
+        result = backtest(TEXT, "currency," + HEADER + "".join(rows), "--label-delay", f"{seed}d", "--since", "1970-01-03T00:00:00Z")
         assessed = [(one, hits(one, payments[:index])) for index, one in enumerate(payments) if one.time >= 2 * DAY]
         check_backtest(result, assessed)
         equal(round(result["alerts_per_day"] * (now - assessed[0][0].time) / DAY), result["alerts"]["payments"])

@@ -87,7 +87,7 @@ def several_days(bank):
 
 def a_default_stops_all_payouts(bank):
     open_members(bank, {"POOR": 5, "BROKE": 0, "RICH": 1000, "SMALL": 0, "LARGE": 0})
-    bank("account", "set", "CCP", "--floor", "-1000", "--reason", "test")
+    bank("account", "set", "CCP", "--min-balance", "-1000", "--reason", "test")
     positions = {"POOR": -20, "BROKE": -10, "RICH": -70, "SMALL": 1, "LARGE": 99}
     one_contract(bank, positions)
     reply = bank(*RUN, codes=(1,))

@@ -35,7 +35,7 @@ def annuity(principal, percent, months):
 
 
 class Bank(Daemon):
-    actor, fixed_options, starts_on_entry = "ana", ("--no-story-accounts",), False
+    actor, fixed_options, starts_on_entry = "ana", ("--no-demo-accounts",), False
 
     def restart(self, date=None, time="06:00"):
         """Kills the daemon and starts it again, in the morning of `date` if one is given. The client has the same clock."""

@@ -41,14 +41,14 @@ def schedules_equal_the_model(bank):
     for number, case in enumerate(cases):
         command, expected = terms("Q", "JPY" if case[0] <= 10**6 else list(DIGITS)[number % 3], *case), annuity(*case)
         if expected is None:
-            matches("shorter term", bank.error(*command, "--check"))
+            matches("shorter term", bank.error(*command, "--dry-run"))
             continue
-        rows = bank(*command, "--check")["instalments"]
+        rows = bank(*command, "--dry-run")["instalments"]
         equal([(row["interest_minor"], row["principal_minor"]) for row in rows], expected)
         equal([row["date"] for row in rows], [months_after("2056-01-31", month + 1) for month in range(case[2])])
     for typed in "4,25", " 4.25 %", "04.2500":
-        equal(bank(*terms("Q", "EUR", 1000, typed, 1), "--check")["rate_ppm"], 42500)
-    equal(bank(*terms("Q", "EUR", 1000, 1, "012"), "--check")["months"], 12)
+        equal(bank(*terms("Q", "EUR", 1000, typed, 1), "--dry-run")["rate_ppm"], 42500)
+    equal(bank(*terms("Q", "EUR", 1000, 1, "012"), "--dry-run")["months"], 12)
     for typed in "-1", "1e1", "4.12345", "%", "100.01":
         matches("0 to 100", bank.error(*terms("Q", "EUR", 1000, typed, 1)))
     matches("name of a loan", bank.error(*terms("a b", "EUR", 1000, 1, 1)))

@@ -146,7 +146,7 @@ def an_import_reports_held_rows(bank):
     (bank.directory / "rows.csv").write_text("debtor_account,creditor_account,amount,currency,reference\n" + rows)
 
     def imported():
-        return [(row["held"], row["code"]) for row in bank("import", "rows.csv", "--report", "status.xml", codes=(1,))["results"]]
+        return [(row["held"], row["code"]) for row in bank("import", "rows.csv", "--output", "status.xml", codes=(1,))["results"]]
     for _ in range(2):
         equal(imported(), [(False, ""), (True, ""), (True, ""), (False, "MS03")])
         status = (bank.directory / "status.xml").read_text()

@@ -27,10 +27,10 @@ def main():
 
     def seconds(data, read_only):
         with Importer(arguments.bin) as importer:
-            if read_only:  # Without a cluster, --check only reads the file.
+            if read_only:  # Without a cluster, --dry-run only reads the file.
                 importer.environment |= dict.fromkeys(("HOME", "XDG_RUNTIME_DIR"), str(importer.directory / "empty"))
             began = time.monotonic()
-            done = importer.import_list(data, *["--check"] * read_only)
+            done = importer.import_list(data, *["--dry-run"] * read_only)
             elapsed = time.monotonic() - began
         assert done.exit_code == 0, done.messages
         result = json.loads(done.output)

@@ -40,7 +40,7 @@ def second_sheet(rows, hidden=False):
 
 class Checker(Importer):
     def preview(self, data, *options):
-        done = self.import_list(data, "--check", *options)
+        done = self.import_list(data, "--dry-run", *options)
         assert done.exit_code == 0, done.messages
         return json.loads(done.output)
 
@@ -129,7 +129,7 @@ def formulas(check):
     for writer in (by_openpyxl, by_xlsxwriter):
         total = writer([*ROWS, ["Total", None, "=SUM(C2:C4)"]])
         check.same(ROWS, total)
-        matches("C5 was not checked", check.import_list(total, "--check").messages)
+        matches("C5 was not checked", check.import_list(total, "--dry-run").messages)
         for cell in ("B3", "C3", "D3", "D1"):
             check.rejects(f"cell {cell}.*result of this formula", writer(changed(**{cell: "=Z1"})))
     for cell in ("A2", "C2", "D2"):
@@ -235,7 +235,7 @@ def utf_16(check):
 def sheets_and_hidden_rows(check):
     two, hidden = (by_openpyxl(ROWS, edit=second_sheet(ROWS[:2], state)) for state in (False, True))
     check.same(ROWS, hidden, by_openpyxl(ROWS, edit=second_sheet([])), by_openpyxl(ROWS, edit=second_sheet([["Notes"], ["Rate", 19]])))
-    matches('not imported: "Other"', check.import_list(hidden, "--check").messages)
+    matches('not imported: "Other"', check.import_list(hidden, "--dry-run").messages)
     check.same(ROWS[:2], two, hidden, options=["--sheet", "Other"])
     check.rejects('several sheets.*--sheet: "Other", "Sheet"', two)
     check.rejects("several sheets", by_openpyxl(ROWS, edit=second_sheet(changed(C1="Amuont"))))

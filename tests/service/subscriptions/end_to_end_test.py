@@ -75,7 +75,7 @@ class MonitoredDaemon(Daemon):
 def the_position_survives_a_crash_and_the_cluster_measures_the_lag(daemon):
     daemon.pay("earlier")
     daemon.ctl("subscription", "add", "books", *COMMITTED)
-    daemon.ctl("subscription", "add", "rare", "--type", "log.lost", "--from", "start")
+    daemon.ctl("subscription", "add", "rare", "--type", "log.lost", "--since", "start")
     daemon.pay("one")
     reader = Reader(daemon.client)
     equal(reader.until("one"), ["one"])
@@ -127,7 +127,7 @@ def a_change_ends_the_only_reader(daemon):
     third = Reader(daemon.client)
     daemon.ctl("subscription", "remove", "books")
     equal(status(third.until, "never"), "NOT_FOUND")
-    daemon.ctl("subscription", "add", "books", "--from", "start")
+    daemon.ctl("subscription", "add", "books", "--since", "start")
     equal(status(third.acknowledge), "UNAVAILABLE")
     for action in "add", "pause", "resume", "remove":
         eventually(lambda: matches(f'Mara.*{action} subscription "books"', daemon.ctl("audit")))
@@ -155,8 +155,8 @@ def full_data_requires_permission_and_is_audited(daemon):
 def bad_input_changes_nothing(daemon):
     for name in "", "a b", "../a", "账", "a" * 41:
         matches("1 to 40 ASCII", daemon.error("subscription", "add", name))
-    for option, value, cause in (("--from", "", "is not start"), ("--from", "soon", "is not start"), ("--from", "2199-01-01", "future"),
-                                 ("--from", "A:1:999999", "position"), ("--type", "paid", "payment.committed")):
+    for option, value, cause in (("--since", "", "is not start"), ("--since", "soon", "is not start"), ("--since", "2199-01-01", "future"),
+                                 ("--since", "A:1:999999", "position"), ("--type", "paid", "payment.committed")):
         matches(cause, daemon.error("subscription", "add", "books", option, value))
     matches("does not exist", daemon.error("subscription", "remove", "books"))
     matches("built-in", daemon.error("alert-rule", "add", "subscription/books", "--when", "count>1"))
@@ -185,7 +185,7 @@ def a_restored_copy_is_paused(daemon):
 
 
 def an_unreadable_file_and_an_unknown_position_fire_alerts(daemon):
-    daemon.ctl("subscription", "add", "books", "--from", "start")
+    daemon.ctl("subscription", "add", "books", "--since", "start")
     file = daemon.directory / "data/subscriptions.json"
     text = file.read_text()
     file.write_text(text[:40])
