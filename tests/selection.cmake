@@ -19,7 +19,7 @@ indoubt_label(long
   "service\\.(alert_evaluator|payment_history)_test" "read_model\\.payment_table_test"
   "cluster\\.(backup|kill|kill_family|lost|past_causes|xa_host)_test"
   "cli\\.(accounts|alerts|audit|backup|duplicates|exact_target|help|import|import_accounts|many_payments|measure|one_key|operations)_test"
-  "cli\\.(refund_keys|refused_orders|report_commands|restrictions|rule_commands|scheduled_commands|slow_past|standard_names|totals)_test"
+  "cli\\.(refund_keys|refused_orders|released_names|report_commands|restrictions|rule_commands|scheduled_commands|slow_past|totals)_test"
   "cli\\.(treasurer|usage)_test"
   "console\\.(.*_pictures|console_oracle|payment_states|desk_(approval|found|many|reminders)|feed_(invariants|past)|i18n_window|lab_teaching)_test"
   "console\\.(log_(past|sort)|money_waits|pay_file|securities|watch_history|working_day)_test"

@@ -26,7 +26,6 @@
 #include "client/api/running.h"
 #include "cli/help/examples.h"
 #include "cli/common/output.h"
-#include "cli/help/standard_names.h"
 #include "cli/common/usage.h"
 #include "cli/feed/feed_commands.h"
 #include "cli/hosts/cluster_commands.h"
@@ -107,7 +106,7 @@ int main(int argc, char** argv) {
     add_examples(app);
     indoubt::arguments::read_integers_as_decimal(app);
 
-    context.words = with_standard_names(app, std::vector<std::string>(argv, argv + argc));
+    context.words.assign(argv, argv + argc);
     // Whatever it is for: it would end in a log, a table or a message to the cluster, and none of them takes it.
     for (int i = 1; i < argc; ++i) {
         if (indoubt::base::valid_utf8(argv[i])) continue;

@@ -126,12 +126,10 @@ int main(int argc, char** argv) {
         ->type_name("MB")
         ->capture_default_str();
     app.add_option("--memory-payments", options.memory_payments)->check(CLI::Range(1, 1'000'000))->group("");  // for tests
-    app.add_option("--search-days")->check(CLI::Range(0, 36'500))->group("");  // released; it has no effect
     app.add_option("--bench-accounts", options.bench_accounts, "The number of extra accounts to open at each new participant, for load "
                                                                "tests outside production");
     app.add_flag("--demo-accounts", demo, "Open the demo accounts in a new cluster (default: except in production)");
     app.add_flag("--no-demo-accounts", no_story, "Do not open the demo accounts in a new cluster");
-    app.add_flag("--no-story-accounts", no_story)->group("");  // the name in earlier releases, hidden from the help
     auto* accepted = app.add_option("--accept-loss", accept_loss, "Start these nodes although some of their log records are lost")->type_name("NODE");
     app.add_option("--reason", options.accept_note.reason, "The reason for accepting the loss, recorded in the nodes' logs")->needs(accepted);
     bool examine = false;

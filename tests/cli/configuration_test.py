@@ -171,7 +171,7 @@ def contexts_choose_among_clusters(site):
     matches("cannot be read", site.error("submit", "--demo"))
 
 
-def the_help_is_grouped_and_old_names_work(site):
+def the_help_is_grouped(site):
     overview = site.ctl("help")
     equal(overview, site.ctl("--help"))
     teaching = overview.partition("Commands to teach and test:")[2].partition("\n\n")[0]
@@ -179,17 +179,10 @@ def the_help_is_grouped_and_old_names_work(site):
     equal(site.ctl("help", "tx", "resolve"), site.ctl("tx", "resolve", "--help"))
     equal(site.ctl("version"), site.ctl("--version"))
     matches("no command", site.error("help", "tx", "nothing"))
-    equal(site.ctl("ready", "--payments", "50"), site.ctl("commit-probability", "--payments", "50"))
-    for command, old, new in [("import", "--check", "--dry-run"), ("import", "--report", "--output"), ("loan open", "--check", "--dry-run"),
-                              ("explore", "--out", "--output"), ("simulate", "--trace", "--output"), ("events", "--from", "--since"),
-                              ("risk try", "--from", "--since"), ("subscription add", "--from", "--since")]:
-        text = site.ctl(*command.split(), "--help")
-        assert f"  {new} " in text and f"  {old} " not in text, (command, old)
-        equal(*(site.execute([site.ctl_program, *command.split(), name, *([] if new == "--dry-run" else ["x"]), "--nothing"]).messages for name in (old, new)))
 
 
 CASES = [a_restart_and_a_restore_need_no_options, the_logs_stand_in_for_a_missing_configuration, wrong_settings_are_named, options_come_from_a_file,
-         business_dates_follow_the_cluster, hosts_share_the_model, contexts_choose_among_clusters, the_help_is_grouped_and_old_names_work]
+         business_dates_follow_the_cluster, hosts_share_the_model, contexts_choose_among_clusters, the_help_is_grouped]
 
 if __name__ == "__main__":
     arguments = argument_parser(__doc__, CASES).parse_args()

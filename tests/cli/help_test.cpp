@@ -78,7 +78,6 @@ class HelpTest : public QObject {
         QVERIFY(daemon.waitForFinished());
         const QByteArray help = daemon.readAllStandardOutput();
         QVERIFY2(help.contains("--memory MB=600 "), help);
-        QVERIFY2(!help.contains("--search-days"), help);
     }
 };
 

@@ -8,7 +8,6 @@
 #include "cli/common/say.h"
 #include "cli/help/completion.h"
 #include "cli/help/man_page.h"
-#include "cli/help/standard_names.h"
 
 namespace indoubt::cli {
 
@@ -48,12 +47,10 @@ std::vector<std::string> others_of(const std::string& page) {
     return others;
 }
 
-void print_help(const CLI::App& program, Context& context, std::vector<std::string> words) {
-    words.insert(words.begin(), program.get_name());
-    words = with_standard_names(program, std::move(words));
+void print_help(const CLI::App& program, Context& context, const std::vector<std::string>& words) {
     const CLI::App* command = &program;
     std::string path = program.get_name();
-    for (const std::string& word : std::span(words).subspan(1)) {
+    for (const std::string& word : words) {
         const auto found = command->get_subcommands([&](const CLI::App* one) { return one->get_name() == word; });
         if (found.empty())
             return context.fail(base::invalid_argument(path + " has no command \"" + word + "\"; run `" + path + " --help`"));
