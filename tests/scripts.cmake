@@ -252,6 +252,7 @@ indoubt_script(recovery.sick_host.hosts recovery/sick_host_test.py ${bin} hosts 
 
 # What the releases stored and printed.
 indoubt_script(compatibility.release compatibility/compatibility_test.py ${bin})
+indoubt_script(compatibility.generated_client compatibility/generated_client_test.py ${bin} LABELS long)
 foreach(schema 7 8 9)
   indoubt_script(compatibility.daemon.${schema} compatibility/deployments/daemon_test.py ${bin} --schema ${schema})
   indoubt_script(compatibility.databases.${schema} compatibility/deployments/databases_test.py ${bin} --schema ${schema})
@@ -313,6 +314,13 @@ foreach(page README.md ${pages})
   get_filename_component(name ${page} NAME_WE)
   indoubt_script(docs.${name} docs/run_examples.py --build ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR}/${page})
 endforeach()
+# The examples of release 0.6.0. Its installation page is left out, because it builds and packages that release.
+set(released_examples docs/released_examples_test.py --build ${PROJECT_BINARY_DIR})
+set(pages_with_servers build-a-shop data-protection payments-from-a-queue publish-events several-hosts xa-recovery)
+foreach(page ${pages_with_servers})
+  indoubt_script(docs.released.${page} ${released_examples} --only ${page} LABELS long)
+endforeach()
+indoubt_script(docs.released.other_pages ${released_examples} --without install ${pages_with_servers} LABELS long)
 indoubt_script(support.checks_test support/checks_test.py)
 indoubt_script(docs.quoted_guarantees docs/guarantees_test.py)
 indoubt_script(docs.size docs/size_test.py)

@@ -8,7 +8,7 @@ indoubt_label(outside
   "cli\\.(branches_.*|database_.*|xa_advice_test)"
   "hosts\\.(commands|client|backup|fence|guards|lease|operations|jepsen\\.short|model\\.short)" "growth\\.(move|hosts)"
   "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)\\..*" "notifications\\.daemon" "access\\.metrics\\.daemon"
-  "docs\\.(build-a-shop|data-protection|install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
+  "docs\\.(released\\.)?(build-a-shop|data-protection|install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
   "monitoring\\..*" "recovery\\.snapshots\\..*"
   "http\\.(connect_client|linter|shop|webhook\\.cloudevents)" "lessons\\.html_export_test" "classroom\\.browser" "packaging\\.(bundle|completion|hidden_packages|package)_test")
 

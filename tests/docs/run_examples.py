@@ -110,12 +110,12 @@ def excerpt(shown: list[str], actual: list[str]) -> list[str] | None:
 class Terminal:
     """A shell in a checkout and a home directory of its own, where the examples can leave files."""
 
-    def __init__(self, home: Path, build: Path):
+    def __init__(self, home: Path, build: Path, source: Path):
         self.home, self.checkout = home, home / "indoubt"
         self.servers: list[subprocess.Popen] = []
         (self.checkout / "build").mkdir(parents=True)
         (self.checkout / "build/release").symlink_to(build)
-        for entry in ROOT.iterdir():
+        for entry in source.iterdir():
             if entry.name != "build":
                 (self.checkout / entry.name).symlink_to(entry)
         # In this time zone it is early afternoon, so 09:15 is in the past and the date does not change during the run.
@@ -188,14 +188,14 @@ def run_step(terminal: Terminal, step: Step, patience_s: float) -> tuple[int, li
         time.sleep(0.3)
 
 
-def run_page(page: Path, build: Path, update: bool) -> bool:
+def run_page(page: Path, build: Path, update: bool, source: Path) -> bool:
     lines = page.read_text(encoding="utf-8").splitlines()
     steps = steps_of(lines)
     changes = []
     passed = True
     with tempfile.TemporaryDirectory() as home, ExitStack() as stack:
         os.chmod(home, 0o711)  # under root, the practice databases run as another user
-        terminal = Terminal(Path(home), build)
+        terminal = Terminal(Path(home), build, source)
         try:
             if steps and not any(step.command.startswith(tuple(SERVERS.keys() - {"redis-server"})) for step in steps):
                 terminal.run("indoubtd")
@@ -222,7 +222,7 @@ def run_page(page: Path, build: Path, update: bool) -> bool:
     return passed
 
 
-def run_page_alone(page: Path, build: Path, update: bool) -> bool:
+def run_page_alone(page: Path, build: Path, update: bool, source: Path = ROOT) -> bool:
     """Examples name fixed ports, so this waits while another checkout runs the same page."""
     with socket.socket(socket.AF_UNIX) as lock:
         while True:
@@ -233,7 +233,7 @@ def run_page_alone(page: Path, build: Path, update: bool) -> bool:
                 if error.errno != errno.EADDRINUSE:
                     raise
                 time.sleep(0.2)
-        return run_page(page, build, update)
+        return run_page(page, build, update, source)
 
 
 def main() -> int:
