@@ -22,7 +22,7 @@ stands() { answers tx show "$1" | grep -Eq "\"state\": \"($2)\""; }
 down() { answers node list | tr -d ' \n' | grep -q "\"node\":\"$1\"[^}]*\"state\":\"down\""; }
 damaged() { answers tx show "$1" | grep -q '"damage": true'; }
 paid() { pay "$1"; stands "$1" committed; }
-pay() { ctl submit --first --reference "$1" --key "key-$1" --wait applied "${@:2}" || true; }
+pay() { ctl submit --demo --reference "$1" --key "key-$1" --wait applied "${@:2}" || true; }
 pay_many() {  # NAME COUNT: in one file
   { echo "end_to_end_id,debtor_account,creditor_account,amount,currency"
     for ((i = 1; i <= $2; i++)); do echo "$1-$i,DE37900000010000471108,LU289990000000471200,$i.25,EUR"; done; } >"$work/$1.csv"
@@ -118,9 +118,9 @@ stop TERM; keep
 # What came with version 4: payments that wait for their day, accounts that are set, and a log that has lost its records.
 cluster waiting
 pay FIRST
-for later in LATER NEVER; do ctl submit --first --reference "$later" --key "key-$later" --on 2099-12-31; done
-ctl parked withdraw NEVER --reason "for the record"
-for alone in on off; do ctl account set DE37900000010000471108 --alone "$alone" --reason "for the record"; done
+for later in LATER NEVER; do ctl submit --demo --reference "$later" --key "key-$later" --execution-date 2099-12-31; done
+ctl scheduled cancel NEVER --reason "for the record"
+for alone in on off; do ctl account set DE37900000010000471108 --serial-debits "$alone" --reason "for the record"; done
 stop TERM
 rm "$data/B.db"
 cluster waiting --accept-loss B --reason "for the record"
@@ -131,14 +131,14 @@ stop TERM; keep
 cluster people
 as() { "$programs/indoubtctl" --connect "unix:$data/run/operator.sock" --token-file "$work/$1.token" "${@:2}" >>"$work/said" 2>&1; }
 pay FIRST
-ctl person add 'Ana Ruiz' --may act --token-file "$work/ana.token"
-ctl person add 'Ben Roth' --may act,approve --token-file "$work/ben.token"
-ctl person second 100EUR
-ctl rule add 'many refusals' --when 'refused>20%'
+ctl user add 'Ana Ruiz' --permissions act --token-file "$work/ana.token"
+ctl user add 'Ben Roth' --permissions act,approve --token-file "$work/ben.token"
+ctl user approval-threshold 100EUR
+ctl alert-rule add 'many refusals' --when 'refused>20%'
 ctl fault add crash before force COMMIT at T
 meanwhile TWO-PEOPLE; within "the end of T" down T
 as ana tx claim TWO-PEOPLE
-as ana tx note TWO-PEOPLE --told "we are looking into it"
+as ana tx note TWO-PEOPLE --customer-informed "we are looking into it"
 as ana tx resolve TWO-PEOPLE --rollback --branch A --reason "for the record" || true  # it waits for Ben
 as ben tx approve TWO-PEOPLE
 ctl node restart T; within "its end" stands TWO-PEOPLE aborted
