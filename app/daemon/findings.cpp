@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "daemon/findings.h"
 
-#include <sstream>
-
 #include "base/shown_text.h"
+#include "base/strings.h"
 #include "cluster/distributed/host/stopped_host.h"
 #include "cluster/examine/stopped_cluster.h"
 
@@ -20,8 +19,8 @@ std::string findings_after_refusal(const std::filesystem::path& data, const std:
     const auto examination = examine_own_directory(data, cluster_file);
     if (examination.running) return {};
     std::string shown;
-    std::istringstream text(backup::findings_text(examination.findings).english());
-    for (std::string line; std::getline(text, line);) shown += base::shown(line) + "\n";
+    const std::string text = backup::findings_text(examination.findings).english();
+    for (const std::string_view line : base::split_terminated(text, '\n')) shown += base::shown(line) + "\n";
     return shown;
 }
 

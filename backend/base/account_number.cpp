@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 
 namespace indoubt::base {
 
@@ -31,7 +32,6 @@ constexpr Country countries[] = {{"AD", 24}, {"AE", 23}, {"AL", 28}, {"AT", 20},
 
 bool digit(char c) { return c >= '0' && c <= '9'; }
 bool letter(char c) { return c >= 'A' && c <= 'Z'; }
-char upper(char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; }
 
 int remainder_of(std::string_view number) {
     int rest = 0;

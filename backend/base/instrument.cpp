@@ -2,6 +2,7 @@
 #include "base/instrument.h"
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 
 namespace indoubt::base {
@@ -27,12 +28,7 @@ char isin_check_digit(std::string_view body) {
 
 }  // namespace
 
-std::string normal_code(std::string_view typed) {
-    std::string code = plain_text(typed);
-    for (char& c : code)
-        if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
-    return code;
-}
+std::string normal_code(std::string_view typed) { return upper(plain_text(typed)); }
 
 Result<Currency> make_instrument(std::string_view code, int decimals) {
     const bool isin =

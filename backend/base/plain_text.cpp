@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/plain_text.h"
 
+#include "base/strings.h"
 #include "base/utf8.h"
 
 namespace indoubt::base {
@@ -55,11 +56,7 @@ std::string plain_text(std::string_view written) {
 }
 
 std::string_view unguarded(std::string_view text) {
-    const auto trim = [](std::string_view part) {
-        while (part.starts_with(' ')) part.remove_prefix(1);
-        while (part.ends_with(' ')) part.remove_suffix(1);
-        return part;
-    };
+    const auto trim = [](std::string_view part) { return trimmed(part, " "); };
     for (std::size_t before = text.size() + 1; text.size() < before;) {
         before = text.size();
         const std::string_view behind = text.starts_with('=') ? trim(text.substr(1)) : text;

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/strings.h"
+
 namespace indoubt::base {
 
 // The version of the normalisation rule. The read model records it, and is rebuilt when it changes.
@@ -17,6 +19,6 @@ inline constexpr int spelling_version = 1;
 std::string spelled(std::string_view written);
 
 // The same for a single character of ASCII that is no space.
-constexpr char spelled(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c == '`' ? '\'' : c; }
+constexpr char spelled(char c) { return c == '`' ? '\'' : lower(c); }
 
 }  // namespace indoubt::base

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 
 namespace indoubt::base {
 
@@ -62,9 +63,7 @@ std::string_view without_currency(std::string_view text, const std::string& code
         text.remove_prefix(code.size());
     else if (text.ends_with(code))
         text.remove_suffix(code.size());
-    while (text.starts_with(' ')) text.remove_prefix(1);
-    while (text.ends_with(' ')) text.remove_suffix(1);
-    return text;
+    return trimmed(text, " ");
 }
 
 }  // namespace

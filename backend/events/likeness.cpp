@@ -8,6 +8,7 @@
 
 #include "base/account_number.h"
 #include "base/limits.h"
+#include "base/strings.h"
 #include "base/time_zone.h"
 #include "base/utf8.h"
 
@@ -22,10 +23,8 @@ constexpr std::size_t row_size = row_prefix.size() + 32;
 std::string plain(std::string_view account) {
     const std::string number = base::account_number(account);
     std::string out;
-    for (const char c : number) {
-        const bool small = c >= 'a' && c <= 'z';
-        if (small || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')) out += small ? static_cast<char>(c - 'a' + 'A') : c;
-    }
+    for (const char c : base::upper(number))
+        if ((c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')) out += c;
     return out.empty() ? number : out;
 }
 

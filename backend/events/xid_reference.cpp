@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "events/xid_reference.h"
 
-#include <algorithm>
+#include "base/strings.h"
 
 namespace indoubt::events {
 
@@ -22,9 +22,7 @@ std::string xid_reference(const Xid& xid) {
 
 std::optional<Xid> xid_named(std::string_view text, const ClusterShape& shape) {
     if (const auto whole = Xid::parse(text)) return whole->cluster == shape.tag() ? std::optional(*whole) : std::nullopt;
-    std::string reference(text);
-    std::transform(reference.begin(), reference.end(), reference.begin(),
-                   [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+    const std::string reference = base::lower(text);
     const std::size_t at = reference.find(dots);
     if (at == reference.npos || reference.size() < at + dots.size() + number_digits) return std::nullopt;
     for (const NodeId manager : shape.managers()) {

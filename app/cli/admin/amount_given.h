@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/money.h"
+#include "base/strings.h"
 
 namespace indoubt::cli {
 
@@ -15,10 +16,9 @@ struct AmountGiven {
 
 inline AmountGiven split_amount(const std::string& text) {
     const auto letters = std::ranges::find_if(text, [](char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); });
-    std::string number(text.begin(), letters), code(letters, text.end());
+    std::string number(text.begin(), letters);
     std::erase(number, ' ');
-    std::ranges::transform(code, code.begin(), [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
-    return {number, base::Currency::parse(code)};
+    return {number, base::Currency::parse(base::upper(std::string(letters, text.end())))};
 }
 
 }  // namespace indoubt::cli

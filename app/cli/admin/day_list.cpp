@@ -52,11 +52,10 @@ void print_assessed(const report::AssessedList& list, const report::Reader& read
                  {"SCORE", Align::right},
                  {"RULES", Align::left, 0}});
     for (const summary::AssessedPayment& payment : list.payments) {
-        std::vector<std::string> rules;
-        for (const base::Text& rule : report::rule_texts(payment.assessment)) rules.push_back(rule.english());
         table.row({report::time_beside(payment.hlc, payment.hlc, reader.zone), payment.reference,
                    money(payment.amount.minor, payment.amount.currency), report::party_name(payment.debtor, reader),
-                   report::party_name(payment.creditor, reader), std::to_string(payment.assessment.score), join(rules, ", ")});
+                   report::party_name(payment.creditor, reader), std::to_string(payment.assessment.score),
+                   join(report::rule_texts(payment.assessment), ", ")});
     }
     table.print();
     if (list.matched > list.payments.size())

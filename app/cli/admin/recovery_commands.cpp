@@ -98,11 +98,8 @@ void print_readmitted_users(const rpcs::RecoveryItem& item) {
 }
 
 std::string waiting_total(const rpcs::RecoveryItem& item) {
-    std::vector<std::string> sums;
-    sums.reserve(item.sums.size());
-    for (const auto& [minor, currency] : item.sums) sums.push_back(money(minor, currency));
-    return counted(item.payment_count, is_uncleared_item(item) ? "payment" : "scheduled payment") + ", " + join(sums, " and ") +
-           " in total";
+    const std::string sums = join(item.sums, " and ", [](const auto& sum) { return money(sum.minor, sum.currency); });
+    return counted(item.payment_count, is_uncleared_item(item) ? "payment" : "scheduled payment") + ", " + sums + " in total";
 }
 
 void print_accepted_item(const rpcs::RecoveryItem& item) {

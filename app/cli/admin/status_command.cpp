@@ -34,9 +34,8 @@ base::Result<std::optional<OpenIncident>> open_incident(client::OperatorClient& 
 }
 
 void print_requests(const rpcs::RequestHealth& health) {
-    std::vector<std::string> sums;
-    for (const base::Amount& amount : health.failed_amounts) sums.push_back(base::total_text(amount));
-    say("Payment API: {}{}.\n", rules::failed_share_text(health), sums.empty() ? "" : ", for " + join(sums, " + "));
+    const std::string sums = join(health.failed_amounts, " + ", [](const base::Amount& one) { return base::total_text(one); });
+    say("Payment API: {}{}.\n", rules::failed_share_text(health), sums.empty() ? "" : ", for " + sums);
     for (const rpcs::FailureReason& reason : health.reasons) {
         say("  {} {}\n", count_text(reason.requests), reason.text);
         if (!reason.filter.empty()) say("    indoubtctl payment list --filter {}\n", shell_quoted(reason.filter));

@@ -6,13 +6,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cctype>
 #include <clocale>
 #include <cstdlib>
 #include <ctime>
 #include <cwchar>
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "base/wide_sum.h"
 #include "cli/common/server_names.h"
@@ -74,8 +74,7 @@ std::string Table::line(const std::vector<Coloured>& cells) const {
         if (i > 0) out += "  ";
         out += pad(i < cells.size() ? cells[i] : Coloured(""), m_widths[i], m_columns[i].align);
     }
-    while (out.ends_with(' ')) out.pop_back();
-    return out;
+    return std::string(base::trimmed_end(out, " "));
 }
 
 void Table::print_head() const {
@@ -135,23 +134,7 @@ std::string counted(std::uint64_t count, std::string_view one) {
     return count_text(count) + " " + std::string(one) + (count == 1 ? "" : "s");
 }
 
-std::string join(const std::vector<std::string>& parts, const std::string& between) {
-    std::string out;
-    for (const std::string& part : parts) out += (out.empty() ? "" : between) + part;
-    return out;
-}
-
-std::string join(const std::vector<Text>& parts, const std::string& between) {
-    std::string out;
-    for (const Text& part : parts)
-        if (!part.empty()) out += (out.empty() ? "" : between) + part.english();
-    return out;
-}
-
-std::string capitalized(std::string text) {
-    if (!text.empty()) text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
-    return text;
-}
+std::string join(const std::vector<Text>& parts, std::string_view between) { return join(parts, between, [](const Text& part) { return part.english(); }); }
 
 std::string shell_quoted(const std::string& text) {
     std::string word = "'";

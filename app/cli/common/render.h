@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/money.h"
+#include "base/strings.h"
 #include "cli/common/say.h"
 #include "client/api/replies.h"
 #include "view/fold/rows.h"
@@ -45,9 +46,9 @@ std::string money(std::int64_t minor, base::Currency currency);  // "2,480.00 EU
 std::string local_time(std::int64_t utc_ns);                     // "12:04:31.221 +01:00", the date before it when not today
 std::string count_text(std::uint64_t value);                     // "12,400"
 std::string counted(std::uint64_t count, std::string_view one);  // "1 payment", "12,400 payments": of words that take an s
-std::string join(const std::vector<std::string>& parts, const std::string& between);
-std::string join(const std::vector<Text>& parts, const std::string& between);
-std::string capitalized(std::string text);
+using base::join;
+std::string join(const std::vector<Text>& parts, std::string_view between);
+using base::capitalized;
 std::string shell_quoted(const std::string& text);  // as one word of a shell, whatever it holds
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes);
 std::string money(const events::Payment& payment);  // both sides of a trade or an exchange

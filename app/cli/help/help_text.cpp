@@ -2,18 +2,12 @@
 #include "cli/help/help_text.h"
 
 #include <algorithm>
-#include <sstream>
+
+#include "base/strings.h"
 
 namespace indoubt::cli {
 
 namespace {
-
-std::vector<std::string> lines_of(const std::string& text) {
-    std::vector<std::string> lines;
-    std::istringstream in(text);
-    for (std::string line; std::getline(in, line);) lines.push_back(line);
-    return lines;
-}
 
 std::size_t indent_of(const std::string& line) { return std::min(line.find_first_not_of(' '), line.size()); }
 
@@ -28,18 +22,15 @@ HelpOption read_head(std::string head) {
     for (auto at = head.find(", -"); at != std::string::npos; at = head.find(", -")) head.erase(at + 1, 1);
     HelpOption option;
     const auto space = head.find(' ');
-    std::istringstream names(head.substr(0, space));
-    for (std::string name; std::getline(names, name, ',');) option.names.push_back(name);
+    option.names = base::owned(base::split_terminated(head.substr(0, space), ','));
     if (space == std::string::npos) return option;
     option.value = head.substr(space + 1);
     for (const char* remark : {"REQUIRED", "Needs:", "Excludes:", "..."})
         if (const auto at = option.value.find(remark); at != std::string::npos) option.value.erase(at);
-    while (option.value.ends_with(' ')) option.value.pop_back();
+    option.value = base::trimmed_end(option.value, " ");
     const auto open = option.value.find('{'), close = option.value.find('}');
-    if (open < close && close != std::string::npos) {
-        std::istringstream choices(option.value.substr(open + 1, close - open - 1));
-        for (std::string choice; std::getline(choices, choice, ',');) option.choices.push_back(choice);
-    }
+    if (open < close && close != std::string::npos)
+        option.choices = base::owned(base::split_terminated(option.value.substr(open + 1, close - open - 1), ','));
     return option;
 }
 
@@ -55,9 +46,8 @@ std::vector<HelpOption> read_list(const std::vector<std::string>& lines, std::si
         }
         const bool goes_on = at + 1 < lines.size() && !lines[at + 1].empty() && indent_of(lines[at + 1]) == column;
         const bool apart = line.size() > column && line[column - 1] == ' ' && (line[column - 2] == ' ' || !goes_on);
-        std::string head = line.substr(2, apart ? column - 2 : std::string::npos);
-        while (head.ends_with(' ')) head.pop_back();
-        list.push_back(read_head(head));
+        const std::string head = line.substr(2, apart ? column - 2 : std::string::npos);
+        list.push_back(read_head(std::string(base::trimmed_end(head, " "))));
         if (apart) list.back().text = line.substr(column);
     }
     return list;
@@ -67,7 +57,7 @@ std::vector<HelpOption> read_list(const std::vector<std::string>& lines, std::si
 
 HelpText read_help(const std::string& help) {
     HelpText read;
-    const std::vector<std::string> lines = lines_of(help);
+    const std::vector<std::string> lines = base::owned(base::split_terminated(help, '\n'));
     for (std::size_t at = 0; at < lines.size();) {
         const std::string& line = lines[at++];
         if (line.starts_with("Usage: "))
@@ -83,7 +73,7 @@ HelpText read_help(const std::string& help) {
         else if (!read.options.empty() && !(read.rest.empty() && line.empty()))
             read.rest += line + "\n";
     }
-    while (read.rest.ends_with("\n")) read.rest.pop_back();
+    read.rest = base::trimmed_end(read.rest, "\n");
     return read;
 }
 

@@ -7,10 +7,10 @@
 #include <cstring>
 #include <map>
 #include <random>
-#include <sstream>
 #include <thread>
 
 #include "base/child_process.h"
+#include "base/strings.h"
 #include "cli/common/render.h"
 #include "cli/hosts/cluster_commands.h"
 #include "client/maintenance/daemon_process.h"
@@ -40,8 +40,7 @@ struct Options {
 
 base::Result<std::string> find_etcd() {
     const char* path = std::getenv("PATH");
-    std::istringstream folders(path ? path : "");
-    for (std::string folder; std::getline(folders, folder, ':');) {
+    for (const std::string_view folder : base::split_terminated(path ? path : "", ':')) {
         std::error_code error;
         const fs::path program = fs::absolute(fs::path(folder) / "etcd", error);
         if (fs::is_regular_file(program, error) && ::access(program.c_str(), X_OK) == 0) return program.string();

@@ -17,11 +17,10 @@ using workload::IgnoredPart;
 
 std::string part_text(const IgnoredPart& part) {
     if (part.is_title) return fmt::format("Title \"{}\"", part.name);
-    std::vector<std::string> values;
-    values.reserve(part.values.size());
-    for (const auto& value : part.values)
-        values.push_back(fmt::format("\"{}\" ({})", workload::fitted(value.text, 60), counted(value.rows, "row")));
-    return fmt::format("Column \"{}\": {}{}", part.name, join(values, ", "), part.more_values ? " and more" : "");
+    const auto text_of = [](const auto& one) {
+        return fmt::format("\"{}\" ({})", workload::fitted(one.text, 60), counted(one.rows, "row"));
+    };
+    return fmt::format("Column \"{}\": {}{}", part.name, join(part.values, ", ", text_of), part.more_values ? " and more" : "");
 }
 
 // Returns the first letter of the chosen word, and 'q' for an empty line or the end of the input.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings.h"
 #include "xa/databases/address.h"
 
 namespace indoubt::sql {
@@ -15,11 +16,8 @@ std::vector<std::string> split_hosts(const std::string& address) {
     const std::size_t authority = address.find("://") + 3, end = std::min(address.find_first_of("/?#", authority), address.size());
     const std::size_t user_end = address.rfind('@', end), begin = user_end == address.npos ? authority : user_end + 1;
     std::vector<std::string> addresses;
-    for (std::size_t at = begin; at <= end;) {
-        const std::size_t comma = std::min(address.find(',', at), end);
-        addresses.push_back(address.substr(0, begin) + address.substr(at, comma - at) + address.substr(end));
-        at = comma + 1;
-    }
+    for (const std::string_view host : base::split_at(std::string_view(address).substr(begin, end - begin), ','))
+        addresses.push_back(address.substr(0, begin) + std::string(host) + address.substr(end));
     return addresses;
 }
 

@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
+
 namespace indoubt::sql {
 namespace {
 
@@ -14,7 +16,7 @@ std::vector<std::string> words_of(const std::string& text) {
     std::vector<std::string> words(1);
     for (const unsigned char letter : text) {
         if (std::isalnum(letter) != 0 || letter == '_' || letter == '$' || letter >= 0x80)
-            words.back() += static_cast<char>(std::tolower(letter));
+            words.back() += base::lower(static_cast<char>(letter));
         else if (letter == '.')
             words.back().clear();
         else if (letter != '`' && !words.back().empty())

@@ -14,6 +14,7 @@
 
 #include "alerts/channels/send.h"
 #include "base/spawn.h"
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace indoubt::channels {
@@ -25,13 +26,9 @@ using MailClock = std::chrono::steady_clock;
 // Also searches the usual locations, because a service's PATH often lacks /usr/sbin.
 std::string find_sendmail() {
     const char* path = std::getenv("PATH");
-    std::string places = std::string(path ? path : "") + ":/usr/sbin:/usr/lib";
-    for (std::size_t from = 0; from < places.size();) {
-        const std::size_t to = std::min(places.find(':', from), places.size());
-        std::string file = places.substr(from, to - from) + "/sendmail";
-        if (file.front() == '/' && file != "/sendmail" && ::access(file.c_str(), X_OK) == 0) return file;
-        from = to + 1;
-    }
+    const std::string places = std::string(path ? path : "") + ":/usr/sbin:/usr/lib";
+    for (const std::string_view place : base::words_in(places, ":"))
+        if (std::string file = std::string(place) + "/sendmail"; place.front() == '/' && ::access(file.c_str(), X_OK) == 0) return file;
     return {};
 }
 

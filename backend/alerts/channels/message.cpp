@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "base/strings.h"
 #include "view/summary/incident_text.h"
 
 namespace indoubt::channels {  // untranslated: this text goes into emails and to other programs
@@ -179,8 +180,7 @@ std::string origin_headers(std::time_t now, unsigned random, const std::string& 
 }
 
 std::string as_mail(const Message& message, const std::vector<std::string>& to, const std::string& from) {
-    std::string mail = (from.empty() ? "" : "From: " + from + "\r\n") + "To: ";
-    for (const std::string& address : to) mail += (&address == &to.front() ? "" : ",\r\n ") + address;
+    std::string mail = (from.empty() ? "" : "From: " + from + "\r\n") + "To: " + base::join(to, ",\r\n ");
     mail += "\r\nSubject: " + header(title(message)) +
             "\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; "
             "charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
-#include <sstream>
 
 #include "alerts/channels/send.h"
 #include "alerts/channels/transfer.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "base/utf8.h"
 
@@ -23,10 +23,7 @@ std::size_t keep_beginning(char* data, std::size_t size, std::size_t count, void
 Text with_answer(const Text& problem, std::string answer, const std::string& address) {
     std::string path = address.substr(std::min(address.find_first_of("/?", address.find("://") + 3), address.size()));
     if (const auto at = address.rfind('@', address.size() - path.size()); at != std::string::npos) path += '/' + address.substr(0, at);
-    std::ranges::replace_if(
-        path, [](char c) { return c == '?' || c == '&' || c == '=' || c == ':'; }, '/');
-    std::istringstream parts(path);
-    for (std::string part; std::getline(parts, part, '/');)
+    for (const std::string_view part : base::words_in(path, "/?&=:"))
         for (std::size_t at = 0; part.size() > 7 && (at = answer.find(part)) != std::string::npos;) answer.replace(at, part.size(), "***");
     std::ranges::replace_if(
         answer, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');

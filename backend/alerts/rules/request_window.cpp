@@ -2,10 +2,10 @@
 #include "alerts/rules/request_window.h"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 
 #include "base/reason_code.h"
+#include "base/strings.h"
 #include "base/wide_sum.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
@@ -20,7 +20,7 @@ constexpr std::size_t listed_xids_max = 20;
 std::string as_failure_code(std::string_view words) {
     std::string code;
     for (const char c : words)
-        if (c != '\'') code += c == ' ' || c == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+        if (c != '\'') code += c == ' ' || c == '_' ? '-' : base::lower(c);
     return code;
 }
 

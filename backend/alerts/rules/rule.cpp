@@ -10,6 +10,7 @@
 #include "base/duration_text.h"
 #include "base/limits.h"
 #include "base/money.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "view/filter/filter.h"
@@ -25,11 +26,7 @@ constexpr std::string_view webhook_formats[] = {"json", "slack", "alertmanager"}
 constexpr std::int64_t second_ns = 1'000'000'000;
 constexpr std::int64_t percent = 100;  // one percent in the unit of Limit::more_than
 
-std::string_view trimmed(std::string_view text) {
-    while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-    while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-    return text;
-}
+std::string_view trimmed(std::string_view text) { return base::trimmed(text, " "); }
 
 bool one_line(std::string_view text) {
     return base::valid_utf8(text) &&

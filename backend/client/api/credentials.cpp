@@ -2,9 +2,9 @@
 #include "client/api/credentials.h"
 
 #include <cstdlib>
-#include <sstream>
 
 #include "base/reason_code.h"
+#include "base/strings.h"
 #include "client/api/running.h"
 #include "net/security/address.h"
 #include "net/security/host_port.h"
@@ -20,9 +20,8 @@ bool is_on_this_machine(std::string target) {
     if (security::socket_of(target)) return true;
     for (const std::string_view scheme : {"ipv4:", "ipv6:", "dns:///", "dns:"})
         if (target.starts_with(scheme)) target.erase(0, scheme.size());
-    std::istringstream list(target);
-    for (std::string address; std::getline(list, address, ',');) {
-        std::string host = address.substr(0, address.rfind(':'));
+    for (const std::string_view address : base::split_terminated(target, ',')) {
+        std::string host(address.substr(0, address.rfind(':')));
         if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
         if (host != "0.0.0.0" && !security::is_loopback(host)) return false;
     }

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <random>
-#include <sstream>
 
+#include "base/strings.h"
 #include "client/api/convert.h"
 #include "net/hosts/cluster_file.h"
 #include "net/security/address.h"
@@ -57,8 +57,7 @@ Result<> Endpoints::add_gateways(const Connection& connection) {
     if (!cluster) return cluster.error();
     const auto credentials = std::make_shared<Credentials>(connection, cluster->directory);
     m_tls = security::TlsTarget{cluster->client_tls(), cluster->gateway_name()};
-    std::istringstream given(connection.target);
-    for (std::string address; std::getline(given, address, ',');) {
+    for (const std::string& address : base::owned(base::split_terminated(connection.target, ','))) {
         if (security::socket_of(address) || address.find(':') == std::string::npos)
             return base::invalid_argument(msg("address '%1': with a cluster file, give a gateway as HOST:PORT", address));
         add(address, credentials);

@@ -8,6 +8,7 @@
 #include "base/account_number.h"
 #include "base/hash.h"
 #include "base/money.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "events/iso_status.h"
 #include "events/xid_reference.h"
@@ -72,7 +73,7 @@ void add_reason(pugi::xml_node parent, const std::string& code, const std::strin
 // As version 4 of RFC 4122 has it, which is all that the element may hold.
 std::string valid_uetr(std::string text) {
     constexpr std::string_view form = "xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx";
-    std::transform(text.begin(), text.end(), text.begin(), [](char c) { return c >= 'A' && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c; });
+    text = base::lower(text);
     const bool fits = std::equal(text.begin(), text.end(), form.begin(), form.end(), [](char c, char f) {
         const bool hex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
         return f == 'x' ? hex : f == 'y' ? c == '8' || c == '9' || c == 'a' || c == 'b' : c == f;

@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "base/spawn.h"
+#include "base/strings.h"
 #include "client/api/call.h"
 #include "client/maintenance/daemon_process.h"
 #include "storage/backup/log_remedies.h"
@@ -65,11 +66,7 @@ void add_unreachable(const backup::Site& site, const base::Error& error, rpcs::F
 }
 
 void add_verdict(const backup::Site& site, const backup::Verdict& verdict, rpcs::Findings& findings) {
-    const auto joined = [](const std::vector<std::string>& problems) {
-        std::string text;
-        for (const std::string& problem : problems) text += (text.empty() ? "" : "; ") + problem;
-        return base::verbatim(text);
-    };
+    const auto joined = [](const std::vector<std::string>& problems) { return base::verbatim(base::join(problems, "; ")); };
     for (const backup::NodeVerdict& node : verdict.nodes) {
         if (node.problems.empty()) continue;
         std::vector remedies{backup::put_back_log(site, node.node)};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/duration_text.h"
+#include "base/strings.h"
 #include "client/report/xa_advice.h"
 #include "events/listed_branch.h"
 
@@ -12,9 +13,7 @@ namespace indoubt::report {
 namespace {
 
 std::string servers_of(const view::View& view, const view::Transaction& t) {
-    std::vector<std::string> names;
-    for (const auto& branch : t.branches) names.push_back(server_name(view, branch.node));
-    return joined(names, ", ");
+    return base::join(t.branches, ", ", [&](const auto& branch) { return server_name(view, branch.node); });
 }
 
 std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "base/duration_text.h"
+#include "base/strings.h"
 #include "client/api/payment_calls.h"
 #include "client/batch/other_attempts.h"
 #include "client/batch/surroundings.h"
@@ -114,7 +115,7 @@ std::string others_text(const View& view, const Transaction& t) {
     std::vector<std::string> others;
     for (const auto& other : view::open_of_same_payer(view, t))
         others.push_back(events::best_reference(*other->payment) + " " + events::amounts_text(*other->payment));
-    return joined(others, ", ");
+    return base::join(others, ", ");
 }
 
 void add_content(std::vector<Fact>& facts, const events::Payment& payment, const Reader& reader) {

@@ -2,11 +2,11 @@
 #include "client/report/report.h"
 
 #include <algorithm>
-#include <cctype>
 #include <utility>
 
 #include "base/plain_text.h"
 #include "base/shown_text.h"
+#include "base/strings.h"
 #include "client/report/markup.h"
 #include "events/display_text.h"
 
@@ -28,10 +28,7 @@ std::string padded(const std::string& text, std::size_t width, bool right) {
     return right ? space + text : text + space;
 }
 
-void write_line(std::string& out, std::string line) {
-    while (line.ends_with(' ')) line.pop_back();
-    out += line + '\n';
-}
+void write_line(std::string& out, const std::string& line) { out.append(base::trimmed_end(line, " ")) += '\n'; }
 
 bool at_the_right(Of of) { return of == Of::number || of == Of::count; }
 
@@ -44,17 +41,9 @@ std::string cell_text(const Text& text, Of of) {
 }
 
 // Capitalises a text such as "tell the customer" for the start of a line.
-std::string at_begin(const Text& text) {
-    std::string name = text.english();
-    if (!name.empty()) name.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(name.front())));
-    return name;
-}
+std::string at_begin(const Text& text) { return base::capitalized(text.english()); }
 
-std::string sentences_text(const std::vector<Text>& sentences) {
-    std::string out;
-    for (const Text& sentence : sentences) out += (out.empty() ? "" : " ") + at_begin(sentence);
-    return out;
-}
+std::string sentences_text(const std::vector<Text>& sentences) { return base::join(sentences, " ", at_begin); }
 
 void write_plain(std::string& out, const Table& table) {
     out += "\n" + table.title.english() + "\n";
@@ -80,7 +69,7 @@ void write_plain(std::string& out, const Table& table) {
             // the remaining cells continue in their columns on the next line
             write_line(out, std::exchange(text, std::string(column, ' ')));
         }
-        write_line(out, std::move(text));
+        write_line(out, text);
     }
     for (const Text& sentence : table.remarks) out += "  " + base::shown(at_begin(sentence)) + "\n";
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/wide_sum.h"
 #include "events/notes.h"
 #include "view/audit/order_result.h"
@@ -31,17 +32,11 @@ std::string span_text(Span span, view::Zone zone) {
 
 std::string count_text(std::uint64_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
 
-std::string joined(const std::vector<std::string>& parts, const std::string& between) {
-    std::string out;
-    for (const std::string& part : parts)
-        if (!part.empty()) out += (out.empty() ? "" : between) + part;
-    return out;
-}
-
 std::string amounts_text(const events::Sums& sums) {
-    std::vector<std::string> parts;
-    for (const auto& [currency, minor] : sums) parts.push_back(base::total_text({minor, currency}));
-    return joined(parts, " + ");
+    return base::join(sums, " + ", [](const auto& sum) {
+        const auto& [currency, minor] = sum;
+        return base::total_text({minor, currency});
+    });
 }
 
 std::string account_text(std::string_view account, const Reader& reader) {
@@ -49,7 +44,7 @@ std::string account_text(std::string_view account, const Reader& reader) {
 }
 
 std::string party_text(const events::Party& party, const Reader& reader) {
-    return joined({party.name, party.account.empty() ? "" : account_text(party.account, reader), party.bic}, ", ");
+    return base::join({party.name, party.account.empty() ? "" : account_text(party.account, reader), party.bic}, ", ");
 }
 
 std::string party_name(const events::Party& party, const Reader& reader) {

@@ -34,7 +34,6 @@ std::string time_beside(std::int64_t utc_ns, std::int64_t known_ns, view::Zone z
 std::string span_text(Span span, view::Zone zone);   // "2026-11-20 09:02:10 - 09:15:30 +01:00"
 std::string count_text(std::uint64_t count);         // "5,569"
 std::string amounts_text(const events::Sums& sums);  // "119.40 EUR + 100 JPY"
-std::string joined(const std::vector<std::string>& parts, const std::string& between);
 std::string account_text(std::string_view account, const Reader& reader);
 std::string party_text(const events::Party& party, const Reader& reader);     // "Mara Lindholm, DE37 .. 1108, HAFBDEH0XXX"
 std::string party_name(const events::Party& party, const Reader& reader);     // "Mara Lindholm"

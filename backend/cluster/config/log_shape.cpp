@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "engine/commit/machine.h"
 
@@ -84,8 +85,7 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
     }
     // A value accepted by a majority is safe only while the set of acceptors or replicas stays the same.
     if (last.managers() != wanted.managers() && !(may_grow && last.managers().size() == 1)) {
-        std::string names;
-        for (const base::NodeId manager : last.managers()) names += (names.empty() ? "" : ", ") + manager.name();
+        const std::string names = base::join(last.managers(), ", ", &base::NodeId::name);
         const bool colocated = std::any_of(last.members.begin(), last.members.end(),
                                            [](const auto& member) { return member.role == events::ClusterShape::both; });
         const std::size_t faults = last.managers().size() / 2;

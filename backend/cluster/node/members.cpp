@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/node/members.h"
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "engine/commit/machine.h"
 
@@ -31,8 +32,7 @@ Member* Roster::find(base::NodeId id) const {
 
 base::Result<Member*> Roster::known(base::NodeId id) const {
     if (Member* node = find(id)) return node;
-    std::string names;
-    for (const auto& node : m_all) names += (names.empty() ? "" : ", ") + node->id().name();
+    const std::string names = base::join(m_all, ", ", [](const auto& node) { return node->id().name(); });
     return base::not_found(msg("node '%1' is not in this cluster; the nodes are %2", id.name(), names));
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "cluster/config/log_shape.h"
 #include "net/security/token.h"
@@ -228,8 +229,7 @@ base::Result<const EventLog*> XaLogs::find(base::NodeId node) const {
     const std::lock_guard lock(m_mutex);
     for (const Named& named : m_logs)
         if (named.log->id() == node) return named.log.get();
-    std::string names;
-    for (const events::ClusterShape::Member& member : m_shape.members) names += (names.empty() ? "" : ", ") + member.node.name();
+    const std::string names = base::join(m_shape.members, ", ", [](const auto& member) { return member.node.name(); });
     return base::not_found(msg("node '%1' is not in this cluster; the nodes are %2", node.name(), names));
 }
 

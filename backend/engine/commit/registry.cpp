@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/strings.h"
 #include "base/text.h"
 #include "engine/commit/counterexample/counterexample.h"
 #include "engine/commit/etcd/etcd.h"
@@ -39,11 +40,9 @@ const Declared& declared_of(std::string_view name) {
 }
 
 base::Result<const Protocol*> find_protocol(std::string_view name) {
-    std::string known;
-    for (const Protocol& protocol : protocols()) {
+    for (const Protocol& protocol : protocols())
         if (protocol.name == name) return &protocol;
-        known += (known.empty() ? "" : ", ") + std::string(protocol.name);
-    }
+    const std::string known = base::join(protocols(), ", ", &Protocol::name);
     return base::invalid_argument(msg("unknown protocol \"%1\"; available protocols: %2", name.substr(0, 40), known));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "events/kinds.h"
 #include "engine/runtime/faults.h"
@@ -60,19 +61,10 @@ class Words {
     std::size_t m_at = 0;
 };
 
-std::string upper(std::string text) {
-    std::transform(text.begin(), text.end(), text.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-    return text;
-}
-
-std::string list(const std::vector<std::string>& words) {
-    std::string text;
-    for (const auto& word : words) text += (text.empty() ? "" : ", ") + word;
-    return text;
-}
+std::string list(const std::vector<std::string>& words) { return base::join(words, ", "); }
 
 bool known(const std::vector<std::string>& words, std::string& word) {
-    if (word != "any") word = upper(word);
+    if (word != "any") word = base::upper(word);
     return std::find(words.begin(), words.end(), word) != words.end();
 }
 
@@ -100,7 +92,7 @@ base::Result<> crash(Words& words, FaultRule& rule) {
     else return words.expected(msg("\"force\", \"send\" or \"receive\""));
     rule.what = words.peek();
     if (rule.point == FaultPoint::force) {
-        if (upper(rule.what) == "HEURISTIC") {
+        if (base::upper(rule.what) == "HEURISTIC") {
             words.next();
             rule.what += " " + words.peek();
         }

@@ -2,9 +2,9 @@
 #include "lessons/course/comparison.h"
 
 #include <algorithm>
-#include <cctype>
 #include <limits>
 
+#include "base/strings.h"
 #include "engine/commit/machine.h"
 #include "indoubt/v1/scenario.pb.h"
 #include "lessons/course/playback.h"
@@ -93,7 +93,7 @@ base::Result<std::size_t> chosen_moves(const simulation::ScenarioPlan& plan, con
 
 // The name is left out if the title only spells it differently, as "Paxos Commit" does.
 Text title_of(const commit::Protocol& protocol) {
-    const auto as_in_a_name = [](unsigned char letter) { return letter == ' ' ? '-' : std::tolower(letter); };
+    const auto as_in_a_name = [](char letter) { return letter == ' ' ? '-' : base::lower(letter); };
     if (std::ranges::equal(protocol.title, protocol.name, {}, as_in_a_name)) return base::term(protocol.title);
     return base::verbatim(protocol.name) + ": " + base::term(protocol.title);
 }

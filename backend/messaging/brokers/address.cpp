@@ -7,6 +7,7 @@
 
 #include "base/bounded_read.h"
 #include "base/percent.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 
 namespace indoubt::brokers {
@@ -36,12 +37,6 @@ std::string_view take_until(std::string_view& rest, std::string_view separator) 
     const std::string_view head = rest.substr(0, rest.find(separator));
     rest.remove_prefix(std::min(rest.size(), head.size() + separator.size()));
     return head;
-}
-
-std::string upper_case(std::string_view text) {
-    std::string upper;
-    for (const char c : text) upper += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-    return upper;
 }
 
 bool parse_number(std::string_view text, int& number, int radix = 10) {
@@ -80,7 +75,7 @@ base::Result<> parse_parameters(std::string_view query, const Scheme& scheme, Ad
         } else if (address.kind == Kind::redis && name == "replicas") {
             if (!parse_number(value, address.replicas)) return base::invalid_argument(msg("'%1' is not a number of replicas", value));
         } else if (address.kind == Kind::kafka && name == "sasl") {
-            address.sasl = upper_case(value);
+            address.sasl = base::upper(value);
             if (address.sasl != "PLAIN" && address.sasl != "SCRAM-SHA-256" && address.sasl != "SCRAM-SHA-512")
                 return base::invalid_argument(msg("unknown SASL mechanism '%1'; use plain, scram-sha-256 or scram-sha-512", value));
             if (address.user.empty()) return base::invalid_argument(msg("the broker address needs a user name, as in USER@HOST"));
@@ -107,7 +102,7 @@ base::Result<> parse_path(std::string_view path, Address& address) {
     if (auto decoded = decode_name(path, address.path); !decoded) return decoded;
     if (address.kind == Kind::amqp && path.empty()) address.path = "/";
     if (address.kind == Kind::kafka &&
-        (path.empty() || upper_case(address.path).find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-") != absent))
+        (path.empty() || base::upper(address.path).find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-") != absent))
         return base::invalid_argument(msg("expected kafka://HOST/TOPIC, with a topic of letters, digits, '.', '_' and '-'"));
     // Other Redis clients read a number in this place as the database.
     if (address.kind == Kind::redis && path.find_first_not_of("0123456789") == absent)
@@ -129,19 +124,16 @@ base::Result<std::string> read_password(const std::string& path) {
 }  // namespace
 
 std::string Address::hosts_text() const {
-    std::string text;
-    for (const auto& host : hosts) text += (text.empty() ? "" : ",") + host.text();
-    return text;
+    return base::join(hosts, ",", [](const auto& host) { return host.text(); });
 }
 
 base::Result<Address> parse_address(std::string_view text) {
     if (text.size() > address_bytes_max) return base::invalid_argument(msg("a broker address has at most %1 bytes", address_bytes_max));
-    text = text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-    text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t\r\n")));
+    text = base::trimmed(text);
     Address address;
     if (text == "-") return address;
 
-    const std::string scheme_name = upper_case(take_until(text, "://"));
+    const std::string scheme_name = base::upper(take_until(text, "://"));
     if (scheme_name == "REDISS")
         return base::invalid_argument(msg("TLS is not supported for Redis; use redis:// with a local TLS proxy, such as stunnel"));
     const auto* scheme = std::ranges::find(schemes, scheme_name, &Scheme::name);

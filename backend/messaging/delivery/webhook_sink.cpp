@@ -2,7 +2,6 @@
 #include "messaging/delivery/webhook_sink.h"
 
 #include <algorithm>
-#include <cctype>
 #include <ctime>
 #include <deque>
 #include <optional>
@@ -11,6 +10,7 @@
 #include "alerts/channels/send.h"
 #include "alerts/channels/transfer.h"
 #include "base/bounded_read.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "messaging/delivery/chain_order.h"
 #include "messaging/outbox/webhook_options.h"
@@ -151,8 +151,7 @@ std::size_t webhook_batch_events(const outbox::Webhook& webhook) {
 }
 
 bool is_webhook_url(std::string_view text) {
-    std::string scheme(text.substr(0, text.find("://")));
-    std::ranges::transform(scheme, scheme.begin(), [](unsigned char c) { return std::tolower(c); });
+    const std::string scheme = base::lower(text.substr(0, text.find("://")));
     return scheme.size() < text.size() && (scheme == "https" || scheme == "http");
 }
 

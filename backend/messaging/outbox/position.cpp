@@ -6,6 +6,7 @@
 #include <charconv>
 #include <vector>
 
+#include "base/strings.h"
 #include "base/utf8.h"
 
 namespace indoubt::outbox {
@@ -13,17 +14,9 @@ namespace {
 
 constexpr std::size_t position_bytes_max = 8192;
 
-std::string_view without_blanks(std::string_view text) {
-    const auto first = text.find_first_not_of(" \t\r\n");
-    return first == std::string_view::npos ? std::string_view() : text.substr(first, text.find_last_not_of(" \t\r\n") - first + 1);
-}
-
 std::vector<std::string_view> split_at(char separator, std::string_view text) {
-    std::vector<std::string_view> parts;
-    for (std::size_t from = 0, end = 0; end != std::string_view::npos; from = end + 1) {
-        end = text.find(separator, from);
-        parts.push_back(without_blanks(text.substr(from, end - from)));
-    }
+    auto parts = base::split_at(text, separator);
+    for (std::string_view& part : parts) part = base::trimmed(part);
     return parts;
 }
 
@@ -53,7 +46,7 @@ std::string position_text(const Position& position) {
 base::Result<Position> parse_position(std::string_view text) {
     if (text.size() > position_bytes_max) return base::invalid_argument(msg("a position has at most %1 bytes", position_bytes_max));
     if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-    text = without_blanks(text);
+    text = base::trimmed(text);
     Position position;
     if (text.empty() || text == "start") return position;
     for (const std::string_view part : split_at(',', text)) {

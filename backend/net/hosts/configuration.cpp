@@ -3,11 +3,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <set>
 
 #include "base/account_number.h"
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/time_zone.h"
 #include "base/utf8.h"
 #include "engine/commit/machine.h"
@@ -112,9 +112,8 @@ Bank demo_bank(base::NodeId participant) {
 }
 
 Bank typed_bank(std::string_view bic, std::string_view name) {
-    Bank bank{base::plain_text(bic), base::valid_utf8(name) ? base::plain_text(name) : std::string(name)};
+    Bank bank{base::upper(base::plain_text(bic)), base::valid_utf8(name) ? base::plain_text(name) : std::string(name)};
     std::erase(bank.bic, ' ');
-    for (char& c : bank.bic) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
     if (bank.bic.size() == 8 && base::looks_like_bic(bank.bic)) bank.bic += "XXX";
     return bank;
 }

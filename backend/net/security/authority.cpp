@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/strings.h"
 #include "net/security/files.h"
 #include "net/security/host_port.h"
 #include "net/security/x509.h"
@@ -81,9 +82,8 @@ base::Result<> Authority::issue(const std::string& common_name, const Certificat
     if (const auto limit = x509::describe(issuer->get()).expires_ns; wanted.expires_ns > limit)
         return base::invalid_argument(msg("a certificate cannot outlast its CA, which is valid until %1", validity_text(limit)));
 
-    std::string names;
-    for (const std::string& name : wanted.names)
-        names += std::string(names.empty() ? "" : ",") + (is_ip_address(name) ? "IP:" : "DNS:") + name;
+    const std::string names =
+        base::join(wanted.names, ",", [](const std::string& name) { return (is_ip_address(name) ? "IP:" : "DNS:") + name; });
     const Extensions extensions{{NID_basic_constraints, "critical,CA:FALSE"}, {NID_key_usage, "critical,digitalSignature"},
                                 {NID_ext_key_usage, "serverAuth,clientAuth"}, {NID_subject_key_identifier, "hash"},
                                 {NID_authority_key_identifier, "keyid"},      {NID_subject_alt_name, names}};

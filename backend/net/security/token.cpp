@@ -7,8 +7,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "net/security/files.h"
 
@@ -76,8 +76,7 @@ bool same_token(std::string_view given, std::string_view expected) {
 }
 
 std::optional<std::string_view> bearer_token(std::string_view authorization) {
-    const auto lower = [](unsigned char c) { return std::tolower(c); };
-    if (!std::ranges::equal(authorization.substr(0, token_scheme.size()), token_scheme, {}, lower, lower)) return std::nullopt;
+    if (!base::same_but_for_case(authorization.substr(0, token_scheme.size()), token_scheme)) return std::nullopt;
     return authorization.substr(std::min(authorization.find_first_not_of(' ', token_scheme.size()), authorization.size()));
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/account_number.h"
+#include "base/strings.h"
 #include "payments/camt/statement_writer.h"
 #include "payments/files/text.h"
 
@@ -121,7 +122,7 @@ std::string tagged_name(std::string_view text, const AccountOwner& owner, const 
 
 // All IBANs besides the owner's, also in lower case or in groups of four.
 std::set<std::string> ibans_in(std::string text, const AccountOwner& owner) {
-    for (char& c : text) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+    text = base::upper(text);
     const auto in_word = [&](std::size_t at) { return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0; };
     std::set<std::string> found;
     for (std::size_t start = 0; start + 2 < text.size(); ++start) {

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "payments/files/encoding_guess.h"
 #include "payments/files/letters.h"
@@ -78,11 +79,8 @@ constexpr Encoding encodings[] = {
 
 const Encoding* find_encoding(std::string_view name) {
     std::string label;
-    for (const char c : name)
-        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
-            label += c;
-        else if (c >= 'A' && c <= 'Z')
-            label += static_cast<char>(c - 'A' + 'a');
+    for (const char c : base::lower(name))
+        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) label += c;
     const auto found = std::ranges::find_if(encodings, [&](const Encoding& one) { return lists_word(one.labels, label); });
     return found == std::end(encodings) ? nullptr : found;
 }

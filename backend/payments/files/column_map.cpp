@@ -9,6 +9,7 @@
 #include "base/bounded_read.h"
 #include "base/hash.h"
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "payments/files/charset.h"
 #include "payments/files/letters.h"
@@ -18,10 +19,7 @@ namespace indoubt::workload {
 
 namespace {
 
-std::string_view without_margins(std::string_view text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-    return text.substr(0, text.find_last_not_of(" \t") + 1);
-}
+std::string_view without_margins(std::string_view text) { return base::trimmed(text, " \t"); }
 
 std::optional<std::size_t> number_up_to(std::string_view text, std::size_t most) {
     std::size_t number = 0;
@@ -148,12 +146,7 @@ CsvColumn column_of_field(std::string_view field) {
     return found == own_names.end() ? no_column : static_cast<CsvColumn>(found - own_names.begin());
 }
 
-std::string comparable_name(std::string_view name) {
-    std::string text = base::plain_text(tidy(name));
-    for (char& c : text)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return text;
-}
+std::string comparable_name(std::string_view name) { return base::lower(base::plain_text(tidy(name))); }
 
 Result<std::vector<MappedColumn>> parse_columns(std::string_view text) {
     if (!base::valid_utf8(text)) return base::invalid_argument(msg("the mapping is not valid UTF-8"));

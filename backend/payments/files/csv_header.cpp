@@ -8,6 +8,7 @@
 
 #include "base/account_number.h"
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "payments/files/csv_kinds.h"
 #include "payments/files/csv_layout.h"
 #include "payments/files/csv_marks.h"
@@ -271,8 +272,7 @@ base::Error nothing_found(const HeaderSearch& best) {
     }
     if (!header) return header.error();
     const CsvColumn missing = header->has(creditor_account) ? amount : creditor_account;
-    std::string unknown;
-    for (const std::size_t i : header->unused) unknown += (unknown.empty() ? "" : ", ") + quoted_name(header->written[i]);
+    const std::string unknown = base::join(header->unused, ", ", [&](std::size_t i) { return quoted_name(header->written[i]); });
     Text what = msg("the column %1 is missing: %2", own_name(missing), meant_by(missing));
     if (!unknown.empty()) what = msg("%1 (not recognised: %2)", what, unknown);
     return error_at(best.header->line, msg("%1; %2", what, least));

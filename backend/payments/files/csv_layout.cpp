@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "payments/files/csv_amounts.h"
 #include "payments/files/csv_footers.h"
 #include "payments/files/letters.h"
@@ -106,10 +107,7 @@ bool resembles_payment(const CsvRow& row, std::size_t account_at, std::size_t am
 }
 
 std::string row_excerpt(const CsvRow& row) {
-    std::string text;
-    for (const std::string& field : row.fields)
-        if (const std::string cell = tidy(field); !cell.empty()) text += (text.empty() ? "" : ", ") + cell;
-    return fitted(text, 100);
+    return fitted(base::join(row.fields, ", ", [](const std::string& field) { return tidy(field); }), 100);
 }
 
 }  // namespace indoubt::workload

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "payments/files/csv_vocabulary.h"
 #include "payments/files/currency_words.h"
 #include "payments/files/letters.h"
@@ -109,7 +110,7 @@ std::optional<Meaning> meaning_of(const std::string& words) {
 std::optional<Dates> order_of_dates(std::string_view word) {
     std::vector<std::string> parts(1);
     for (const char c : word) {
-        const char small = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+        const char small = base::lower(c);
         if (c == '.' || c == '/' || c == '-') {
             parts.emplace_back();
         } else if (std::string_view("dtjgmya").find(small) == std::string_view::npos ||

@@ -7,6 +7,7 @@
 
 #include "base/account_number.h"
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "payments/files/letters.h"
 
 namespace indoubt::workload {
@@ -56,9 +57,7 @@ constexpr Home homes[] = {
 }  // namespace
 
 Currency currency_named(std::string_view written, bool chinese) {
-    std::string word = base::plain_text(written);
-    for (char& c : word)
-        if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+    std::string word = base::upper(base::plain_text(written));
     if (word.size() > 1 && word.ends_with('.')) word.pop_back();
     if (const auto code = Currency::parse(word)) return *code;
     if (chinese && (word == "¥" || word == "￥")) return Currency::of("CNY");
@@ -104,7 +103,7 @@ bool uses_dollar_sign(Currency iso) {
 }
 
 Currency dollar_at_end(std::string_view heading) {
-    heading = heading.substr(0, heading.find_last_not_of(" ()[]$.:") + 1);
+    heading = base::trimmed_end(heading, " ()[]$.:");
     const std::string_view word = heading.substr(heading.find_last_of(" ([$_") + 1);
     const Currency named = currency_named(word, false);
     return uses_dollar_sign(named) && named.code() == word ? named : Currency();

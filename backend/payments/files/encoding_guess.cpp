@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "payments/files/text.h"
 
@@ -101,13 +102,9 @@ bool looks_chinese(std::string_view bytes) {
 }
 
 bool partly_utf8(std::string_view lines, bool chinese) {
-    std::int64_t all = 0, good = 0;
-    for (std::size_t from = 0, end = 0; from < lines.size(); from = end + 1) {
-        end = std::min(lines.find('\n', from), lines.size());
-        good += base::valid_utf8(lines.substr(from, end - from));
-        ++all;
-    }
-    return chinese ? good * 2 > all : good > 0;  // a few pairs of Chinese characters look like UTF-8, accented letters do not
+    const auto all = base::split_terminated(lines, '\n');
+    const auto good = std::ranges::count_if(all, base::valid_utf8);
+    return chinese ? good * 2 > std::ssize(all) : good > 0;  // a few pairs of Chinese characters look like UTF-8, accented letters do not
 }
 
 std::int64_t likeness_to_words(std::string_view text) {

@@ -138,13 +138,6 @@ std::string folded(std::string_view text) {
     return out;
 }
 
-std::vector<std::string_view> words_of(std::string_view text) {
-    std::vector<std::string_view> words;
-    for (std::size_t from = 0; from < text.size(); from += words.back().size() + 1)
-        words.push_back(text.substr(from, text.find(' ', from) - from));
-    return words;
-}
-
 bool lists_word(std::string_view list, std::string_view word) {
     return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
 }

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/strings.h"
+
 namespace indoubt::workload {
 
 // Trims and collapses white space, and composes letters with their accents, which macOS stores separately. Nothing else changes.
@@ -18,7 +20,7 @@ std::string_view typed_in_cell(std::string_view cell);
 // in "EndToEndId" and "18.Dez.2026". Chinese words are not split, and are converted to simplified characters.
 std::string folded(std::string_view text);
 // Splits a text at single spaces. The results are views into it.
-std::vector<std::string_view> words_of(std::string_view text);
+inline std::vector<std::string_view> words_of(std::string_view text) { return base::split_terminated(text, ' '); }
 // Whether `word` is in a list that has a blank before and after each of its words.
 bool lists_word(std::string_view list, std::string_view word);
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "base/strings.h"
 #include "payments/files/csv_dates.h"
 #include "payments/files/execution_time.h"
 #include "payments/files/message_names.h"
@@ -274,13 +275,9 @@ class Pain001Reader {
     // A code in capital letters, or nothing where the file says that there is none.
     bool named(const pugi::xml_node& parent, std::string_view name, std::string& out, std::size_t characters_most) {
         if (!optional(parent, name, out, characters_most)) return false;
-        out = in_capitals(std::move(out));
+        out = base::upper(out);
         if (out == "NOTPROVIDED") out.clear();
         return true;
-    }
-    static std::string in_capitals(std::string text) {
-        std::transform(text.begin(), text.end(), text.begin(), [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
-        return text;
     }
 
     bool read_transfer(const pugi::xml_node& node, std::size_t number, const PaymentOrder& common, DecimalSum& batch_sum) {
@@ -316,7 +313,7 @@ class Pain001Reader {
                         Xml::child(amount, "EqvtAmt") ? msg("EqvtAmt requires currency conversion, which is not supported; use InstdAmt")
                                                       : msg("%1 is missing", "InstdAmt"),
                         "AM12");
-        const auto currency = events::Currency::parse(in_capitals(collapse(instructed.attribute("Ccy").value())));
+        const auto currency = events::Currency::parse(base::upper(collapse(instructed.attribute("Ccy").value())));
         if (!currency) return fail(instructed, msg("%1: %2", "Ccy", currency.error().message), "AM11");
         const auto parsed = base::parse_amount(Xml::text(instructed), *currency);
         if (!parsed) return fail(instructed, parsed.error().message, "AM12");

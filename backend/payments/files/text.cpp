@@ -6,6 +6,7 @@
 #include <ctime>
 
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/time_zone.h"
 #include "base/utf8.h"
 #include "events/likeness.h"
@@ -19,7 +20,6 @@ constexpr int kScaleDigits = 5;
 bool space(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
 bool digit(char c) { return c >= '0' && c <= '9'; }
 bool letter(char c) { return c >= 'A' && c <= 'Z'; }
-char upper(char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; }
 
 int number(std::string_view text, std::size_t at, std::size_t size) {
     int value = 0;
@@ -65,7 +65,7 @@ std::string collapse(std::string_view text) {
 std::string compact_account(std::string_view text) {
     std::string out;
     for (char c : text)
-        if (!space(c)) out += upper(c);
+        if (!space(c)) out += base::upper(c);
     bool iban = out.size() >= 5 && out.size() <= 34;
     for (std::size_t i = 0; iban && i < out.size(); ++i) iban = i < 2 ? letter(out[i]) : i < 4 ? digit(out[i]) : letter(out[i]) || digit(out[i]);
     return iban ? out : collapse(text);

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <cstdint>
 
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "payments/files/charset.h"
 #include "payments/files/encoding_guess.h"
@@ -37,7 +38,7 @@ std::string declared_encoding(std::string_view bytes) {
 bool is_utf8_for_certain(std::string_view bytes, std::string declared) {
     constexpr std::string_view others[] = {"gb", "big5", "shift", "sjis", "euc", "ks", "cp9", "windows-31", "hz", "utf-7"};
     if (!base::valid_utf8(bytes)) return false;
-    std::transform(declared.begin(), declared.end(), declared.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+    declared = base::lower(declared);
     if (std::none_of(std::begin(others), std::end(others), [&](std::string_view name) { return declared.starts_with(name); })) return true;
     const auto has = [&](int bits, int mask) { return std::any_of(bytes.begin(), bytes.end(), [=](char c) { return (c & mask) == bits; }); };
     return has(0xe0, 0xf0) && !has(0xc0, 0xe0);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/strings.h"
 #include "base/time_zone.h"
 #include "view/filter/filter_node.h"
 
@@ -120,8 +121,7 @@ base::Result<Condition> hour_term(const FilterNode& term) {
 base::Result<Condition> compile_term(const FilterNode& term) {
     const auto* field = term.info ? std::ranges::find(risk_fields, term.info->name, &FilterFieldInfo::name) : risk_fields.end();
     if (field == risk_fields.end()) {
-        std::string fields;
-        for (const FilterFieldInfo& one : risk_fields) (fields += fields.empty() ? "" : ", ") += one.name;
+        const std::string fields = base::join(risk_fields, ", ", &FilterFieldInfo::name);
         return base::invalid_argument(msg("a risk rule cannot use \"%1\"; compare one of these fields: %2",
                                           term.info ? std::string(term.info->name) : term.values.front().text, fields));
     }

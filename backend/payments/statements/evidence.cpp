@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "base/spelling.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "events/clearing_leg.h"
 
@@ -30,15 +31,6 @@ std::string comparable(std::string_view text, std::size_t bytes_max) {
     std::string result = base::spelled(base::beginning(text, bytes_max));
     std::erase(result, ' ');
     return result == "notprovided" || result == "nonref" ? "" : result;
-}
-
-std::vector<std::string_view> lines_of(std::string_view text) {
-    std::vector<std::string_view> lines;
-    while (!text.empty()) {
-        lines.push_back(text.substr(0, text.find('\n')));
-        text.remove_prefix(std::min(text.size(), lines.back().size() + 1));
-    }
-    return lines;
 }
 
 EntryKind kind_of(std::string_view word) {
@@ -74,7 +66,8 @@ bool banks_differ(const Entry& stated, const Entry& posted) {
     constexpr std::size_t institution_and_country = 6;
     const std::string_view bank = std::string_view(stated.party_banks).substr(0, institution_and_country);
     return !bank.empty() && !posted.party_banks.empty() &&
-           std::ranges::none_of(lines_of(posted.party_banks), [&](std::string_view one) { return one.starts_with(bank); });
+           std::ranges::none_of(base::split_terminated(posted.party_banks, '\n'),
+                                [&](std::string_view one) { return one.starts_with(bank); });
 }
 
 Agreement compare_accounts(const Item& stated, const Item& posted) {
@@ -202,13 +195,13 @@ Item item_of(const Entry& entry) {
               .used = entry.minor == 0};
     if (!item.end_to_end_id.empty()) item.id_words = Words(entry.end_to_end_id);
     if (!item.reference.empty()) item.remittance.emplace_back(entry.reference);
-    for (const std::string_view line : lines_of(entry.structured)) item.remittance.emplace_back(line);
+    for (const std::string_view line : base::split_terminated(entry.structured, '\n')) item.remittance.emplace_back(line);
     std::erase_if(item.remittance, [](const Words& text) { return text.empty(); });
     item.generic = std::ranges::all_of(item.remittance, [](const Words& text) {
         return std::ranges::all_of(text.parts(), [](std::string_view part) { return is_listed(part, generic_words); });
     });
     if (!item.internal) item.accounts.emplace_back(entry.party_account);
-    for (const std::string_view line : lines_of(entry.party_aliases)) {
+    for (const std::string_view line : base::split_terminated(entry.party_aliases, '\n')) {
         (entry.party_account.empty() ? item.quoted : item.accounts).emplace_back(line);
         if (const auto colon = line.find(':'); colon != std::string_view::npos)
             item.accounts.emplace_back(line.substr(colon + 1));  // phone:+4940123

@@ -10,6 +10,7 @@
 #include "base/nearest.h"
 #include "base/shown_text.h"
 #include "base/spelling.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "base/written_amount.h"
 #include "payments/types/bank_books.h"
@@ -59,15 +60,7 @@ std::string plain_signs(std::string_view text) {
     return plain;
 }
 
-std::vector<std::string> split(std::string_view text, std::string_view signs, bool keeps_empty = false) {
-    std::vector<std::string> parts;
-    for (std::size_t from = 0; from <= text.size();) {
-        const std::size_t to = std::min(text.find_first_of(signs, from), text.size());
-        if (to > from || keeps_empty) parts.emplace_back(text.substr(from, to - from));
-        from = to + 1;
-    }
-    return parts;
-}
+std::vector<std::string> split(std::string_view text, std::string_view signs) { return base::owned(base::words_in(text, signs)); }
 
 // Only the command line loads a file of types, so these errors are not translated.
 base::Error bad_types(const std::string& why) { return base::invalid_argument(base::verbatim(why)); }
@@ -142,9 +135,7 @@ base::Result<Share> read_share(const std::string& written) {
     const auto from = std::find_if(written.begin(), written.end(), is_letter);
     const auto to = std::find_if_not(from, written.end(), is_letter);
     if (to - from == 3 && (from == written.begin() || to == written.end()) && written.size() > 3) {
-        std::string code(from, to);
-        for (char& c : code) c = c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c;
-        const auto currency = base::Currency::parse(code);
+        const auto currency = base::Currency::parse(base::upper(std::string(from, to)));
         if (!currency) return currency.error();
         const auto amount =
             base::typed_amount(from == written.begin() ? std::string(to, written.end()) : std::string(written.begin(), from), *currency);
@@ -257,9 +248,10 @@ base::Result<Book> read_types(std::string_view text, const Book& known) {
     std::vector<std::size_t> lines;
     const auto at = [](std::size_t line, const std::string& why) { return bad_types("line " + std::to_string(line) + ": " + why); };
     std::size_t number = 0;
-    for (const std::string& whole : split(plain_signs(text), "\n", true)) {
+    const std::string plain = plain_signs(text);
+    for (const std::string_view whole : base::split_at(plain, '\n')) {
         ++number;
-        const std::string line = whole.substr(0, whole.find('#'));
+        const std::string line(whole.substr(0, whole.find('#')));
         if (line.find_first_not_of(' ') == line.npos) continue;
         auto type = read_type(line);
         if (!type) return at(number, type.error().message.english());

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "base/strings.h"
 #include "payments/types/type.h"
 
 namespace indoubt::types {
@@ -67,9 +68,7 @@ Text done_word(const events::Payment& payment) {
 Text title(std::string_view type) {
     for (const TypeWords& words : type_words)
         if (words.type == type) return base::term(words.title);
-    std::string own = as_words(type);
-    if (!own.empty() && own.front() >= 'a' && own.front() <= 'z') own.front() = static_cast<char>(own.front() - 'a' + 'A');
-    return base::verbatim(own);
+    return base::verbatim(base::capitalized(as_words(type)));
 }
 
 std::vector<std::string_view> usual_reason_codes() {

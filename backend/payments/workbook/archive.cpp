@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/utf8.h"
 
 namespace indoubt::workbook {
@@ -16,7 +17,7 @@ constexpr std::size_t unpacked_bytes_max = 256u << 20, piece_bytes_max = 16u << 
 
 // Part names are case-insensitive, and some Windows programs write them with backslashes.
 std::string part_key(std::string name) {
-    for (char& c : name) c = c == '\\' ? '/' : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    for (char& c : name) c = c == '\\' ? '/' : base::lower(c);
     return name;
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/account_number.h"
 #include "base/instrument.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "events/clearing_leg.h"
 #include "service/accounts/account_settings.h"
@@ -87,8 +88,7 @@ Result<> store_bank(Host& host, const view::AccountRow& account, const std::stri
                                              account.node.name(), account.account,
                                              "indoubtctl account set " + account.account + " --bank BIC"));
     events::AccountSettings settings;
-    settings.bank = named->empty() ? bank : "";
-    for (const std::string& one : *named) *settings.bank += (settings.bank->empty() ? "" : " ") + one;
+    settings.bank = named->empty() ? bank : base::join(*named, " ");
     const auto note = daemon_note(msg("set account"),
                                   named->empty() ? msg("the bank of its participant") : msg("the banks that its payments have named"));
     auto first = first_answer();

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "alerts/rules/smtp_server.h"
+#include "base/strings.h"
 #include "events/alert_names.h"
 #include "events/notes.h"
 #include "net/security/files.h"
@@ -51,11 +52,7 @@ Text written_change(const rules::ChannelsChange& change) {
         parts += (parts.empty() ? "" : "; ") + name + " = " + (value.empty() ? "-" : value);
     };
     if (change.webhook) add("webhook", rules::server_of(*change.webhook));
-    if (change.mail) {
-        std::string all;
-        for (const std::string& address : *change.mail) all += (all.empty() ? "" : ", ") + address;
-        add("mail", all);
-    }
+    if (change.mail) add("mail", base::join(*change.mail, ", "));
     if (change.webhook_format) add("webhook_format", std::string(rules::word(*change.webhook_format)));
     if (change.smtp) add("smtp", rules::masked_smtp_url(*change.smtp));
     if (change.mail_from) add("mail_from", *change.mail_from);

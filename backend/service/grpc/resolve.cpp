@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Resolves a full XID, a short XID or a reference to a payment.
 #include <algorithm>
-#include <cctype>
 #include <chrono>
 #include <set>
 
 #include "base/spelling.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "events/references.h"
 #include "events/xid_reference.h"
@@ -38,11 +38,9 @@ std::optional<XidEnds> ends_of(std::string_view text) {
     constexpr std::string_view dots = "..";
     const std::size_t at = text.find(dots);
     if (at == text.npos) return std::nullopt;
-    XidEnds ends{std::string(text.substr(0, at)), std::string(text.substr(at + dots.size()))};
-    for (std::string* one : {&ends.head, &ends.tail}) {
-        if (one->empty() || !std::ranges::all_of(*one, [](unsigned char c) { return std::isxdigit(c) != 0; })) return std::nullopt;
-        std::transform(one->begin(), one->end(), one->begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    }
+    XidEnds ends{base::lower(text.substr(0, at)), base::lower(text.substr(at + dots.size()))};
+    const auto is_hex = [](const std::string& end) { return !end.empty() && end.find_first_not_of("0123456789abcdef") == end.npos; };
+    if (!is_hex(ends.head) || !is_hex(ends.tail)) return std::nullopt;
     return ends;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "engine/ledger/wording.h"
 #include "service/host/barrier.h"
@@ -78,9 +79,7 @@ std::optional<Progress> AccountBanks::refusal_of(const std::vector<ForeignBank>&
         const std::vector<std::string>& earlier = m_named_earlier.at({account.node, account.account});
         if (earlier == std::vector{bank}) continue;
         if (std::ranges::contains(earlier, bank)) {
-            std::string all;
-            for (const std::string& one : earlier) all += (all.empty() ? "" : " ") + one;
-            const ledger::Verdict unclear = ledger::wording::bank_unclear(account.account, all);
+            const ledger::Verdict unclear = ledger::wording::bank_unclear(account.account, base::join(earlier, " "));
             return aborted_with(unclear.refusal, unclear.text);
         }
         return aborted_with(earlier.empty() ? events::Refusal::bank_unclear : events::Refusal::unknown_account,

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "base/strings.h"
 #include "events/notes.h"
 #include "net/security/files.h"
 #include "payments/risk/file_forecast.h"
@@ -323,8 +324,7 @@ Result<> RiskControl::load(const std::string& text, const std::optional<std::str
     const std::lock_guard lock(m_load_mutex);
     if (replaces && *replaces != loaded()->text)
         return base::failed_precondition(msg("another operator has changed the risk rules; read them again before you change them"));
-    std::string names;
-    for (const risk::Rule& rule : rules->rules) names += (names.empty() ? "" : ", ") + rule.hit.rule;
+    const std::string names = base::join(rules->rules, ", ", [](const risk::Rule& rule) { return rule.hit.rule; });
     by.action = names.empty()
                     ? msg("remove the risk rules")
                     : cut_to(msg("load risk rules (review %1, reject %2): %3", rules->thresholds.review, rules->thresholds.reject, names),

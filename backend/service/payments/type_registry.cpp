@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "net/security/files.h"
 #include "service/host/act_parts.h"
@@ -70,8 +71,7 @@ bool TypeRegistry::is_loaded(std::string_view type) {
 Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
     auto loaded = types::read_types(text, types::built_in());
     if (!loaded) return loaded.error();
-    std::string names;
-    for (const types::Type& type : loaded->types) names += (names.empty() ? "" : ", ") + type.name;
+    const std::string names = base::join(loaded->types, ", ", &types::Type::name);
     by.action = msg("load types: %1", base::beginning(names, base::limits::text_bytes_max));
     if (auto possible = m_host.check_settings(); !possible) return possible;
     if (const auto written = write_down(m_host, {}, nullptr, std::move(by)); !written) return written.error();

@@ -8,6 +8,7 @@
 #include "alerts/rules/book.h"
 #include "base/bounded_read.h"
 #include "base/disk_limits.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "messaging/subscriptions/file.h"
 #include "net/security/files.h"
@@ -130,11 +131,8 @@ base::Result<Manifest> save_logs(const Source& source, Manifest manifest, const 
         }
         manifest.logs.push_back(saved);
     }
-    if (std::none_of(manifest.logs.begin(), manifest.logs.end(), [](const SavedLog& log) { return log.saved(); })) {
-        std::string why;
-        for (const SavedLog& log : manifest.logs) why += (why.empty() ? "" : ". ") + log.damage;
-        return base::data_loss(base::verbatim("no log can be read: " + why));
-    }
+    if (std::none_of(manifest.logs.begin(), manifest.logs.end(), [](const SavedLog& log) { return log.saved(); }))
+        return base::data_loss(base::verbatim("no log can be read: " + base::join(manifest.logs, ". ", &SavedLog::damage)));
     if (auto saved = save_journal(source, directory, manifest); !saved) return saved.error();
     if (auto written = security::write_private_file(directory / storage::manifest_file, text(manifest)); !written) return written.error();
     return manifest;

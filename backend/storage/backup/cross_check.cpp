@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/strings.h"
 #include "events/compensation.h"
 
 namespace indoubt::backup {
@@ -29,9 +30,7 @@ events::Sums sums_of(const std::vector<events::Leg>& legs, NodeId node) {
 }
 
 std::string text_of(const events::Sums& sums) {
-    std::string text;
-    for (const auto& [currency, minor] : sums) text += (text.empty() ? "" : " and ") + base::text({minor, currency}, true);
-    return text;
+    return base::join(sums, " and ", [](const auto& sum) { return base::text({sum.second, sum.first}, true); });
 }
 
 bool moves(const events::Sums& sums) {

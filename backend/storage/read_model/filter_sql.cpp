@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "base/strings.h"
 #include "base/wide_sum.h"
 #include "storage/read_model/grams.h"
 #include "storage/read_model/schema.h"
@@ -351,9 +352,7 @@ class FilterCompiler {
     SqlCondition indexed(const std::set<std::string>& queries) {
         if (queries.empty()) return exactly("0");
         if (queries.contains("")) return {};
-        std::string query;
-        for (const std::string& one : queries) query += (query.empty() ? "" : " OR ") + one;
-        auto few = m_candidates.emplace_back(m_connection, std::move(query)).start();
+        auto few = m_candidates.emplace_back(m_connection, base::join(queries, " OR ")).start();
         if (!few) fail(few.error());
         return {"candidate(" + std::to_string(m_candidates.size() - 1) + ", id)", "0", few ? std::move(*few) : FewIds()};
     }

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/instrument.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "engine/commit/etcd/store.h"
 #include "indoubt/v1/scenario.pb.h"
@@ -441,9 +442,7 @@ Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Sc
     std::vector<std::string_view> invariants = checks::check_names();
     if (plan.client) invariants.append_range(plan.client->saga ? std::vector{saga_result_invariant, saga_end_invariant} : std::vector{audit_total_invariant});
     if (!given.violates().empty() && !std::ranges::contains(invariants, given.violates())) {
-        std::string names;
-        for (const std::string_view name : invariants) names += (names.empty() ? "" : ", ") + std::string(name);
-        return invalid_argument("violates must be one of: " + names + "; not \"" + given.violates() + "\"");
+        return invalid_argument("violates must be one of: " + base::join(invariants, ", ") + "; not \"" + given.violates() + "\"");
     }
     if (!given.node().empty()) {
         const auto node = member_of(plan, given.node());

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "base/strings.h"
 #include "base/wide_sum.h"
 #include "events/display_text.h"
 #include "events/stake.h"
@@ -71,10 +72,7 @@ std::string subject_of(const BulkAction& press) {
 
 std::string result_of(const BulkAction& press) {
     if (press.results.size() == 1) return events::display_text(press.results.front().first);
-    std::string text;
-    for (const auto& [result, count] : press.results)
-        text += (text.empty() ? "" : ", ") + counted(count) + " " + events::display_text(result);
-    return text;
+    return base::join(press.results, ", ", [](const auto& one) { return counted(one.second) + " " + events::display_text(one.first); });
 }
 
 }  // namespace indoubt::view

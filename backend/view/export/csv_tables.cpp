@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/money.h"
+#include "base/strings.h"
 #include "events/references.h"
 #include "payments/types/type.h"
 #include "view/fold/accounts/account_choice.h"
@@ -91,8 +92,7 @@ CsvCells whole_payment_cells(const Transaction& row, std::int64_t now_hlc, const
                                csv_time(row.payment ? row.payment->execution_date : std::string())});
     cells.emplace_back(std::string(row.payment ? types::type_of(*row.payment) : std::string_view()));
     std::string& others = cells.emplace_back().text;
-    if (row.payment)
-        for (const events::Amount& other : events::other_amounts(*row.payment)) others += (others.empty() ? "" : " / ") + base::text(other);
+    if (row.payment) others = base::join(events::other_amounts(*row.payment), " / ", [](const auto& one) { return base::text(one); });
     return cells;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "view/filter/filter_node.h"
 
@@ -161,11 +162,7 @@ bool account_goes_on(std::string_view before, std::string_view rest) {
 
 }  // namespace
 
-std::string_view without_blanks(std::string_view text) {
-    while (!text.empty() && is_blank(text.front())) text.remove_prefix(1);
-    while (!text.empty() && is_blank(text.back())) text.remove_suffix(1);
-    return text;
-}
+std::string_view without_blanks(std::string_view text) { return base::trimmed(text); }
 
 std::optional<FilterDecimal> read_filter_number(std::string_view text) {
     const auto groups = groups_of(text);
@@ -220,9 +217,7 @@ Currency read_filter_currency(std::string_view text, Text* why) {
     for (const auto& [spellings, currency] : currency_words)
         if (is_one_of(spellings, wanted)) return Currency::of(currency);
     if ((wanted == "\u00a5" || wanted == "\uffe5") && why) *why = msg("¥ is ambiguous: write JPY or CNY");
-    std::string code;
-    for (const char c : wanted) code += static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
-    const auto parsed = Currency::parse_any(code);
+    const auto parsed = Currency::parse_any(base::upper(wanted));
     return parsed ? *parsed : Currency();
 }
 

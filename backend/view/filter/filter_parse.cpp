@@ -2,18 +2,13 @@
 // Grammar of the filter language: or binds weaker than and, and weaker than not.
 #include <algorithm>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::view {
 
 namespace {
-
-std::string names_of_fields(OwnFields fields) {
-    std::string names;
-    for (const auto& field : fields) names += (names.empty() ? "" : ", ") + std::string(field.name);
-    return names;
-}
 
 bool is_operator(std::string_view word) { return word.find_first_not_of("<>=!:") == std::string_view::npos; }
 
@@ -142,7 +137,7 @@ class Parser {
     Text no_field(const FilterToken& token) const {
         const bool usual = m_own.empty() || m_others == OtherFields::offered;
         const std::string written(token.name), near = usual ? near_filter_field(written) : std::string();
-        const std::string fields = names_of_fields(usual ? OwnFields(filter_fields()) : m_own);
+        const std::string fields = base::join(usual ? OwnFields(filter_fields()) : m_own, ", ", &FilterFieldInfo::name);
         if (!written.empty() && is_digit(written.front()) && read_time(m_text.substr(token.from, token.to - token.from)))
             return msg("a time needs a field: %1", "at:" + std::string(m_text.substr(token.from, token.to - token.from)));
         if (near.empty()) return msg("unknown field \"%1\"; the fields are %2", written, fields);

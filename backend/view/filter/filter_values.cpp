@@ -4,6 +4,7 @@
 #include <array>
 #include <span>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "view/filter/filter_node.h"
 #include "view/fold/causes/causes.h"
@@ -19,8 +20,7 @@ std::string_view word(Compare compare) {
 namespace {
 
 std::string choices_text(std::span<const FilterChoice> choices) {
-    std::string text;
-    for (std::size_t i = 0; i < choices.size() && i < 8; ++i) text += (i ? ", " : "") + std::string(choices[i].text);
+    const std::string text = base::join(choices.first(std::min<std::size_t>(choices.size(), 8)), ", ", &FilterChoice::text);
     return choices.size() > 8 ? text + ", ..." : text;
 }
 

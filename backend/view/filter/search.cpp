@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "events/references.h"
 #include "view/filter/filter_node.h"
@@ -122,9 +123,7 @@ std::string SearchQuery::as_filter(std::string_view typed) {
     };
     const auto words = words_in(text);
     if (words.size() < 2) return words.empty() ? std::string() : quoted(words.front());
-    std::string all;
-    for (const auto word : words) all += (all.empty() ? "" : " ") + quoted(word);
-    return quoted(text) + " or (" + all + ")";
+    return quoted(text) + " or (" + base::join(words, " ", quoted) + ")";
 }
 
 std::vector<Xid> View::search(std::string_view text, std::size_t most) const {

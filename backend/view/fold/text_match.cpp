@@ -5,6 +5,8 @@
 #include <array>
 #include <cstddef>
 
+#include "base/strings.h"
+
 namespace indoubt::view {
 
 namespace {
@@ -44,7 +46,7 @@ bool account_holds(std::string_view account, std::string_view key) {
     std::size_t size = 0;
     for (char c : account) {
         if (c == ' ' || c == '-') continue;
-        if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+        c = base::upper(c);
         const bool good = (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '/' || c == '_' || c == '@';
         if (!good || size == read.size()) return account_key(account).find(key) != std::string::npos;
         read[size++] = c;

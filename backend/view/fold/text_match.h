@@ -7,31 +7,16 @@
 
 #include "base/plain_text.h"
 #include "base/spelling.h"
+#include "base/strings.h"
 
 namespace indoubt::view {
 
-inline char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
+using base::lower;
+using base::same_but_for_case;
+using base::split_at;
+using base::words_in;
 
-inline std::string lower(std::string_view text) {
-    std::string lowered(text);
-    for (char& c : lowered) c = lower(c);
-    return lowered;
-}
-
-inline bool same_but_for_case(std::string_view a, std::string_view b) { return lower(a) == lower(b); }
 constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-// The pieces between the separators, including empty ones. There is always at least one.
-inline std::vector<std::string_view> split_at(std::string_view text, char separator) {
-    std::vector<std::string_view> pieces;
-    for (std::size_t from = 0; from <= text.size(); from += pieces.back().size() + 1) pieces.push_back(text.substr(from, text.find(separator, from) - from));
-    return pieces;
-}
-inline std::vector<std::string_view> words_in(std::string_view text) {
-    auto words = split_at(text, ' ');
-    std::erase(words, std::string_view());
-    return words;
-}
 
 inline bool is_ascii(std::string_view text) {
     for (char c : text)
@@ -61,7 +46,7 @@ inline std::string account_key(std::string_view text) {
     std::string key;
     for (char c : plain.empty() ? text : std::string_view(plain)) {
         if (c == ' ' || c == '-') continue;
-        if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+        c = base::upper(c);
         const bool good = (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '/' || c == '_' || c == '@';
         if (!good) return {};
         key += c;
@@ -81,8 +66,7 @@ inline bool account_ends_with(std::string_view account, std::string_view key) {
     while (j > 0) {
         while (i > 0 && between(account[i - 1])) --i;
         if (i == 0) return false;
-        const char c = account[i - 1];
-        if ((c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c) != key[j - 1]) return false;
+        if (base::upper(account[i - 1]) != key[j - 1]) return false;
         --i;
         --j;
     }

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings.h"
+
 namespace indoubt::summary {
 
 void add(Sums& sums, base::Currency currency, base::WideSum minor) {
@@ -14,9 +16,7 @@ void add(Sums& sums, base::Currency currency, base::WideSum minor) {
 }
 
 std::string sums_text(const Sums& sums) {
-    std::string text;
-    for (const Sum& sum : sums) text += (text.empty() ? "" : " + ") + base::wide_sum_text(sum.minor, sum.currency);
-    return text;
+    return base::join(sums, " + ", [](const Sum& sum) { return base::wide_sum_text(sum.minor, sum.currency); });
 }
 
 std::string plain_decimal(const Sum& sum) {

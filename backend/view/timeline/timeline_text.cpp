@@ -7,6 +7,7 @@
 
 #include "base/duration_text.h"
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 #include "engine/commit/declared.h"
 #include "view/timeline/timeline_model.h"
@@ -93,10 +94,7 @@ class Sheet {
         return line;
     }
 
-    void put(std::string line) {
-        while (!line.empty() && line.back() == ' ') line.pop_back();
-        m_text += line + "\n";
-    }
+    void put(const std::string& line) { m_text.append(base::trimmed_end(line, " ")) += '\n'; }
 
     static void write(std::string& line, std::size_t x, const std::string& text) {
         for (std::size_t i = 0; i < text.size() && x + i < line.size(); ++i) line[x + i] = text[i];

@@ -13,6 +13,7 @@
 
 #include "base/bounded_read.h"
 #include "base/percent.h"
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace indoubt::databases {
@@ -54,11 +55,11 @@ using Options = std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)>;
 // Uses our own message, because libpq's parse error quotes a part of the address, which may contain a password.
 base::Error unread(const std::string& uri) {
     const std::size_t question = uri.rfind('?');
-    std::string_view rest = question == std::string::npos ? std::string_view() : std::string_view(uri).substr(question + 1);
+    const std::string_view query = question == std::string::npos ? std::string_view() : std::string_view(uri).substr(question + 1);
     const Options known(PQconndefaults(), PQconninfoFree);
-    while (known && !rest.empty() && uri.find('@', question) == std::string::npos) {
-        const std::string_view pair = rest.substr(0, rest.find('&')), name = pair.substr(0, pair.find('='));
-        rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
+    for (const std::string_view pair : base::split_terminated(query, '&')) {
+        if (!known || uri.find('@', question) != std::string::npos) break;
+        const std::string_view name = pair.substr(0, pair.find('='));
         const PQconninfoOption* option = known.get();
         while (option->keyword && option->keyword != name) ++option;
         if (!option->keyword && name.find('%') == std::string_view::npos)
@@ -104,16 +105,11 @@ std::vector<std::string> postgres_hosts(const std::string& uri) {
     for (const PQconninfoOption* option = options.get(); option && option->keyword; ++option) {
         const std::string name = option->keyword, list = option->val ? option->val : "";
         if ((name != "host" && name != "hostaddr" && name != "port") || list.find(',') == std::string::npos) continue;
-        const auto count = static_cast<std::size_t>(std::ranges::count(list, ',')) + 1;
-        if (uris.empty()) uris.assign(count, uri);
-        if (uris.size() != count) return {uri};
+        const auto entries = base::split_at(list, ',');
+        if (uris.empty()) uris.assign(entries.size(), uri);
+        if (uris.size() != entries.size()) return {uri};
         has_host_list |= name != "port";
-        std::istringstream entries(list);
-        for (std::string& one : uris) {
-            std::string entry;
-            std::getline(entries, entry, ',');
-            one = with_parameter(one, name, entry);
-        }
+        for (std::size_t i = 0; i < uris.size(); ++i) uris[i] = with_parameter(uris[i], name, std::string(entries[i]));
     }
     return has_host_list ? uris : std::vector{uri};
 }
@@ -135,9 +131,7 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
     char* query = nullptr;  // split at the separators before decoding
     if (curl_url_get(url.get(), CURLUPART_QUERY, &query, 0) != CURLUE_OK) return address;
     const std::unique_ptr<char, void (*)(void*)> owner(query, curl_free);
-    for (std::string_view rest = query; !rest.empty();) {
-        const std::string_view pair = rest.substr(0, rest.find('&'));
-        rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
+    for (const std::string_view pair : base::split_terminated(query, '&')) {
         const std::size_t equals = std::min(pair.find('='), pair.size());
         const std::string name = base::percent_decoded(pair.substr(0, equals)),
                           value = base::percent_decoded(pair.substr(std::min(equals + 1, pair.size())));

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/innodb_status.h"
 
-#include <algorithm>
 #include <charconv>
+
+#include "base/strings.h"
 
 namespace indoubt::databases {
 
@@ -22,9 +23,7 @@ InnodbStatus parse_innodb_status(std::string_view output) {
     InnodbStatus status;
     status.truncated = output.find("END OF INNODB MONITOR OUTPUT") == std::string_view::npos;
     InnodbTransaction* current = nullptr;
-    while (!output.empty()) {
-        const std::string_view line = output.substr(0, output.find('\n'));
-        output.remove_prefix(std::min(line.size() + 1, output.size()));
+    for (const std::string_view line : base::split_terminated(output, '\n')) {
         if (line.starts_with("---TRANSACTION ")) {
             constexpr std::string_view prepared = ", ACTIVE (PREPARED) ";
             current = line.find(prepared) == std::string_view::npos ? nullptr : &status.prepared[number_after(line, "---TRANSACTION ")];

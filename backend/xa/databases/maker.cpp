@@ -8,6 +8,8 @@
 #include <limits>
 #include <regex>
 
+#include "base/strings.h"
+
 namespace indoubt::databases {
 
 namespace {
@@ -306,8 +308,7 @@ bool is_named(const Maker& maker, std::string_view typed) {
     if (typed == maker.global) return true;
     if (maker.manager == Manager::narayana && mentions_uid(typed, maker)) return true;
     constexpr std::string_view padding = " \t\r\n\"'";
-    typed.remove_prefix(std::min(typed.find_first_not_of(padding), typed.size()));
-    typed = typed.substr(0, typed.find_last_not_of(padding) + 1);
+    typed = base::trimmed(typed, padding);
     if (typed.empty()) return false;
     if (typed == maker.global || typed == maker.branch_uid) return true;
     // Bitronix and MySQL print the bytes of the global id in uppercase hexadecimal.
@@ -315,8 +316,7 @@ bool is_named(const Maker& maker, std::string_view typed) {
     if (maker.alone || format.size() == maker.group.size() || format == word(maker.manager)) return false;
     if (typed.starts_with("0x")) typed.remove_prefix(2);
     const std::string_view bytes = std::string_view(maker.group).substr(format.size() + 1);
-    return typed.size() == 2 * bytes.size() &&
-           std::ranges::equal(typed, hex_of(bytes), [](unsigned char given, char digit) { return std::tolower(given) == digit; });
+    return base::lower(typed) == hex_of(bytes);
 }
 
 std::string_view plain_name(const Maker& maker) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a branch at MariaDB or MySQL has locked, and who waits for it.
 #include <algorithm>
-#include <cctype>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "xa/databases/mariadb_server.h"
 #include "xa/databases/query_values.h"
@@ -46,9 +46,7 @@ constexpr const char* innodb_wait_columns =
 bool MariadbServer::Preparer::prepared(const Branch& listed) const {
     const auto same = [](std::string printed, const std::string& bytes) {
         if (printed.ends_with('\0')) printed.pop_back();  // MariaDB adds it to the digits
-        if (printed == bytes) return true;
-        for (char& letter : printed) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-        return printed == "0x" + hex_of(bytes);
+        return printed == bytes || base::lower(printed) == "0x" + hex_of(bytes);
     };
     const auto id = xa_of_sql(listed.listed);
     return id && same(global, id->global) && same(branch, id->branch);

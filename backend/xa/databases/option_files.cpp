@@ -2,7 +2,6 @@
 #include "xa/databases/option_files.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <filesystem>
 #include <set>
@@ -11,27 +10,20 @@
 #include <vector>
 
 #include "base/bounded_read.h"
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace indoubt::databases {
 
 namespace {
 
-std::string without_blanks(std::string_view line) {
-    const std::size_t first = line.find_first_not_of(" \t\r");
-    return first == std::string_view::npos ? std::string() : std::string(line.substr(first, line.find_last_not_of(" \t\r") - first + 1));
-}
+std::string without_blanks(std::string_view line) { return std::string(base::trimmed(line, " \t\r")); }
 
 // A value is either quoted, or ends at a comment.
 std::string option_value(std::string_view written) {
     const std::string value = without_blanks(written);
     if (value.starts_with('"') || value.starts_with('\'')) return value.substr(1, value.find(value.front(), 1) - 1);
     return without_blanks(value.substr(0, value.find('#')));
-}
-
-std::string lowercase_group(std::string group) {
-    std::transform(group.begin(), group.end(), group.begin(), [](unsigned char letter) { return static_cast<char>(std::tolower(letter)); });
-    return group;
 }
 
 std::vector<std::string> standard_option_files() {
@@ -62,7 +54,7 @@ struct OptionFileReader {
             if (line.starts_with('!'))
                 done = include(line);
             else if (line.starts_with('['))
-                applies = groups.contains(lowercase_group(without_blanks(line.substr(1, line.find(']') - 1))));
+                applies = groups.contains(base::lower(without_blanks(line.substr(1, line.find(']') - 1))));
             else if (applies && !line.empty() && line.front() != '#' && line.front() != ';')
                 done = read_option(file, line);
             if (!done) return done;
@@ -99,7 +91,7 @@ struct OptionFileReader {
 }  // namespace
 
 base::Result<ClientOptions> read_option_files(const std::string& file, const std::string& group) {
-    OptionFileReader reader{{"client", "client-server", "client-mariadb", lowercase_group(group)}};
+    OptionFileReader reader{{"client", "client-server", "client-mariadb", base::lower(group)}};
     for (const std::string& path : file.empty() ? standard_option_files() : std::vector{file})
         if (const auto done = reader.read_file(path); !done) return done.error();
     return std::move(reader.options);

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "xa/databases/typed_passwords.h"
 
@@ -21,7 +22,7 @@ using base::ErrorCode;
 std::string one_line(std::string text) {
     // libpq follows a connection error with indented lines of general advice.
     for (auto at = text.find("\n\t"); at != std::string::npos; at = text.find("\n\t", at)) text.erase(at, text.find('\n', at + 1) - at);
-    while (!text.empty() && (text.back() == '\n' || text.back() == ' ')) text.pop_back();
+    text.resize(base::trimmed_end(text, "\n ").size());
     std::replace(text.begin(), text.end(), '\n', ' ');
     return text;
 }

@@ -6,6 +6,7 @@
 #include <map>
 #include <sstream>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "xa/databases/query_values.h"
 #include "xa/databases/wait_queue.h"
@@ -311,8 +312,7 @@ std::vector<PostgresServer::Privileges> PostgresServer::rights(const std::vector
     m_looked_at.reset();  // a pool or a failover may have put another server behind an old connection
     const auto connected = connection(branches.front()->database);
     if (!connected) return refuse_all(connected.error().message);
-    std::string numbers;
-    for (const Branch* const branch : branches) numbers += (numbers.empty() ? "" : ",") + low_bits(*branch);
+    const std::string numbers = base::join(branches, ",", [](const Branch* branch) { return low_bits(*branch); });
     const auto facts =
         (*connected)
             ->read(

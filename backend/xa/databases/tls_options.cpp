@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/tls_options.h"
 
-#include <cctype>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace indoubt::databases {
@@ -12,9 +12,8 @@ namespace {
 
 // ssl-mode, ssl_mode, sslmode and sslMode are the same option.
 std::string without_separators(std::string_view written) {
-    std::string plain;
-    for (const unsigned char letter : written)
-        if (letter != '-' && letter != '_') plain += static_cast<char>(std::tolower(letter));
+    std::string plain = base::lower(written);
+    std::erase_if(plain, [](char letter) { return letter == '-' || letter == '_'; });
     return plain;
 }
 

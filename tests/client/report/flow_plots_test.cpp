@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The charts of a report: what they draw, and that their captions say the same in numbers.
 #include "client/report/flow_plots.h"
+#include "base/strings.h"
 
 #include <QXmlStreamReader>
 
@@ -38,7 +39,7 @@ std::vector<report::Plot> plots_of(const summary::Tally& tally, report::Span spa
     return report::flow_plots(counter.flow(), troubles, nullptr, true);
 }
 
-QString words(const report::Plot& plot) { return QString::fromStdString(report::joined({plot.caption.begin(), plot.caption.end()}, " ")); }
+QString words(const report::Plot& plot) { return QString::fromStdString(base::join({plot.caption.begin(), plot.caption.end()}, " ")); }
 
 }  // namespace
 

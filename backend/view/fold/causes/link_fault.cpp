@@ -2,8 +2,9 @@
 #include "view/fold/causes/link_fault.h"
 
 #include <algorithm>
-#include <cctype>
 #include <sstream>
+
+#include "base/strings.h"
 
 namespace indoubt::view {
 
@@ -49,7 +50,7 @@ std::optional<LinkFault> link_fault_of(const std::string& rule) {
         return std::nullopt;
     }
     if (fault.act != LinkFault::Act::cut) words >> fault.kind;
-    for (char& letter : fault.kind) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+    fault.kind = base::upper(fault.kind);
     std::vector<NodeId>* side = &fault.from;
     while (words >> word) {
         if (word == "from" || word == "to" || word == "and") {
