@@ -2,9 +2,10 @@
 #include "base/shown_text.h"
 
 #include <algorithm>
-#include <cstdio>
 
+#include "base/encoding.h"
 #include "base/plain_text.h"
+#include "base/strings.h"
 #include "base/utf8.h"
 
 namespace indoubt::base {
@@ -27,11 +28,7 @@ bool is_harmless(char c) {
 }
 
 std::string sign_of(char32_t c) {
-    if (c >= 0x20 && c != 0x7f) {
-        char name[16];
-        std::snprintf(name, sizeof name, "<U+%04X>", static_cast<unsigned>(c));
-        return name;
-    }
+    if (c >= 0x20 && c != 0x7f) return "<U+" + upper(hex_number(c, 4)) + ">";
     const char32_t picture = c == 0x7f ? 0x2421 : 0x2400 + c;
     return {'\xe2', '\x90', static_cast<char>(0x80 | (picture & 0x3f))};
 }

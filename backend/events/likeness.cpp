@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "base/account_number.h"
+#include "base/encoding.h"
 #include "base/limits.h"
 #include "base/strings.h"
 #include "base/time_zone.h"
@@ -44,11 +45,7 @@ Likeness::Account account_of(const Payment& payment, LegKind kind, const std::st
     return {{}, {}, bank};
 }
 
-std::string short_digest(const std::string& text) {
-    char digits[17];
-    std::snprintf(digits, sizeof digits, "%016llx", static_cast<unsigned long long>(base::digest128(text).high));
-    return digits;
-}
+std::string short_digest(const std::string& text) { return base::hex_number(base::digest128(text).high); }
 
 std::string id_of(const std::string& id) { return id == "NOTPROVIDED" ? std::string() : id; }  // the ISO 20022 placeholder for a missing id
 

@@ -6,6 +6,7 @@
 #include <ctime>
 #include <map>
 
+#include "base/encoding.h"
 #include "base/utf8.h"
 #include "events/series.h"
 #include "indoubt/v1/event.pb.h"
@@ -86,12 +87,7 @@ std::string summary(const Descriptor& type, std::string_view bytes) {
 }
 
 std::string quoted_bytes(std::string_view bytes) {
-    constexpr std::string_view digits = "0123456789abcdef";
-    std::string text;
-    for (const char c : bytes.substr(0, 32)) {
-        text += digits[static_cast<unsigned char>(c) >> 4];
-        text += digits[static_cast<unsigned char>(c) & 0xf];
-    }
+    const std::string text = base::hex_of(bytes.substr(0, 32));
     return bytes.size() > 32 ? text + " .. (" + std::to_string(bytes.size()) + " bytes)" : text;
 }
 

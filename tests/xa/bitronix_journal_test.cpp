@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <string>
 
+#include "base/encoding.h"
 #include "support/test_main.h"
 #include "xa/bitronix_files.h"
 #include "xa/databases/judge.h"
@@ -37,7 +38,7 @@ class BitronixJournalTest : public QObject {
   private slots:
     // The expected bytes are a PREPARING record as Bitronix 2.1.4 wrote it.
     void the_test_writer_agrees_with_the_library() {
-        QCOMPARE(hex_of(tests::bitronix_record(m_id, preparing, 0xc2cb92, 2)),
+        QCOMPARE(base::hex_of(tests::bitronix_record(m_id, preparing, 0xc2cb92, 2)),
                  std::string("00000007000000410000001c0000000000c2cb9200000002422ba0b0167061792d6e6f64652d31"
                              "0000000000c2cb8b0000000100000002000462616e6b00066f7264657273786e7442"));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A damaged log never turns a commit into the advice to roll back, and an oversized one is refused.
 #include "xa/damaged_logs.h"
+#include "base/encoding.h"
 
 #include <sys/stat.h>
 
@@ -28,7 +29,7 @@ class DamagedLogsTest : public QObject {
                 for (int bit = 0; bit < 8; ++bit) masks.emplace_back(1, static_cast<char>(1 << bit));
                 for (const std::string& mask : masks)
                     QVERIFY2(!log.misleads(log.damaged(offset, mask)),
-                             (log.file.string() + " at " + std::to_string(offset) + ", mask " + hex_of(mask)).c_str());
+                             (log.file.string() + " at " + std::to_string(offset) + ", mask " + base::hex_of(mask)).c_str());
             }
         }
     }

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/encoding.h"
 #include "cli/common/context.h"
 #include "events/fields.h"
 
@@ -40,10 +41,7 @@ struct JsonFields : events::ByType<JsonFields> {
         if (const auto* held = std::get_if<std::shared_ptr<const T>>(&x)) field(number, name, *held);
     }
     void bytes(int, const char* name, const std::string& x) {
-        std::string digits;
-        for (const char byte : x)
-            for (const int shift : {4, 0}) digits += "0123456789abcdef"[static_cast<unsigned char>(byte) >> shift & 15];
-        if (all || !x.empty()) json[name] = digits;
+        if (all || !x.empty()) json[name] = base::hex_of(x);
     }
 
     template <class T>

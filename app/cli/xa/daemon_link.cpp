@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "base/encoding.h"
 #include "cli/common/find_payment.h"
 #include "client/api/running.h"
 #include "view/fold/xa.h"
@@ -18,11 +19,7 @@ namespace {
 // An XID's counter holds the 40 bits of the transaction id, which is written with its lowest digit first.
 constexpr std::size_t transaction_id_digits = 10;
 
-std::string transaction_id_of(const base::Xid& xid) {
-    std::string id;
-    for (std::uint64_t rest = xid.counter; id.size() < transaction_id_digits; rest >>= 4) id += "0123456789abcdef"[rest & 15];
-    return id;
-}
+std::string transaction_id_of(const base::Xid& xid) { return base::hex_lowest_first(xid.counter, transaction_id_digits); }
 
 bool is_short_xid(const std::string& typed) {
     constexpr std::size_t digits_min = 4, between = 2;

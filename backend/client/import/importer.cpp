@@ -5,13 +5,13 @@
 #include <array>
 #include <chrono>
 #include <condition_variable>
-#include <cstdio>
 #include <deque>
 #include <map>
 #include <mutex>
 #include <set>
 #include <thread>
 
+#include "base/encoding.h"
 #include "base/hash.h"
 #include "events/iso_status.h"
 #include "events/likeness.h"
@@ -283,10 +283,7 @@ std::string idempotency_key_of(const PaymentOrder& order) {
     add(written(order.creditor_written, order.creditor));
     add(std::to_string(order.position));
     const base::Digest128 digest = base::digest128(all);
-    char row[48];
-    std::snprintf(row, sizeof row, "import-%016llx%016llx", static_cast<unsigned long long>(digest.high),
-                  static_cast<unsigned long long>(digest.low));
-    return row;
+    return "import-" + base::hex_number(digest.high) + base::hex_number(digest.low);
 }
 
 std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapping, std::int64_t now_ns, OrderResult& rejection) {

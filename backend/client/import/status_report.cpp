@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "base/account_number.h"
+#include "base/encoding.h"
 #include "base/hash.h"
 #include "base/money.h"
 #include "base/strings.h"
@@ -168,10 +169,7 @@ class Report {
         root.append_attribute("xmlns") = ("urn:iso:std:iso:20022:tech:xsd:" + m_name).c_str();
         m_body = root.append_child("CstmrPmtStsRpt");
         pugi::xml_node header = m_body.append_child("GrpHdr");
-        char id[36];
-        std::snprintf(id, sizeof id, "STS-%016llx",
-                      static_cast<unsigned long long>(base::Hasher().add(seed).add(static_cast<std::uint64_t>(now_ns)).value()));
-        add(header, "MsgId", id);
+        add(header, "MsgId", "STS-" + base::hex_number(base::Hasher().add(seed).add(static_cast<std::uint64_t>(now_ns)).value()));
         add(header, "CreDtTm", date_time_of_ns(now_ns));
     }
 

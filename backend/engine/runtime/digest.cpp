@@ -5,12 +5,12 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cstdio>
 #include <string>
 #include <tuple>
 #include <vector>
 
 #include "base/account_number.h"
+#include "base/encoding.h"
 #include "base/limits.h"
 #include "base/reason_code.h"
 #include "base/text.h"
@@ -157,11 +157,7 @@ base::Error key_stored_for(const events::Record& scheduled) {
                                       "accepted. Use a new key, or resend the original payment unchanged", scheduled.idempotency_key, scheduled.parking->due), base::ReasonCode::key_reused);
 }
 
-std::string digest_text(const base::Digest128& digest) {
-    char text[33];
-    std::snprintf(text, sizeof text, "%016llx%016llx", static_cast<unsigned long long>(digest.high), static_cast<unsigned long long>(digest.low));
-    return text;
-}
+std::string digest_text(const base::Digest128& digest) { return base::hex_number(digest.high) + base::hex_number(digest.low); }
 
 std::optional<base::Digest128> digest_from(std::string_view text) {
     base::Digest128 digest;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/security/address.h"
+#include "base/encoding.h"
 #include "base/percent.h"
+#include "base/strings.h"
 
 #include <cctype>
 
@@ -27,7 +29,7 @@ std::optional<std::string> socket_of(std::string_view address) {
 std::string uri_of(std::string_view address) {
     const auto socket = socket_of(address);
     if (!socket) return std::string(address);
-    constexpr std::string_view digits = "0123456789ABCDEF", plain = "/-._~";
+    constexpr std::string_view plain = "/-._~";
     std::string uri(scheme);
     // "//" would begin the name of a host.
     for (const char c : std::string_view(*socket).substr(socket->starts_with("//") ? socket->find_first_not_of('/') - 1 : 0)) {
@@ -35,7 +37,7 @@ std::string uri_of(std::string_view address) {
         if (byte < 0x80 && (std::isalnum(byte) != 0 || plain.find(c) != std::string_view::npos))
             uri += c;
         else
-            uri.append({'%', digits[byte >> 4], digits[byte & 15]});
+            uri += '%' + base::upper(base::hex_number(byte, 2));
     }
     return uri;
 }

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/encoding.h"
 #include "base/strings.h"
 #include "base/text.h"
 #include "net/security/files.h"
@@ -17,16 +18,7 @@ namespace {
 constexpr std::size_t token_bytes = 32;
 constexpr std::size_t token_digits = token_bytes * 2;
 
-std::string hexadecimal(const unsigned char* bytes, std::size_t count) {
-    static constexpr char digits[] = "0123456789abcdef";
-    std::string text;
-    text.reserve(2 * count);
-    for (std::size_t i = 0; i < count; ++i) {
-        text += digits[bytes[i] >> 4];
-        text += digits[bytes[i] & 15];
-    }
-    return text;
-}
+std::string hexadecimal(const unsigned char* bytes, std::size_t count) { return base::hex_of({reinterpret_cast<const char*>(bytes), count}); }
 
 bool well_formed(std::string_view token) {
     return token.size() == token_digits &&

@@ -11,6 +11,7 @@
 #include <optional>
 #include <set>
 
+#include "base/encoding.h"
 #include "base/limits.h"
 #include "base/plain_text.h"
 #include "base/utf8.h"
@@ -41,10 +42,7 @@ constexpr std::string_view kNoId = "NOTPROVIDED";  // what ISO 20022 writes wher
 
 std::string message_id_of(std::string_view content) {
     const base::Digest128 digest = base::digest128(content);
-    char id[36];
-    std::snprintf(id, sizeof id, "csv-%016llx%08llx", static_cast<unsigned long long>(digest.high),
-                  static_cast<unsigned long long>(digest.low >> 32));
-    return id;
+    return "csv-" + base::hex_number(digest.high) + base::hex_number(digest.low >> 32, 8);
 }
 
 // Only ASCII letters and digits count, so that saving a file with another encoding, separator or line ending keeps its digest.

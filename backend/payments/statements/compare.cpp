@@ -7,6 +7,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "base/encoding.h"
 #include "base/hash.h"
 #include "base/limits.h"
 #include "base/utf8.h"
@@ -81,7 +82,6 @@ Entry stored_form(Entry entry) {
 }  // namespace
 
 std::string difference_id(const events::Reconciliation& of, const Difference& difference) {
-    constexpr std::string_view digits = "0123456789abcdef";
     base::Hasher hasher;
     hasher.add(of.node.name())
         .add(of.account)
@@ -89,9 +89,7 @@ std::string difference_id(const events::Reconciliation& of, const Difference& di
         .add(difference.entry_key)
         .add(difference.entry.day);
     hasher.add(static_cast<std::uint64_t>(difference.statement_minor)).add(static_cast<std::uint64_t>(difference.ledger_minor));
-    std::string id;
-    for (std::uint64_t bits = hasher.value(); id.size() < 14; bits /= digits.size()) id += digits[bits % digits.size()];
-    return id;
+    return base::hex_lowest_first(hasher.value(), 14);
 }
 
 void invert(Statement& statement) {

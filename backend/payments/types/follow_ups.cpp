@@ -3,9 +3,9 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cstdio>
 #include <set>
 
+#include "base/encoding.h"
 #include "base/hash.h"
 #include "base/limits.h"
 #include "events/application_key.h"
@@ -24,9 +24,8 @@ constexpr std::size_t number_bytes_max = 10;
 // A key that is too long for the suffix is replaced by its hash. An application's prefix stays, because it shows the owner.
 std::string follow_up_beginning(const std::string& continued) {
     if (continued.size() + behind.size() + number_bytes_max <= base::limits::text_bytes_max) return continued + std::string(behind);
-    char text[36];
     const std::uint64_t one = base::Hasher().add(continued).value(), other = base::Hasher().add("more").add(continued).value();
-    std::snprintf(text, sizeof text, "%016llx%016llx", static_cast<unsigned long long>(one), static_cast<unsigned long long>(other));
+    const std::string text = base::hex_number(one) + base::hex_number(other);
     const std::string_view application = events::application_of_key(continued);
     return (application.empty() ? std::string() : events::application_prefix(application)) + text + std::string(behind);
 }

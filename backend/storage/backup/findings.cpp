@@ -3,9 +3,9 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <utility>
 
+#include "base/encoding.h"
 #include "base/shown_text.h"
 #include "base/utf8.h"
 #include "storage/backup/demo_accounts_finding.h"
@@ -103,24 +103,16 @@ Commands Site::set_aside(const std::vector<std::string>& names) const {
 }
 
 std::string examination_line(const DirectoryExamination& examination) {
-    std::string bytes, line;
+    std::string bytes;
     wire::Encoder(bytes).body(examination);
-    constexpr std::string_view digits = "0123456789abcdef";
-    for (const unsigned char byte : bytes) line += {digits[byte >> 4U], digits[byte & 15U]};
-    return line;
+    return base::hex_of(bytes);
 }
 
 base::Result<DirectoryExamination> parse_examination_line(std::string_view line) {
     const base::Error unreadable = base::invalid_argument(msg("indoubtd could not examine the directory: %1", line));
-    std::string bytes;
-    for (std::size_t at = 0; at < line.size(); at += 2) {
-        unsigned char byte = 0;
-        const char* digits = line.data() + at;
-        if (at + 1 == line.size() || std::from_chars(digits, digits + 2, byte, 16).ptr != digits + 2) return unreadable;
-        bytes += static_cast<char>(byte);
-    }
+    const auto bytes = base::from_hex(line);
     DirectoryExamination examination;
-    if (wire::Failure failure; !wire::Decoder(bytes, failure, true).body(examination)) return unreadable;
+    if (wire::Failure failure; !bytes || !wire::Decoder(*bytes, failure, true).body(examination)) return unreadable;
     return examination;
 }
 

@@ -2,11 +2,11 @@
 #include "storage/backup/manifest.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <fstream>
 #include <sstream>
 #include <utility>
 
+#include "base/encoding.h"
 #include "base/reason_code.h"
 #include "base/text.h"
 #include "storage/disk/directory_files.h"
@@ -18,12 +18,6 @@ namespace {
 
 constexpr int version = 1;
 constexpr std::size_t read_bytes = 1u << 20;
-
-std::string hex(std::uint64_t number, int digits) {
-    char digits_of[20];
-    std::snprintf(digits_of, sizeof digits_of, "%0*llx", digits, static_cast<unsigned long long>(number));
-    return digits_of;
-}
 
 base::Error damaged(const std::string& why) {
     return base::data_loss(base::verbatim(std::string("the file ") + storage::manifest_file + " is damaged: " + why));
@@ -48,22 +42,22 @@ std::string text(const Manifest& manifest) {
     std::ostringstream out;
     out << "indoubt-backup " << version << "\n";
     out << "cut " << manifest.hlc << "\n";
-    out << "identity " << hex(manifest.identity, 16) << "\n";
+    out << "identity " << base::hex_number(manifest.identity, 16) << "\n";
     out << "name " << on_one_line(manifest.name) << "\n";
     out << "protocol " << manifest.protocol << "\n";
     for (const SavedLog& log : manifest.logs) {
-        out << "log " << log.node.name() << " " << log.last_lsn << " " << log.last_life << " " << log.bytes << " " << hex(log.checksum, 8)
-            << "\n";
+        out << "log " << log.node.name() << " " << log.last_lsn << " " << log.last_life << " " << log.bytes << " "
+            << base::hex_number(log.checksum, 8) << "\n";
         if (!log.damage.empty()) out << "damaged " << log.written_lsn << " " << on_one_line(log.damage) << "\n";
     }
     for (const auto& [name, sum] :
          {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules), std::pair("types ", manifest.types),
           std::pair("journal ", manifest.journal), std::pair("subscriptions ", manifest.subscriptions), std::pair("risk ", manifest.risk),
           std::pair("configuration ", manifest.configuration), std::pair("feed-key ", manifest.feed_key)})
-        if (sum) out << name << sum->bytes << " " << hex(sum->checksum, 8) << "\n";
+        if (sum) out << name << sum->bytes << " " << base::hex_number(sum->checksum, 8) << "\n";
     if (!manifest.journal_damage.empty()) out << "journal-damaged " << on_one_line(manifest.journal_damage) << "\n";
     const std::string lines = out.str();
-    return lines + "end " + hex(wire::crc32c(lines), 8) + "\n";
+    return lines + "end " + base::hex_number(wire::crc32c(lines), 8) + "\n";
 }
 
 base::Result<Manifest> parse_manifest(const std::string& text) {
@@ -79,7 +73,7 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
     if (found_version > version)
         return base::failed_precondition(base::verbatim("the backup was written by a newer version; restore it with that version"),
                                          base::ReasonCode::data_too_new);
-    if (text.substr(end) != "end " + hex(wire::crc32c(text.substr(0, end)), 8) + "\n") return damaged("its checksum is wrong");
+    if (text.substr(end) != "end " + base::hex_number(wire::crc32c(text.substr(0, end)), 8) + "\n") return damaged("its checksum is wrong");
     while (std::getline(lines, line)) {
         std::istringstream words(line);
         words >> word;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/encoding.h"
 #include "base/spelling.h"
 #include "base/utf8.h"
 #include "events/references.h"
@@ -15,14 +16,6 @@ namespace {
 
 constexpr std::size_t gram_bytes = 3;
 constexpr std::size_t query_grams_max = 12;
-
-void append_gram(std::string& out, std::string_view text, std::size_t at) {
-    constexpr std::string_view digits = "0123456789abcdef";
-    for (const char c : text.substr(at, gram_bytes)) {
-        out += digits[static_cast<unsigned char>(c) / 16];
-        out += digits[static_cast<unsigned char>(c) % 16];
-    }
-}
 
 class GramDocument {
   public:
@@ -42,10 +35,8 @@ class GramDocument {
   private:
     void add(std::string piece) {
         if (std::ranges::find(m_pieces, piece) != m_pieces.end()) return;
-        for (std::size_t at = 0; at + gram_bytes <= piece.size(); ++at) {
-            append_gram(m_tokens, piece, at);
-            m_tokens += ' ';
-        }
+        const std::string digits = base::hex_of(piece);
+        for (std::size_t at = 0; at + gram_bytes <= piece.size(); ++at) m_tokens.append(digits, 2 * at, 2 * gram_bytes) += ' ';
         m_pieces.push_back(std::move(piece));
     }
     std::vector<std::string> m_pieces;
@@ -107,8 +98,7 @@ std::string GramQueries::text(std::string_view spelled) {
     const std::size_t last = spelled.size() - gram_bytes;
     for (std::size_t shift = 0; shift < gram_bytes; ++shift)  // trigrams that do not overlap come first
         for (std::size_t back = shift; back <= last && chosen.size() < query_grams_max; back += gram_bytes) {
-            std::string token;
-            append_gram(token, spelled, last - back);
+            std::string token = base::hex_of(spelled.substr(last - back, gram_bytes));
             if (is_common(token))
                 common = token;
             else if (std::ranges::find(chosen, token) == chosen.end())

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/queries/margin_history.h"
 
-#include <cstdio>
 #include <cstdlib>
 
+#include "base/encoding.h"
 #include "base/hash.h"
 #include "events/clearing_leg.h"
 #include "events/likeness.h"
@@ -40,11 +40,9 @@ std::string margin_date(const events::Payment& payment) {
 }
 
 std::string margin_key_prefix(const std::string& date, const AccountId& house, const AccountId& member) {
-    const unsigned long long accounts =
+    const std::uint64_t accounts =
         base::Hasher().add(house.node.packed()).add(house.name).add(member.node.packed()).add(member.name).value();
-    char digits[20];
-    std::snprintf(digits, sizeof digits, "/%016llx-", accounts);
-    return std::string(events::margin_key_prefix) + date + digits;
+    return std::string(events::margin_key_prefix) + date + "/" + base::hex_number(accounts) + "-";
 }
 
 void MarginHistory::add(const events::Payment& payment, MarginPayment entry) {

@@ -5,19 +5,14 @@
 #include <limits>
 #include <map>
 
+#include "base/encoding.h"
 #include "base/hash.h"
 
 namespace indoubt::databases {
 
 namespace {
 
-std::string short_id(const std::string& group) {
-    constexpr int digits = 10;
-    std::string text;
-    std::uint64_t rest = base::Hasher().add(group).value();
-    for (int at = 0; at < digits; ++at, rest >>= 4) text += "0123456789abcdef"[rest & 15];
-    return text;
-}
+std::string short_id(const std::string& group) { return base::hex_lowest_first(base::Hasher().add(group).value(), 10); }
 
 }  // namespace
 

@@ -8,6 +8,7 @@
 #include <limits>
 #include <regex>
 
+#include "base/encoding.h"
 #include "base/strings.h"
 
 namespace indoubt::databases {
@@ -130,11 +131,11 @@ void streaming_job(const XaId& id, Maker& maker) {
         maker.manager = manager;
         maker.instance = job;
         maker.global = job + " subtask " + std::to_string(subtask) + rest;
-        maker.branch_uid = std::to_string(id.format) + ":" + hex_of(global) + ":" + hex_of(branch);
+        maker.branch_uid = std::to_string(id.format) + ":" + base::hex_of(global) + ":" + base::hex_of(branch);
     };
     if (generated && global.size() == flink_job_bytes + numbers_bytes) {
         const std::uint64_t checkpoint = little_endian(global.substr(flink_job_bytes + 4));
-        describe(Manager::flink, hex_of(global.substr(0, flink_job_bytes)), little_endian(global.substr(flink_job_bytes, 4)),
+        describe(Manager::flink, base::hex_of(global.substr(0, flink_job_bytes)), little_endian(global.substr(flink_job_bytes, 4)),
                  " checkpoint " + std::to_string(checkpoint));
         maker.alone = checkpoint == 0;  // every restart of the job begins with this number
     } else if (generated && global.size() == seatunnel_job_bytes + numbers_bytes) {
@@ -147,7 +148,7 @@ void streaming_job(const XaId& id, Maker& maker) {
     } else if (id.format == flink_sink_v2_format && (global.size() == 20 || global.size() == 34) &&
                (branch.size() == 12 || branch.size() == 13)) {
         // Flink passes the unused ends of its buffers too, which explains the larger sizes.
-        describe(Manager::flink, hex_of(global.substr(0, flink_job_bytes)), big_endian(global.substr(flink_job_bytes, 4)),
+        describe(Manager::flink, base::hex_of(global.substr(0, flink_job_bytes)), big_endian(global.substr(flink_job_bytes, 4)),
                  " checkpoint " + std::to_string(big_endian(branch.substr(4, 8))));
         maker.alone = true;  // all checkpoints of a subtask have the same global id, but each has its own outcome
     }
@@ -316,7 +317,7 @@ bool is_named(const Maker& maker, std::string_view typed) {
     if (maker.alone || format.size() == maker.group.size() || format == word(maker.manager)) return false;
     if (typed.starts_with("0x")) typed.remove_prefix(2);
     const std::string_view bytes = std::string_view(maker.group).substr(format.size() + 1);
-    return base::lower(typed) == hex_of(bytes);
+    return base::lower(typed) == base::hex_of(bytes);
 }
 
 std::string_view plain_name(const Maker& maker) {

@@ -2,6 +2,7 @@
 // What a branch at MariaDB or MySQL has locked, and who waits for it.
 #include <algorithm>
 
+#include "base/encoding.h"
 #include "base/strings.h"
 #include "base/text.h"
 #include "xa/databases/mariadb_server.h"
@@ -46,7 +47,7 @@ constexpr const char* innodb_wait_columns =
 bool MariadbServer::Preparer::prepared(const Branch& listed) const {
     const auto same = [](std::string printed, const std::string& bytes) {
         if (printed.ends_with('\0')) printed.pop_back();  // MariaDB adds it to the digits
-        return printed == bytes || base::lower(printed) == "0x" + hex_of(bytes);
+        return printed == bytes || base::lower(printed) == "0x" + base::hex_of(bytes);
     };
     const auto id = xa_of_sql(listed.listed);
     return id && same(global, id->global) && same(branch, id->branch);

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <chrono>
 #include <limits>
 #include <thread>
 
+#include "base/encoding.h"
 #include "base/text.h"
 #include "xa/databases/xa_id.h"
 
@@ -23,16 +23,11 @@ using base::ErrorCode;
 // A row of MySQL's XA RECOVER CONVERT XID, spelled as MariaDB's XA RECOVER FORMAT='SQL' would. Both servers accept that spelling.
 std::string spelled_xid(const Row& row) {
     const std::string& digits = text(row, 3);  // 0x, then the global id and the branch id
-    std::string bytes;
-    for (std::size_t at = 2; at + 1 < digits.size(); at += 2) {
-        unsigned char byte = 0;
-        std::from_chars(digits.data() + at, digits.data() + at + 2, byte, 16);
-        bytes += static_cast<char>(byte);
-    }
+    const std::string bytes = digits.size() < 2 ? "" : base::from_hex(digits.substr(2, digits.size() / 2 * 2 - 2)).value_or("");
     const bool plain = std::all_of(bytes.begin(), bytes.end(), [](unsigned char letter) {
         return (letter < 0x80 && std::isalnum(letter) != 0) || letter == '-' || letter == '_' || letter == ' ';
     });
-    const auto literal = [plain](const std::string& part) { return plain ? "'" + part + "'" : "X'" + hex_of(part) + "'"; };
+    const auto literal = [plain](const std::string& part) { return plain ? "'" + part + "'" : "X'" + base::hex_of(part) + "'"; };
     const std::size_t global = std::min(number<std::size_t>(row, 1), bytes.size());
     const auto format = number<std::int64_t>(row, 0);
     std::string xid = literal(bytes.substr(0, global));

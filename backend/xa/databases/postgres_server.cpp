@@ -6,6 +6,7 @@
 #include <map>
 #include <sstream>
 
+#include "base/encoding.h"
 #include "base/strings.h"
 #include "base/text.h"
 #include "xa/databases/query_values.h"
@@ -50,9 +51,7 @@ std::string as_literal(const std::string& text) {
         else if (letter == '\\')
             literal += "\\\\", escaped = true;
         else if (letter < ' ' || letter == 0x7f) {
-            literal += "\\x";
-            literal += "0123456789abcdef"[letter / 16];
-            literal += "0123456789abcdef"[letter % 16];
+            literal += "\\x" + base::hex_number(letter, 2);
             escaped = true;
         } else
             literal += static_cast<char>(letter);

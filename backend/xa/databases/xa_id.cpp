@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/encoding.h"
 #include "base/utf8.h"
 
 namespace indoubt::databases {
@@ -45,17 +46,6 @@ std::string base64(std::string_view bytes) {
     return text;
 }
 
-std::optional<std::string> from_hex(std::string_view text) {
-    if (text.size() % 2 != 0) return std::nullopt;
-    std::string bytes;
-    for (std::size_t at = 0; at < text.size(); at += 2) {
-        unsigned char byte = 0;
-        if (std::from_chars(&text[at], text.data() + at + 2, byte, 16).ptr != text.data() + at + 2) return std::nullopt;
-        bytes += static_cast<char>(byte);
-    }
-    return bytes;
-}
-
 // Reads 'text' or X'digits' from the start of `rest`, and removes it.
 std::optional<std::string> quoted(std::string_view& rest) {
     const bool digits = rest.starts_with('X');
@@ -65,7 +55,7 @@ std::optional<std::string> quoted(std::string_view& rest) {
     if (end == std::string_view::npos) return std::nullopt;
     const std::string_view inside = rest.substr(1, end - 1);
     rest.remove_prefix(end + 1);
-    return digits ? from_hex(inside) : std::string(inside);
+    return digits ? base::from_hex(inside) : std::string(inside);
 }
 
 bool of_good_size(const XaId& id) { return !id.global.empty() && id.global.size() <= part_bytes_max && id.branch.size() <= part_bytes_max; }
@@ -111,16 +101,7 @@ std::optional<XaId> xa_of_sql(std::string_view data) {
 std::string sql_of(const XaId& id) {
     // SQL has no negative format ids, so the JDBC drivers send the same 32 bits as an unsigned number.
     const std::int64_t format = id.format < 0 ? static_cast<std::uint32_t>(id.format) : id.format;
-    return "X'" + hex_of(id.global) + "',X'" + hex_of(id.branch) + "'," + std::to_string(format);
-}
-
-std::string hex_of(std::string_view bytes) {
-    std::string text;
-    for (const unsigned char byte : bytes) {
-        text += "0123456789abcdef"[byte / 16];
-        text += "0123456789abcdef"[byte % 16];
-    }
-    return text;
+    return "X'" + base::hex_of(id.global) + "',X'" + base::hex_of(id.branch) + "'," + std::to_string(format);
 }
 
 bool is_readable(std::string_view bytes) {
@@ -128,6 +109,6 @@ bool is_readable(std::string_view bytes) {
     return base::valid_utf8(bytes) && std::all_of(bytes.begin(), bytes.end(), seen);
 }
 
-std::string readable(std::string_view bytes) { return is_readable(bytes) ? std::string(bytes) : hex_of(bytes); }
+std::string readable(std::string_view bytes) { return is_readable(bytes) ? std::string(bytes) : base::hex_of(bytes); }
 
 }  // namespace indoubt::databases

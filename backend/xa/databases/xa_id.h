@@ -33,6 +33,5 @@ std::string sql_of(const XaId& id);
 // For display: the text if it is readable, otherwise hexadecimal digits.
 bool is_readable(std::string_view bytes);  // text without control characters
 std::string readable(std::string_view bytes);
-std::string hex_of(std::string_view bytes);  // lowercase
 
 }  // namespace indoubt::databases
