@@ -19,6 +19,13 @@ class EncodingTest : public QObject {
         QCOMPARE(base::hex_lowest_first(0x0123456789abcdef, 10), "fedcba9876");
         QCOMPARE(base::hex_lowest_first(0x1f, 4), "f100");
     }
+
+    void base64_is_padded_and_strict() {
+        QCOMPARE(base::base64("A") + base::base64("AB") + base::base64("\xfb\xff\xbf") + base::base64(""), "QQ==QUI=+/+/");
+        QVERIFY(base::from_base64("QQ==") == "A" && base::from_base64("QUI=") == "AB" && base::from_base64("") == "");
+        for (const char* malformed : {"QQ", "QQ..", "QUI ", "Q===", "====", "QQ=A", "QQ==QQ==", "-_-_"})
+            QVERIFY2(!base::from_base64(malformed), malformed);
+    }
 };
 
 INDOUBT_TEST(EncodingTest);

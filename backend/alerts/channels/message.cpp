@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "base/encoding.h"
 #include "base/strings.h"
 #include "view/summary/incident_text.h"
 
@@ -22,18 +23,6 @@ std::string utc(std::int64_t ns) {
     return {text, std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts)};
 }
 
-std::string base64(std::string_view bytes) {
-    static constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string text;
-    for (std::size_t at = 0; at < bytes.size(); at += 3) {
-        const std::size_t count = std::min<std::size_t>(3, bytes.size() - at);
-        std::uint32_t bits = 0;
-        for (std::size_t i = 0; i < 3; ++i) bits = bits << 8 | (i < count ? static_cast<unsigned char>(bytes[at + i]) : 0U);
-        for (std::size_t i = 0; i < 4; ++i) text += i <= count ? letters[bits >> (18 - 6 * i) & 63] : '=';
-    }
-    return text;
-}
-
 bool continues(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
 
 // Encodes RFC 2047 words of at most 75 characters, without splitting a UTF-8 sequence.
@@ -43,7 +32,7 @@ std::string header(std::string_view text) {
     while (!text.empty()) {
         std::size_t size = std::min(bytes_most, text.size());
         while (size < text.size() && size > 1 && continues(text[size])) --size;
-        words += (words.empty() ? "" : "\r\n ") + ("=?UTF-8?B?" + base64(text.substr(0, size)) + "?=");
+        words += (words.empty() ? "" : "\r\n ") + ("=?UTF-8?B?" + base::base64(text.substr(0, size)) + "?=");
         text.remove_prefix(size);
     }
     return words;
@@ -184,7 +173,7 @@ std::string as_mail(const Message& message, const std::vector<std::string>& to, 
     mail += "\r\nSubject: " + header(title(message)) +
             "\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; "
             "charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n";
-    const std::string text = base64(body(message));
+    const std::string text = base::base64(body(message));
     constexpr std::size_t line = 76;
     for (std::size_t at = 0; at < text.size(); at += line) mail += text.substr(at, line) + "\r\n";
     return mail;

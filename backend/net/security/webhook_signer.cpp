@@ -6,6 +6,8 @@
 #include <array>
 #include <sstream>
 
+#include "base/encoding.h"
+
 namespace indoubt::security {
 namespace {
 
@@ -44,12 +46,11 @@ std::string WebhookSigner::sign(const std::string& id, const std::string& timest
     const std::vector<unsigned char> bytes(content.begin(), content.end());
     std::string signatures;
     for (const auto& key : m_keys) {
-        std::array<unsigned char, EVP_MAX_MD_SIZE> digest{}, encoded{};  // 32 bytes take 45 in base64.
+        std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
         unsigned size = 0;
         const auto* done = HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), bytes.data(), bytes.size(), digest.data(), &size);
         INDOUBT_CHECK(done != nullptr, "out of memory");
-        const int digits = EVP_EncodeBlock(encoded.data(), digest.data(), static_cast<int>(size));
-        signatures += (signatures.empty() ? "v1," : " v1,") + std::string(encoded.begin(), encoded.begin() + digits);
+        signatures += (signatures.empty() ? "v1," : " v1,") + base::base64(std::string(digest.begin(), digest.begin() + size));
     }
     return signatures;
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/xa_id.h"
 
-#include <openssl/evp.h>
-
 #include <algorithm>
 #include <charconv>
 
@@ -20,30 +18,6 @@ std::optional<std::int64_t> number(std::string_view text) {
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
     return value;
-}
-
-std::optional<std::string> from_base64(std::string_view text) {
-    if (text.size() % 4 != 0) return std::nullopt;
-    // OpenSSL also accepts surrounding whitespace, and counts the "=" padding as decoded bytes.
-    const std::size_t signs = std::min(text.find('='), text.size());
-    const auto is_sign = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '+' || letter == '/'; };
-    if (text.size() - signs > 2 || !std::all_of(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(signs), is_sign) ||
-        text.find_first_not_of('=', signs) != std::string_view::npos)
-        return std::nullopt;
-    std::string bytes(text.size() / 4 * 3, '\0');
-    const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()), reinterpret_cast<const unsigned char*>(text.data()),
-                                     static_cast<int>(text.size()));
-    if (size < 0) return std::nullopt;
-    bytes.resize(static_cast<std::size_t>(size) - (text.size() - signs));
-    return bytes;
-}
-
-std::string base64(std::string_view bytes) {
-    std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');  // plus OpenSSL's terminating zero
-    const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), reinterpret_cast<const unsigned char*>(bytes.data()),
-                                     static_cast<int>(bytes.size()));
-    text.resize(static_cast<std::size_t>(size));
-    return text;
 }
 
 // Reads 'text' or X'digits' from the start of `rest`, and removes it.
@@ -68,14 +42,14 @@ std::optional<XaId> xa_of_gid(std::string_view gid) {
     const std::size_t second = gid.find('_', first + 1);
     if (second == std::string_view::npos) return std::nullopt;
     const auto format = number(gid.substr(0, first));
-    const auto global = from_base64(gid.substr(first + 1, second - first - 1)), branch = from_base64(gid.substr(second + 1));
+    const auto global = base::from_base64(gid.substr(first + 1, second - first - 1)), branch = base::from_base64(gid.substr(second + 1));
     if (!format || !global || !branch) return std::nullopt;
     XaId id{*format, *global, *branch};
     if (!of_good_size(id)) return std::nullopt;
     return id;
 }
 
-std::string gid_of(const XaId& id) { return std::to_string(id.format) + "_" + base64(id.global) + "_" + base64(id.branch); }
+std::string gid_of(const XaId& id) { return std::to_string(id.format) + "_" + base::base64(id.global) + "_" + base::base64(id.branch); }
 
 std::optional<XaId> xa_of_sql(std::string_view data) {
     XaId id{1, {}, {}};  // the defaults that MariaDB omits: no branch id, and format 1
