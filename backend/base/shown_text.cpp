@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/shown_text.h"
 
+#include <utf8proc.h>
+
 #include <algorithm>
 
 #include "base/encoding.h"
@@ -33,6 +35,16 @@ std::string sign_of(char32_t c) {
     return {'\xe2', '\x90', static_cast<char>(0x80 | (picture & 0x3f))};
 }
 
+// Removes the first character of the text, and returns its width.
+std::size_t take_width(std::string_view& text) {
+    utf8proc_int32_t c = 0;
+    const auto size = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &c);
+    text.remove_prefix(size > 0 ? static_cast<std::size_t>(size) : 1);
+    // Unlike utf8proc, terminals give a column to a spacing mark. A control character takes one when it is shown.
+    if (size <= 0 || utf8proc_category(c) == UTF8PROC_CATEGORY_MC || utf8proc_category(c) == UTF8PROC_CATEGORY_CC) return 1;
+    return static_cast<std::size_t>(utf8proc_charwidth(c));
+}
+
 }  // namespace
 
 bool steers_screen(std::string_view typed) {
@@ -58,6 +70,19 @@ std::string shown(std::string_view typed) {
         out += is_steering(c) ? sign_of(c) : std::string(one);
     }
     return out;
+}
+
+std::size_t display_width(std::string_view text) {
+    std::size_t width = 0;
+    while (!text.empty()) width += take_width(text);
+    return width;
+}
+
+std::string cut_to_width(std::string_view text, std::size_t columns) {
+    if (display_width(text) <= columns) return std::string(text);
+    std::size_t used = 2, end = 0;
+    for (std::string_view rest = text; (used += take_width(rest)) <= columns;) end = text.size() - rest.size();
+    return std::string(text.substr(0, end)) + "..";
 }
 
 }  // namespace indoubt::base

@@ -14,4 +14,9 @@ std::string shown(std::string_view typed);
 // Whether `shown` would change it.
 bool steers_screen(std::string_view typed);
 
+// The columns that a terminal needs: two for a Chinese character, none for a combining accent, and one for a byte of invalid UTF-8.
+std::size_t display_width(std::string_view text);
+// Shortens a text that is wider than `columns`, and ends it with two dots.
+std::string cut_to_width(std::string_view text, std::size_t columns);
+
 }  // namespace indoubt::base

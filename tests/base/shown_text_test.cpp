@@ -36,6 +36,16 @@ class ShownTextTest : public QObject {
         // Replacement symbols are not escaped again, so the function is idempotent.
         QCOMPARE(shown(shown("\x1b\xe2\x80\xae\xff")), shown("\x1b\xe2\x80\xae\xff"));
     }
+
+    void width_counts_the_columns_of_a_terminal() {
+        using indoubt::base::cut_to_width;
+        const std::pair<const char*, std::size_t> cases[] = {{"", 0},       {"Müller", 6}, {"u\u0308", 1},
+                                                             {"王小明", 6}, {"का", 2},     {"\xff\xc3", 2}};
+        for (const auto& [text, width] : cases) QCOMPARE(indoubt::base::display_width(text), width);
+        QCOMPARE(cut_to_width("王小明", 6), "王小明");
+        QCOMPARE(cut_to_width("王小明", 5), "王..");
+        QCOMPARE(cut_to_width("abc", 1), "..");
+    }
 };
 
 INDOUBT_TEST(ShownTextTest);

@@ -6,44 +6,19 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <clocale>
 #include <cstdlib>
 #include <ctime>
-#include <cwchar>
 
-#include "base/plain_text.h"
+#include "base/shown_text.h"
 #include "base/strings.h"
-#include "base/utf8.h"
 #include "base/wide_sum.h"
 #include "cli/common/server_names.h"
-#include "payments/files/text.h"
 
 namespace indoubt::cli {
 
 namespace {
 
-// Places on the screen: a Chinese character takes two, an accent that stands for itself none.
-std::size_t width(const std::string& text) {
-    static const locale_t unicode = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
-    if (unicode == nullptr || !base::valid_utf8(text)) return workload::utf8_length(text);
-    const locale_t before = ::uselocale(unicode);
-    std::size_t places = 0;
-    for (std::size_t at = 0; at < text.size();) {
-        const int one = ::wcwidth(static_cast<wchar_t>(base::next_character(text, at)));
-        places += one < 0 ? 1 : static_cast<std::size_t>(one);
-    }
-    ::uselocale(before);
-    return places;
-}
-
-std::size_t width(const Coloured& cell) { return width(cell.word) + width(cell.rest); }
-
-std::string cut(const std::string& text, std::size_t most) {
-    if (width(text) <= most) return text;
-    std::string out = text;
-    while (!out.empty() && (!base::valid_utf8(out) || width(out) + 2 > most)) out.pop_back();
-    return out + "..";
-}
+std::size_t width(const Coloured& cell) { return base::display_width(cell.word) + base::display_width(cell.rest); }
 
 std::string pad(const Coloured& cell, std::size_t size, Align align) {
     const std::size_t have = width(cell);
@@ -56,14 +31,14 @@ std::string pad(const Coloured& cell, std::size_t size, Align align) {
 std::vector<Coloured> Table::shown(std::vector<Coloured> cells) const {
     for (std::size_t i = 0; i < cells.size(); ++i) {
         cells[i].rest = text_for(stdout, std::string_view(cells[i].rest));
-        if (const std::size_t most = m_columns[i].width_max; most > 0) cells[i].rest = cut(cells[i].rest, most - std::min(most, width(cells[i].word)));
+        if (const std::size_t most = m_columns[i].width_max; most > 0) cells[i].rest = base::cut_to_width(cells[i].rest, most - std::min(most, base::display_width(cells[i].word)));
     }
     return cells;
 }
 
 void Table::measure(const std::vector<Coloured>& cells) {
     if (m_widths.empty())
-        for (const Column& column : m_columns) m_widths.push_back(width(column.title));
+        for (const Column& column : m_columns) m_widths.push_back(base::display_width(column.title));
     const auto row = shown(cells);
     for (std::size_t i = 0; i < row.size(); ++i) m_widths[i] = std::max(m_widths[i], width(row[i]));
 }

@@ -16,14 +16,8 @@ namespace {
 
 constexpr std::size_t padded_most = 80;  // so that one long reason does not widen every other row
 
-std::size_t letters(std::string_view text) {
-    std::size_t count = 0;
-    for (std::size_t at = 0; at < text.size(); ++count) base::next_character(text, at);
-    return count;
-}
-
 std::string padded(const std::string& text, std::size_t width, bool right) {
-    const std::size_t have = letters(text);
+    const std::size_t have = base::display_width(text);
     const std::string space(width > have ? width - have : 0, ' ');
     return right ? space + text : text + space;
 }
@@ -56,7 +50,7 @@ void write_plain(std::string& out, const Table& table) {
     if (table.rows.empty()) lines.clear();
     std::vector<std::size_t> widths(table.columns.size());
     for (const auto& line : lines)
-        for (std::size_t i = 0; i < line.size(); ++i) widths[i] = std::min(std::max(widths[i], letters(line[i])), padded_most);
+        for (std::size_t i = 0; i < line.size(); ++i) widths[i] = std::min(std::max(widths[i], base::display_width(line[i])), padded_most);
     for (const auto& line : lines) {
         std::string text = "  ";
         std::size_t column = text.size();
@@ -65,7 +59,7 @@ void write_plain(std::string& out, const Table& table) {
             column += widths[i] + 2;
             const bool more =
                 std::any_of(line.begin() + static_cast<std::ptrdiff_t>(i) + 1, line.end(), [](const auto& cell) { return !cell.empty(); });
-            if (letters(line[i]) <= widths[i] || !more) continue;
+            if (base::display_width(line[i]) <= widths[i] || !more) continue;
             // the remaining cells continue in their columns on the next line
             write_line(out, std::exchange(text, std::string(column, ' ')));
         }
@@ -194,7 +188,7 @@ std::string plain_text(Report report) {
     for (const Text& sentence : report.summary) out += base::shown(at_begin(sentence)) + "\n";
     std::size_t width = 0;
     for (const Fact& fact : report.facts)
-        if (!fact.text.empty()) width = std::max(width, letters(fact.name.english()) + 1);
+        if (!fact.text.empty()) width = std::max(width, base::display_width(fact.name.english()) + 1);
     if (width > 0) out += "\n";
     for (const Fact& fact : report.facts)
         if (!fact.text.empty())

@@ -2,13 +2,11 @@
 // The diagram in plain text: lanes side by side, time downwards. Arrows are drawn where a message arrives or is lost.
 //   |  quiet   /  in doubt   X  blocked   w  waiting   H  forced   #  damage   :  suspended      (blank)  down
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "base/duration_text.h"
-#include "base/plain_text.h"
+#include "base/shown_text.h"
 #include "base/strings.h"
-#include "base/utf8.h"
 #include "engine/commit/declared.h"
 #include "view/timeline/timeline_model.h"
 
@@ -20,31 +18,6 @@ using events::EventKind;
 namespace {
 
 constexpr std::size_t time_width = 13, pitch_min = 12;
-
-// A terminal gives two columns to the characters of Chinese, Japanese and Korean.
-bool is_wide(char32_t c) {
-    constexpr std::pair<char32_t, char32_t> wide[] = {{0x1100, 0x115f}, {0x2e80, 0x303e}, {0x3041, 0xa4cf}, {0xac00, 0xd7a3}, {0xf900, 0xfaff}, {0xfe30, 0xfe6f}, {0xff00, 0xff60}, {0xffe0, 0xffe6}, {0x1f300, 0x1faff}, {0x20000, 0x3fffd}};
-    return std::any_of(std::begin(wide), std::end(wide), [c](const auto& range) { return c >= range.first && c <= range.second; });
-}
-
-std::size_t columns_of(std::string_view text) {
-    if (!base::valid_utf8(text)) return text.size();
-    std::size_t columns = 0;
-    for (std::size_t at = 0; at < text.size();) columns += is_wide(base::next_character(text, at)) ? 2 : 1;
-    return columns;
-}
-
-std::string cut(const std::string& text, std::size_t columns) {
-    if (columns_of(text) <= columns) return text;
-    const std::size_t room = columns - std::min<std::size_t>(columns, 2);
-    if (!base::valid_utf8(text)) return text.substr(0, room) + "..";
-    std::size_t used = 0, end = 0;
-    for (std::size_t at = 0; at < text.size(); end = at) {
-        used += is_wide(base::next_character(text, at)) ? 2 : 1;
-        if (used > room) break;
-    }
-    return text.substr(0, end) + "..";
-}
 
 class Sheet {
   public:
@@ -107,14 +80,14 @@ class Sheet {
             if (!m_model.payment->debtor.name.empty()) line += "  " + m_model.payment->debtor.name + " -> " + m_model.payment->creditor.name;
         }
         const bool over = m_model.state == PaymentState::committed || m_model.state == PaymentState::aborted;
-        put(cut(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + base::short_duration_text(m_model.age_ns).english() : ", started " + base::short_duration_text(m_model.age_ns).english() + " ago"), m_width));
+        put(base::cut_to_width(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + base::short_duration_text(m_model.age_ns).english() : ", started " + base::short_duration_text(m_model.age_ns).english() + " ago"), m_width));
         // What happened to whole nodes stands between them, and is none of its own.
         const auto own = std::count_if(m_model.events.begin(), m_model.events.end(), [&](const Event& event) { return event.xid == m_model.xid; });
         std::string second = "xid " + m_model.xid.short_text() + ", " + m_model.protocol.name + (m_model.protocol.cooperative ? ", cooperative" : "") + ", " + std::to_string(own) + (own == 1 ? " event" : " events");
         if (m_model.untraced != 0) second += ", messages not traced";
         if (!m_model.inferred.empty()) second += ", (arrows) inferred from records";
         if (!m_model.skew_note.empty()) second += ", " + m_model.skew_note.english();
-        put(cut(second, m_width));
+        put(base::cut_to_width(second, m_width));
         put("");
     }
 
@@ -124,21 +97,21 @@ class Sheet {
         std::string titled(time_width, ' ');
         for (std::size_t i = 0; i < m_model.lanes.size(); ++i) {
             const TimelineLane& lane = m_model.lanes[i];
-            const std::string name = cut(lane.node.name() + (lane.title == lane.node.name() ? "" : " " + lane.title), m_pitch - 1);
-            titled += name + std::string(m_pitch - columns_of(name), ' ');
+            const std::string name = base::cut_to_width(lane.node.name() + (lane.title == lane.node.name() ? "" : " " + lane.title), m_pitch - 1);
+            titled += name + std::string(m_pitch - base::display_width(name), ' ');
             std::string role(word(lane.role));
             if (lane.role != LaneRole::coordinator && !lane.amount.currency.empty()) role += " " + base::text(lane.amount);
             if (lane.role == LaneRole::coordinator) role = m_model.protocol.name;
             if (lane.role == LaneRole::manager && commit::declared_of(m_model.protocol.name).acceptors) role = "acceptor";
             if (lane.role == LaneRole::manager && commit::declared_of(m_model.protocol.name).uses_store) role = "coordinator";
-            write(roles, x_of(static_cast<int>(i)), cut(role, m_pitch - 1));
+            write(roles, x_of(static_cast<int>(i)), base::cut_to_width(role, m_pitch - 1));
             std::string vote;
             if (lane.role == LaneRole::manager) vote = "";
             else if (lane.role == LaneRole::coordinator) vote = lane.outcome == Outcome::none ? "" : std::string(events::word(lane.outcome));
             else vote = lane.vote == Vote::none ? "[ ]" : "[" + std::string(events::word(lane.vote)) + "]";
             if (lane.heuristic != Heuristic::none) vote += " forced " + std::string(events::word(lane.heuristic));
             if (lane.damage) vote += " DAMAGE";
-            write(votes, x_of(static_cast<int>(i)), cut(vote, m_pitch - 1));
+            write(votes, x_of(static_cast<int>(i)), base::cut_to_width(vote, m_pitch - 1));
         }
         put(titled);
         put(roles);
@@ -182,7 +155,7 @@ class Sheet {
             const std::size_t gap = m_pitch - 1;
             const std::size_t from_x = rightward ? a + 1 : b - gap;
             if (text.size() + 2 <= gap) write(line, from_x + (gap - text.size()) / 2, text);
-            else write(line, from_x + 1, cut(label, gap - 3));
+            else write(line, from_x + 1, base::cut_to_width(label, gap - 3));
         }
         put(line);
     }
@@ -190,7 +163,7 @@ class Sheet {
     void say(int at, int lane, const std::string& text) {
         std::string line = start(at);
         const std::size_t x = x_of(lane) + 2;
-        write(line, x, cut(text, m_width > x ? m_width - x : 0));  // over the next lanes' rails, if it is long
+        write(line, x, base::cut_to_width(text, m_width > x ? m_width - x : 0));  // over the next lanes' rails, if it is long
         put(line);
     }
 

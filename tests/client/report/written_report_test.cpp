@@ -58,7 +58,7 @@ class WrittenReportTest : public QObject {
     void columns_are_aligned() {
         const QString text = QString::fromStdString(report::plain_text(
             {"T", {}, {}, {}, {{"Sums", {{"Who"}, {"Amount", report::Of::number}}, {{"Ann", "1.00 EUR"}, {"王小明", "1,000.00 EUR"}}}}}));
-        QCOMPARE(text, QStringLiteral("T\n\nSums\n  Who        Amount\n  Ann      1.00 EUR\n  王小明  1,000.00 EUR\n"));
+        QCOMPARE(text, QStringLiteral("T\n\nSums\n  Who           Amount\n  Ann         1.00 EUR\n  王小明  1,000.00 EUR\n"));
     }
 
     void a_long_cell_does_not_move_those_behind_it() {
