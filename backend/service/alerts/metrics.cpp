@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 
+#include "base/metrics_page.h"
 #include "events/notes.h"
 #include "messaging/outbox/subscription_text.h"
 #include "service/alerts/disk_use.h"
@@ -23,43 +24,14 @@ std::string seconds_text(std::int64_t ms) {
     return text;
 }
 
-std::string label(std::string_view name, std::string_view value) {
-    std::string text = std::string(name) + "=\"";
-    for (const char c : value) {
-        if (c == '\\' || c == '"') text += '\\';
-        if (c == '\n')
-            text += "\\n";
-        else
-            text += c;
-    }
-    return text + '"';
-}
-
-class Page {
-  public:
-    void metric(std::string_view name, std::string_view type, std::string_view help) {
-        m_name = name;
-        m_text += "# HELP " + m_name + " " + std::string(help) + "\n# TYPE " + m_name + " " + std::string(type) + "\n";
-    }
-    void value(const std::string& labels, const std::string& value, std::string_view part = {}) {
-        m_text += m_name + std::string(part) + (labels.empty() ? "" : "{" + labels + "}") + " " + value + "\n";
-    }
-    void value(const std::string& labels, std::uint64_t count, std::string_view part = {}) { value(labels, std::to_string(count), part); }
-    void gauge(std::string_view name, std::string_view help, std::optional<std::uint64_t> count) {
-        metric(name, "gauge", help);
-        value({}, count ? std::to_string(*count) : "NaN");
-    }
-    std::string take() { return std::move(m_text); }
-
-  private:
-    std::string m_name, m_text;
-};
+using base::metric_label;
+using Page = base::MetricsPage;
 
 void tell_payments(Page& page, const rules::Totals& totals) {
     page.metric("indoubt_payments_total", "counter",
                 "Finished payments by outcome. The refused outcome counts aborted payments and those rejected before they began.");
-    page.value(label("outcome", "committed"), totals.committed);
-    page.value(label("outcome", "refused"), totals.refused);
+    page.value(metric_label("outcome", "committed"), totals.committed);
+    page.value(metric_label("outcome", "refused"), totals.refused);
     page.metric("indoubt_payments_dismissed_total", "counter",
                 "Payments whose heuristic damage was forgotten without compensation. They are neither committed nor refused.");
     page.value({}, totals.dismissed);
@@ -73,14 +45,14 @@ void tell_payments(Page& page, const rules::Totals& totals) {
         const std::string_view word = events::word(refusal);
         reasons[number == 0 || word == "unknown" ? "other" : word] += counted == totals.refusals.end() ? 0 : counted->second;
     }
-    for (const auto& [reason, count] : reasons) page.value(label("reason", reason), count);
-    page.value(label("reason", "turned away"), totals.turned_away);
+    for (const auto& [reason, count] : reasons) page.value(metric_label("reason", reason), count);
+    page.value(metric_label("reason", "turned away"), totals.turned_away);
     page.metric("indoubt_payment_seconds", "histogram",
                 "Duration of committed payments, from their start until all branches logged the commit.");
     std::uint64_t up_to = 0;
     for (std::size_t i = 0; i < totals.took.size(); ++i) {
         up_to += totals.took[i];
-        page.value(label("le", i < totals.steps_ms.size() ? seconds_text(totals.steps_ms[i]) : "+Inf"), up_to, "_bucket");
+        page.value(metric_label("le", i < totals.steps_ms.size() ? seconds_text(totals.steps_ms[i]) : "+Inf"), up_to, "_bucket");
     }
     page.value({}, seconds_text(totals.took_ns / 1'000'000), "_sum");
     page.value({}, up_to, "_count");
@@ -95,10 +67,10 @@ void add_request_metrics(Page& page, const RequestCounter::Totals& totals) {
         failed += count;
     }
     page.metric("indoubt_requests_total", "counter", "Answers to authenticated payment requests, by outcome.");
-    page.value(label("outcome", "succeeded"), totals.succeeded);
-    page.value(label("outcome", "failed"), failed);
+    page.value(metric_label("outcome", "succeeded"), totals.succeeded);
+    page.value(metric_label("outcome", "failed"), failed);
     page.metric("indoubt_request_failures_total", "counter", "Unsuccessful answers to authenticated payment requests, by reason.");
-    for (const auto& [code, count] : reasons) page.value(label("reason", code), count);
+    for (const auto& [code, count] : reasons) page.value(metric_label("reason", code), count);
     page.metric("indoubt_http_connections_refused_total", "counter", "Connections to the HTTP API that were refused at its limit.");
     page.value({}, totals.connections_refused);
 }
@@ -113,7 +85,8 @@ void add_open_payment_metrics(Page& page, const OpenPaymentFigures& open) {
     page.metric("indoubt_money_on_hold_minor_units", "gauge",
                 "Money that unfinished payments have on hold, in minor units such as cents. NaN if the node is down or unreachable.");
     for (const auto& [key, minor] : open.on_hold_minor)
-        page.value(label("node", key.first.name()) + "," + label("currency", key.second.code()), minor ? wide_digits(*minor) : "NaN");
+        page.value(metric_label("node", key.first.name()) + "," + metric_label("currency", key.second.code()),
+                   minor ? wide_digits(*minor) : "NaN");
 }
 
 void add_disk_metrics(Page& page, const Host& host) {
@@ -130,12 +103,12 @@ void add_node_figures(Page& page, const std::vector<view::NodeRow>& rows, const 
     const auto seconds = [](std::int64_t ns) { return ns == 0 ? "NaN" : base::decimal_text(ns / 1000, 6); };
     page.metric("indoubt_node_vote_seconds", "gauge", "Time from the start of recent payments until the node's vote arrived, or NaN.");
     for (const auto& row : rows)
-        if (!row.coordinator) page.value(label("node", row.node.name()), seconds(row.vote_ns));
+        if (!row.coordinator) page.value(metric_label("node", row.node.name()), seconds(row.vote_ns));
     page.metric("indoubt_node_sync_seconds", "gauge", "Median duration of the node's recent disk syncs, or NaN.");
-    for (const auto& row : rows) page.value(label("node", row.node.name()), seconds(row.sync_ns()));
+    for (const auto& row : rows) page.value(metric_label("node", row.node.name()), seconds(row.sync_ns()));
     page.metric("indoubt_node_disk_available_bytes", "gauge", "Space that is available on the node's disk, or NaN.");
     for (const auto& node : nodes)
-        page.value(label("node", node.node.name()),
+        page.value(metric_label("node", node.node.name()),
                    node.disk.size_bytes == 0 || node.unreachable_since_ns != 0 ? "NaN" : std::to_string(node.disk.free_bytes));
 }
 
@@ -150,13 +123,14 @@ void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription
     if (list.empty()) return;
     page.metric("indoubt_subscription_lag_seconds", "gauge", "Age of the oldest unacknowledged event. NaN if it is unknown.");
     for (const auto& one : list)
-        page.value(label("subscription", one.name), outbox::lag_unknown(one) ? "NaN" : seconds_text(one.lag_ns / 1'000'000));
+        page.value(metric_label("subscription", one.name), outbox::lag_unknown(one) ? "NaN" : seconds_text(one.lag_ns / 1'000'000));
     page.metric("indoubt_subscription_records_behind", "gauge",
                 "Log records from the oldest unacknowledged event on. NaN if it is unknown.");
     for (const auto& one : list)
-        page.value(label("subscription", one.name), outbox::lag_unknown(one) ? "NaN" : std::to_string(one.records_behind));
+        page.value(metric_label("subscription", one.name), outbox::lag_unknown(one) ? "NaN" : std::to_string(one.records_behind));
     page.metric("indoubt_subscription_state", "gauge", "1 for the current state of each subscription.");
-    for (const auto& one : list) page.value(label("subscription", one.name) + "," + label("state", outbox::state_name(one.state)), 1U);
+    for (const auto& one : list)
+        page.value(metric_label("subscription", one.name) + "," + metric_label("state", outbox::state_name(one.state)), 1U);
 }
 
 // Only the daemon that evaluates the alerts has these. A standby's NaN would make the sum over all gateways NaN, which exceeds no
@@ -169,7 +143,7 @@ void add_evaluated_alerts(Page& page, const std::set<std::string>& alerts, Alert
     page.metric("indoubt_alert_info", "gauge", "1 for each alert rule that is firing, with its severity.");
     for (const auto& name : alerts) {
         const rules::Severity severity = severities.try_emplace(name, rules::Severity::warning).first->second;
-        page.value(label("rule", name) + "," + label("severity", rules::word(severity)), 1U);
+        page.value(metric_label("rule", name) + "," + metric_label("severity", rules::word(severity)), 1U);
     }
     page.gauge("indoubt_alerts", "Number of alert rules that are firing. Absent unless this daemon evaluates them.", alerts.size());
 }
@@ -206,10 +180,10 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     add_disk_metrics(page, host);
     add_history_metrics(page, host);
     page.metric("indoubt_node_up", "gauge", "Whether the node is up (1) or not (0).");
-    for (const auto& node : nodes) page.value(label("node", node.node.name()), node.state == "up" ? 1U : 0U);
+    for (const auto& node : nodes) page.value(metric_label("node", node.node.name()), node.state == "up" ? 1U : 0U);
     if (!host.hosts().empty()) {
         page.metric("indoubt_node_unreachable", "gauge", "1 if this gateway cannot reach the node, which may still be running.");
-        for (const auto& node : nodes) page.value(label("node", node.node.name()), node.state == "unreachable" ? 1U : 0U);
+        for (const auto& node : nodes) page.value(metric_label("node", node.node.name()), node.state == "unreachable" ? 1U : 0U);
     }
     const events::ClusterShape shape = host.facts().shape;
     const auto external = [&](const view::NodeRow& row) { return shape.has_external_accounts(row.node); };
@@ -217,12 +191,12 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
         page.metric("indoubt_external_accounts_unavailable", "gauge",
                     "1 if the participant reports that it cannot use its external accounts.");
     for (const auto& row : rows)
-        if (external(row)) page.value(label("node", row.node.name()), row.accounts_problem.empty() ? 0U : 1U);
+        if (external(row)) page.value(metric_label("node", row.node.name()), row.accounts_problem.empty() ? 0U : 1U);
     page.metric("indoubt_log_syncs_total", "counter", "Number of times the node's log was synced to disk.");
-    for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
+    for (const auto& row : rows) page.value(metric_label("node", row.node.name()), row.syncs);
     add_node_figures(page, rows, nodes);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
-    for (const auto& name : alerts) page.value(label("rule", name), 1U);
+    for (const auto& name : alerts) page.value(metric_label("rule", name), 1U);
     if (evaluator && built_in) add_evaluated_alerts(page, alerts, *evaluator);
     if (const auto list = lag ? lag->latest() : std::nullopt; list && list->ok()) add_subscription_metrics(page, **list);
     return page.take() + host.own_metrics();
