@@ -4,6 +4,8 @@
 #include <cstdio>
 #include <ctime>
 
+#include "base/time_text.h"
+
 namespace indoubt::events {
 
 static constexpr std::int64_t second_ns = 1'000'000'000;
@@ -24,15 +26,7 @@ NodeId due_from(const Leg& leg) {
     return before && due_account(leg.node, *before, leg.amount.currency) == leg.account ? *before : NodeId();
 }
 
-std::string cut_text(std::int64_t hlc) {
-    const auto seconds = static_cast<std::time_t>(hlc / second_ns);
-    std::tm utc{};
-    ::gmtime_r(&seconds, &utc);
-    char text[96];
-    std::snprintf(text, sizeof text, "with all that was decided up to %04d-%02d-%02dT%02d:%02d:%02d.%09lldZ", utc.tm_year + 1900,
-                  utc.tm_mon + 1, utc.tm_mday, utc.tm_hour, utc.tm_min, utc.tm_sec, static_cast<long long>(hlc % second_ns));
-    return text;
-}
+std::string cut_text(std::int64_t hlc) { return "with all that was decided up to " + base::utc_text(hlc); }
 
 std::int64_t cut_of(const Payment& window) {
     std::tm utc{};

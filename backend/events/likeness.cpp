@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <charconv>
 #include <chrono>
-#include <cstdio>
 
 #include "base/account_number.h"
 #include "base/encoding.h"
@@ -86,14 +85,6 @@ Day day_of_ns(std::int64_t utc_ns) {
     using namespace std::chrono;
     const std::int64_t at = floor<seconds>(nanoseconds(utc_ns)).count();
     return static_cast<Day>(floor<days>(seconds(at + base::business_offset(at))).count());
-}
-
-std::string date_text(Day day) {
-    const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(day))};
-    char text[32];
-    std::snprintf(text, sizeof text, "%04d-%02u-%02u", static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                  static_cast<unsigned>(date.day()));
-    return text;
 }
 
 Likeness likeness_of(const Payment& payment) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/time_text.h"
 #include "events/payment.h"
 
 namespace indoubt::events {
@@ -15,7 +16,7 @@ namespace indoubt::events {
 using Day = std::int32_t;                          // since 1970-01-01
 std::optional<Day> day_of(std::string_view date);  // parses "2026-12-18"; empty for an invalid date
 Day day_of_ns(std::int64_t utc_ns);                // in the cluster's time zone (base/time_zone.h)
-std::string date_text(Day day);                    // "2026-12-18"
+using base::date_text;
 
 struct Likeness {
     // The payer, the payee and the amount. Payments that differ in this are never duplicates. Empty if the payment does not specify them.

@@ -3,10 +3,10 @@
 
 #include <google/protobuf/descriptor.h>
 
-#include <ctime>
 #include <map>
 
 #include "base/encoding.h"
+#include "base/time_text.h"
 #include "base/utf8.h"
 #include "events/series.h"
 #include "indoubt/v1/event.pb.h"
@@ -18,18 +18,6 @@ namespace {
 
 using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
-
-std::string utc_text(std::int64_t ns) {
-    std::int64_t fraction_ns = ns % 1'000'000'000;
-    if (fraction_ns < 0) fraction_ns += 1'000'000'000;  // before 1970 too, it counts forward
-    const auto seconds = static_cast<std::time_t>(ns / 1'000'000'000 - (ns % 1'000'000'000 < 0 ? 1 : 0));
-    std::tm parts{};
-    if (gmtime_r(&seconds, &parts) == nullptr) return std::to_string(ns) + " ns";
-    char text[48];
-    const std::size_t size = std::strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S", &parts);
-    const std::string fraction = std::to_string(fraction_ns);
-    return std::string(text, size) + "." + std::string(9 - fraction.size(), '0') + fraction + " UTC";
-}
 
 template <class T>
 bool decoded(std::string_view bytes, T& value) {
@@ -151,7 +139,7 @@ class Walk {
             m_at += width;
             out.kind = wire_type == 1 ? "fixed64" : "fixed32";
             const bool time = field != nullptr && field->type() == FieldDescriptor::TYPE_SFIXED64;  // every sfixed64 of the schema is one
-            out.value = time ? utc_text(static_cast<std::int64_t>(raw)) : std::to_string(raw);
+            out.value = time ? base::utc_text(static_cast<std::int64_t>(raw), "%Y-%m-%d %H:%M:%E9S UTC") : std::to_string(raw);
             put(key_end);
             return true;
         }

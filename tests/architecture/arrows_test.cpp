@@ -68,7 +68,7 @@ const Fence kFences[] = {
     {"^utf8proc", "^backend/base/(shown_text|spelling)\\.cpp$", "when two texts are the same, and how wide one is, are each said in one place"},
     {"^zip\\.h$", "^(backend/payments/workbook/archive\\.cpp$|tests/fuzz/)", "zip archives are unpacked in one place, which enforces the limits"},
     {"^pugixml", "^(backend/(payments/(files|camt|workbook)|client/import)/|tests/)", "XML is read and written only for payment files and statements"},
-    {"^absl/", "^(backend/(base/(encoding|strings|time_zone)\\.cpp$|net/(transport|http)/|engine/runtime/keys\\.h$)|packaging/cmake/.*_precompiled\\.h$)", "absl is what gRPC brings: it stays in transport, behind the text and time functions of base, and in the one table of runtime whose speed rests on it"},
+    {"^absl/", "^(backend/(base/(encoding|strings|time_text|time_zone)\\.cpp$|net/(transport|http)/|engine/runtime/keys\\.h$)|packaging/cmake/.*_precompiled\\.h$)", "absl is what gRPC brings: it stays in transport, behind the text and time functions of base, and in the one table of runtime whose speed rests on it"},
     {"^openssl/", "^(backend/(net/security/|messaging/brokers/amqp_connection\\.cpp$|engine/runtime/digest\\.cpp$)|tests/)", "secrets are made and compared in security, and a payment's digest in one file of runtime"},
     {"^CLI/|^spdlog/", "^app/(arguments|cli|daemon)/", "options and log lines belong to the programs"},
     {"^nlohmann/", "^(app/(cli|daemon)/|backend/(alerts/rules/(book|notified_channels)|alerts/channels/message|messaging/brokers/amqp_sink|net/hosts/cluster_json|net/http/(connect|json_request|openapi|plain_json)|client/api/(contexts|sharing)|service/grpc/enqueue|messaging/subscriptions/file|xa/databases/(attached|log_records))\\.cpp$)",

@@ -6,13 +6,14 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <ctime>
 
 #include "base/shown_text.h"
 #include "base/strings.h"
+#include "base/time_text.h"
 #include "base/wide_sum.h"
 #include "cli/common/server_names.h"
+#include "view/fold/written_time.h"
 
 namespace indoubt::cli {
 
@@ -91,16 +92,9 @@ std::string amounts(const events::Sums& sums) {
 
 std::string local_time(std::int64_t utc_ns) {
     if (utc_ns == 0) return "-";
-    const std::time_t seconds = static_cast<std::time_t>(utc_ns / 1'000'000'000), today_seconds = std::time(nullptr);
-    std::tm local{}, today{};
-    localtime_r(&seconds, &local);
-    localtime_r(&today_seconds, &today);
-    const bool same_day = local.tm_yday == today.tm_yday && local.tm_year == today.tm_year;
-    const long offset = local.tm_gmtoff / 60;
-    return fmt::format("{}{:02}:{:02}:{:02}.{:03} {}{:02}:{:02}",
-                       same_day ? "" : fmt::format("{:04}-{:02}-{:02} ", local.tm_year + 1900, local.tm_mon + 1, local.tm_mday),
-                       local.tm_hour, local.tm_min, local.tm_sec, utc_ns / 1'000'000 % 1000, offset < 0 ? '-' : '+', std::abs(offset) / 60,
-                       std::abs(offset) % 60);
+    const auto local = [](std::int64_t ns, const char* pattern) { return base::local_text(ns, view::local_zone(ns / 1'000'000'000), pattern); };
+    const std::string date = local(utc_ns, "%Y-%m-%d "), today = local(std::time(nullptr) * 1'000'000'000, "%Y-%m-%d ");
+    return (date == today ? "" : date) + local(utc_ns, "%H:%M:%E3S %Ez");
 }
 
 std::string count_text(std::uint64_t value) { return base::decimal_text(static_cast<std::int64_t>(value), 0, true); }

@@ -9,19 +9,14 @@
 
 #include "base/encoding.h"
 #include "base/strings.h"
+#include "base/time_text.h"
 #include "view/summary/incident_text.h"
 
 namespace indoubt::channels {  // untranslated: this text goes into emails and to other programs
 
 namespace {
 
-std::string utc(std::int64_t ns) {
-    const std::time_t second = ns / 1'000'000'000;
-    std::tm parts{};
-    ::gmtime_r(&second, &parts);
-    char text[32];
-    return {text, std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts)};
-}
+std::string utc(std::int64_t ns) { return base::utc_text(ns, base::iso_second); }
 
 bool continues(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
 

@@ -6,6 +6,7 @@
 
 #include "base/reason_code.h"
 #include "base/strings.h"
+#include "base/time_text.h"
 #include "base/wide_sum.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
@@ -93,7 +94,7 @@ std::string RequestWindow::Group::filter(const RequestFailure& why) const {
         for (const base::Xid& xid : xids) list += (list.empty() ? "xid:" : ",") + xid.text();
         return list;
     }
-    const auto time = [](std::int64_t ns) { return view::utc_text(ns).substr(0, std::string_view("2026-11-20T08:15:30").size()) + "Z"; };
+    const auto time = [](std::int64_t ns) { return base::utc_text(ns, base::iso_second); };
     const std::string range = " at:" + time(from_ns) + ".." + time(until_ns);
     if (why.kind == RequestFailure::Kind::aborted) {
         const std::string refusal = "refusal:\"" + std::string(events::word(why.refusal)) + "\"";

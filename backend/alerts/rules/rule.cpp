@@ -12,6 +12,7 @@
 #include "base/money.h"
 #include "base/strings.h"
 #include "base/text.h"
+#include "base/time_text.h"
 #include "base/utf8.h"
 #include "view/filter/filter.h"
 #include "view/filter/written_limit.h"
@@ -175,9 +176,7 @@ std::string counted(const Rule& rule, std::int64_t since_ns) {
     if (limit.measure == Measure::age) terms = "is:open " + limit.text();
     if (limit.measure == Measure::amount) terms += " currency:" + std::string(limit.currency.code());
     if (limit.measure != Measure::age) {
-        const auto second = [](std::int64_t ns) {
-            return view::utc_text(ns).substr(0, std::string_view("2026-11-20T08:15:30").size()) + "Z";
-        };
+        const auto second = [](std::int64_t ns) { return base::utc_text(ns, base::iso_second); };
         terms += " ended:" + second(since_ns - rule.within_s * second_ns) + ".." + second(since_ns - 1);
     }
     return view::Filter::parse(rule.filter).value().with(view::Filter::parse(terms).value()).to_text();

@@ -3,6 +3,7 @@
 
 #include <string_view>
 
+#include "base/time_text.h"
 #include "base/time_zone.h"
 #include "view/fold/text_match.h"
 
@@ -13,7 +14,7 @@ namespace {
 constexpr std::int64_t clock_hour_ns = 3'600'000'000'000, clock_day_ns = 24 * clock_hour_ns;
 constexpr std::int64_t year_2000_ns = 10'957 * clock_day_ns;
 
-std::string minute_text(std::int64_t ns) { return view::utc_text(ns).substr(0, std::string_view("2026-11-20T09:15").size()); }
+std::string minute_text(std::int64_t ns) { return base::utc_text(ns, "%Y-%m-%dT%H:%M"); }
 
 std::string utc_filter(std::int64_t from_ns, std::int64_t before_ns) {
     return "at:" + minute_text(from_ns) + "Z.." + minute_text(before_ns - 1) + "Z";

@@ -2,6 +2,7 @@
 #include "cluster/config/copies.h"
 
 #include "base/text.h"
+#include "base/time_text.h"
 #include "net/security/files.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/written_time.h"
@@ -11,11 +12,6 @@ namespace indoubt::cluster {
 namespace {
 
 using storage::host_marker;
-
-std::string utc(std::int64_t ns) {
-    const std::string iso = view::utc_text(ns);
-    return iso.substr(0, 10) + " " + iso.substr(11, 8) + " UTC";
-}
 
 }  // namespace
 
@@ -62,7 +58,7 @@ std::string restored_notice(const std::filesystem::path& directory) {
     if (line.empty()) return {};
     const std::size_t space = line.find(' ');
     return "this cluster is a restored copy of \"" + (space == std::string::npos ? std::string() : line.substr(space + 1)) + "\" as of " +
-           utc(storage::restored_ns(directory)) +
+           base::utc_text(storage::restored_ns(directory), base::readable_second) +
            "; it does not contain later payments of the original. If it permanently replaces the original, check `indoubtctl recovery "
            "show` and then remove " +
            (directory / storage::restored_file).string() + ", which also releases the backup's scheduled payments";

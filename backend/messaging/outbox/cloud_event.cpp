@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/instrument.h"
+#include "base/time_text.h"
 #include "events/clearing_leg.h"
 #include "events/closing.h"
 #include "events/iso_status.h"
@@ -16,15 +17,6 @@
 
 namespace indoubt::outbox {
 namespace {
-
-std::string rfc3339(std::int64_t time_ns) {
-    using namespace std::chrono;
-    const sys_time<microseconds> time{microseconds(time_ns / 1000)};
-    const year_month_day date(floor<days>(time));
-    const hh_mm_ss clock(time - floor<days>(time));
-    return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:06}Z", int(date.year()), unsigned(date.month()), unsigned(date.day()),
-                       clock.hours().count(), clock.minutes().count(), clock.seconds().count(), clock.subseconds().count());
-}
 
 // Screens show short numbers almost in full, so this is stricter than events::mask_account. A bank's own accounts are not personal data.
 std::string masked_number(NodeId node, const std::string& number) {
@@ -237,7 +229,7 @@ Event cloud_event(const Fact& fact, const Encoding& encoding) {
     json.text("source", fmt::format("urn:indoubt:{:016x}", encoding.cluster_identity));
     json.text("type", event.type);
     json.text("subject", event.subject);
-    json.text("time", rfc3339(fact.time_ns));
+    json.text("time", base::utc_text(fact.time_ns, "%Y-%m-%dT%H:%M:%E6SZ"));
     json.text("datacontenttype", "application/json");
     json.text("partitionkey", event.partition_key);
     json.text("position", position_text({{fact.node, fact.place}}));

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/security/certificates.h"
 
-#include <array>
 #include <chrono>
-#include <ctime>
 
+#include "base/time_text.h"
 #include "net/security/key_pair.h"
 #include "net/security/x509.h"
 
@@ -56,11 +55,6 @@ base::Result<Certificate> verify_files(const TlsFiles& files, std::int64_t now_n
 
 std::int64_t system_time_ns() { return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count(); }
 
-std::string validity_text(std::int64_t utc_ns) {
-    const std::time_t seconds = utc_ns / x509::second_ns;
-    std::tm fields{};
-    std::array<char, 32> text{};
-    return {text.data(), std::strftime(text.data(), text.size(), "%F %T UTC", ::gmtime_r(&seconds, &fields))};
-}
+std::string validity_text(std::int64_t utc_ns) { return base::utc_text(utc_ns, base::readable_second); }
 
 }  // namespace indoubt::security

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdio>
 #include <cstdlib>
 #include <iterator>
 #include <utility>
 #include <vector>
 
 #include "base/plain_text.h"
+#include "base/time_text.h"
 #include "payments/files/letters.h"
 #include "payments/files/text.h"
 
@@ -58,9 +58,7 @@ std::string text_of(const Day& one) {
     if (one.month < 1 || one.day < 1) return {};
     const year_month_day date{year(one.year), month(static_cast<unsigned>(one.month)), day(static_cast<unsigned>(one.day))};
     if (!date.ok() || one.year < 1970 || one.year > 2261) return {};
-    char text[40];
-    std::snprintf(text, sizeof text, "%04d-%02d-%02d", one.year, one.month, one.day);
-    return text;
+    return base::date_text(sys_days(date).time_since_epoch().count());
 }
 
 // Explains a day beyond the end of its month: "February 2027 has 28 days". Empty in any other case.

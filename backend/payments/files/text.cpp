@@ -7,6 +7,7 @@
 
 #include "base/plain_text.h"
 #include "base/strings.h"
+#include "base/time_text.h"
 #include "base/time_zone.h"
 #include "base/utf8.h"
 #include "events/likeness.h"
@@ -99,14 +100,7 @@ std::int64_t end_of_day_ns(std::string_view date) {
 
 std::string date_of_ns(std::int64_t utc_ns) { return events::date_text(events::day_of_ns(utc_ns)); }
 
-std::string date_time_of_ns(std::int64_t utc_ns) {
-    const std::time_t at = std::chrono::floor<std::chrono::seconds>(std::chrono::nanoseconds(utc_ns)).count();
-    std::tm utc{};
-    ::gmtime_r(&at, &utc);
-    char buffer[32];
-    std::strftime(buffer, sizeof buffer, "%Y-%m-%dT%H:%M:%SZ", &utc);
-    return buffer;
-}
+std::string date_time_of_ns(std::int64_t utc_ns) { return base::utc_text(utc_ns, base::iso_second); }
 
 void DecimalSum::add(std::int64_t minor, int minor_digits) {
     Wide scaled = minor;

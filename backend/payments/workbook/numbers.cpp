@@ -8,6 +8,8 @@
 #include <chrono>
 #include <cmath>
 
+#include "base/time_text.h"
+
 namespace indoubt::workbook {
 
 // ECMA-376 part 1, 18.8.30. The formats from 27 to 36 and from 50 on depend on the language.
@@ -117,9 +119,7 @@ std::string date_of(double days, bool from_1904) {
     const auto clock = [time] { return fmt::format("{:02}:{:02}:{:02}", time / 3600, time / 60 % 60, time % 60); };
     if (seconds < day_seconds) return clock();
     const std::chrono::sys_days epoch = from_1904 ? std::chrono::year(1904) / 1 / 1 : std::chrono::year(1899) / 12 / 30;
-    const std::chrono::year_month_day date(epoch + std::chrono::days(seconds / day_seconds));
-    const std::string text = fmt::format("{}-{:02}-{:02}", static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                                         static_cast<unsigned>(date.day()));
+    const std::string text = base::date_text(epoch.time_since_epoch().count() + seconds / day_seconds);
     return time == 0 ? text : text + " " + clock();
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/time_text.h"
 #include "engine/commit/declared.h"
 #include "service/accounts/opening_review.h"
 #include "service/host/clock_review.h"
@@ -51,10 +52,7 @@ class WaitingRows {
     std::optional<std::vector<view::ScheduledRow>> m_rows;
 };
 
-std::string minute_text(std::int64_t ns) {
-    const std::string iso = view::utc_text(ns);
-    return iso.substr(0, 10) + " " + iso.substr(11, 5) + " UTC";
-}
+std::string minute_text(std::int64_t ns) { return base::utc_text(ns, "%Y-%m-%d %H:%M UTC"); }
 
 OpenItem bank_item(NodeId bank, const Safeguard& loss, WaitingRows& rows) {
     OpenItem item{

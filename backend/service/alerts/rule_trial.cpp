@@ -11,6 +11,7 @@
 
 #include "alerts/rules/gauge.h"
 #include "alerts/rules/payments.h"
+#include "base/time_text.h"
 #include "base/time_zone.h"
 #include "service/history/journal.h"
 #include "service/history/payment_history.h"
@@ -25,9 +26,7 @@ constexpr std::int64_t delivered_late_ns = trial_second_ns;  // as in the live e
 
 // The payments that can count from `begin_ns` on. Terms whose answer changes are left to the gauge, which sees the earlier states too.
 view::Filter trial_rows(const view::Filter& filter, std::int64_t begin_ns, std::int64_t until_ns) {
-    const auto second = [](std::int64_t ns) {
-        return view::utc_text(std::max(ns, trial_second_ns)).substr(0, std::string_view("2026-11-20T08:15:30").size()) + "Z";
-    };
+    const auto second = [](std::int64_t ns) { return base::utc_text(std::max(ns, trial_second_ns), base::iso_second); };
     view::Filter rows = view::Filter::parse("is:open or ended:" + second(begin_ns) + ".." + second(until_ns + trial_hour_ns)).value();
     for (const view::Filter& term : filter.conjuncts())
         if (!view::answers_change(term)) rows = rows.with(term);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/time_text.h"
 #include "service/host/barrier.h"
 
 namespace indoubt::operators {
@@ -16,7 +17,7 @@ Text names_of(const std::vector<NodeId>& nodes) {
 
 base::Error unknown_payment(const Xid& xid) { return base::not_found(msg("payment %1 not found", xid.short_text())); }
 
-std::string utc_second(std::int64_t hlc) { return view::utc_text(hlc).substr(0, 19).replace(10, 1, " ") + " UTC"; }
+std::string utc_second(std::int64_t hlc) { return base::utc_text(hlc, base::readable_second); }
 
 Text whose_log_is_missing(const Host& host) {
     for (const auto& node : host.nodes())

@@ -2,11 +2,11 @@
 #include "view/export/csv_tables.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <string_view>
 
 #include "base/money.h"
 #include "base/strings.h"
+#include "base/time_text.h"
 #include "events/references.h"
 #include "payments/types/type.h"
 #include "view/fold/accounts/account_choice.h"
@@ -33,15 +33,7 @@ CsvCell day_of(const std::string& time) { return csv_time(time.substr(0, time.fi
 
 std::string iso_time(std::int64_t utc_ns, Zone zone) {
     if (utc_ns == 0) return {};
-    constexpr std::int64_t second = 1'000'000'000, minute = 60;
-    const std::int64_t utc_s = utc_ns / second - (utc_ns % second < 0 ? 1 : 0), offset = zone ? zone(utc_s) : 0;
-    std::string text = utc_text(utc_ns + offset * second);
-    text.resize(text.size() - std::string_view("000000Z").size());
-    const std::int64_t minutes = (offset < 0 ? -offset : offset) / minute;
-    char end[32];
-    std::snprintf(end, sizeof end, "%c%02lld:%02lld", offset < 0 ? '-' : '+', static_cast<long long>(minutes / 60),
-                  static_cast<long long>(minutes % 60));
-    return text + end;
+    return base::local_text(utc_ns, (shown_ns(utc_ns, zone) - utc_ns) / 1'000'000'000, "%Y-%m-%dT%H:%M:%E3S%Ez");
 }
 
 CsvCells payment_heads() {

@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <charconv>
 #include <chrono>
-#include <cstdio>
-#include <cstdlib>
 #include <ctime>
 #include <iterator>
 
+#include "base/time_text.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::view {
@@ -165,16 +164,6 @@ std::vector<Stretch> utc_of(Stretch shown, Zone zone) {
     return all;
 }
 
-std::string utc_text(std::int64_t utc_ns) {
-    const std::time_t at = seconds_of(utc_ns);
-    std::tm utc{};
-    ::gmtime_r(&at, &utc);
-    char text[80];
-    std::snprintf(text, sizeof text, "%04d-%02d-%02dT%02d:%02d:%02d.%09lldZ", utc.tm_year + 1900, utc.tm_mon + 1, utc.tm_mday, utc.tm_hour,
-                  utc.tm_min, utc.tm_sec, static_cast<long long>(utc_ns - at * one_second));
-    return text;
-}
-
 WrittenTime WrittenTime::at_offset(std::int64_t seconds) const {
     WrittenTime utc = *this;
     utc.offset_s = 0;
@@ -229,12 +218,7 @@ std::optional<WrittenTime> read_time(std::string_view text) {
 
 std::string time_text(std::int64_t utc_ns, Zone zone) {
     if (utc_ns == 0) return {};
-    const std::int64_t shown = shown_ns(utc_ns, zone), minutes = (shown - utc_ns) / 60'000'000'000;
-    const std::string text = utc_text(shown);  // "2026-11-20T09:15:30.221000000Z"
-    char offset[32];
-    std::snprintf(offset, sizeof offset, " %c%02d:%02d", minutes < 0 ? '-' : '+', std::abs(static_cast<int>(minutes)) / 60,
-                  std::abs(static_cast<int>(minutes)) % 60);
-    return text.substr(0, 10) + " " + text.substr(11, 12) + offset;
+    return base::local_text(utc_ns, zone ? zone(seconds_of(utc_ns)) : 0, "%Y-%m-%d %H:%M:%E3S %Ez");
 }
 
 }  // namespace indoubt::view

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/time_text.h"
+
 namespace indoubt::view {
 
 // Returns the offset from UTC, in seconds, at that time. A null Zone is UTC.
@@ -26,7 +28,7 @@ struct Stretch {
 };
 // The UTC ranges in which the local time of that zone is within `shown`. A repeated hour matches both times.
 std::vector<Stretch> utc_of(Stretch shown, Zone zone);
-std::string utc_text(std::int64_t utc_ns);              // "2026-11-20T08:15:30.000000000Z"
+using base::utc_text;
 std::string time_text(std::int64_t utc_ns, Zone zone);  // "2026-11-20 09:15:30.221 +01:00"; 0: empty
 
 struct WrittenTime {

@@ -3,21 +3,18 @@
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 #include <map>
 
 #include "base/text.h"
+#include "base/time_text.h"
 
 namespace indoubt::databases {
 
 namespace {
 
 std::string utc_text(std::int64_t time_ms) {
-    const std::time_t seconds = time_ms / 1000;
-    std::tm fields{};
-    gmtime_r(&seconds, &fields);
-    std::array<char, 40> text{};
-    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S UTC", &fields)};
+    constexpr std::int64_t ms = 1'000'000;  // A file's time can lie outside the range of nanoseconds.
+    return base::utc_text(std::clamp(time_ms, INT64_MIN / ms, INT64_MAX / ms) * ms, base::readable_second);
 }
 
 Text why_presumed_abort(const Decisions::Finding& finding) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/causes/reachability.h"
 
+#include "base/time_text.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/view.h"
 #include "view/fold/written_time.h"
@@ -38,7 +39,7 @@ std::vector<const NodeRow*> unreachable_for(const View& view, const Transaction&
 }
 
 Text unreachable_text(const NodeRow& row) {
-    const std::string since = utc_text(row.since_hlc).substr(0, 19).replace(10, 1, " ");
+    const std::string since = base::utc_text(row.since_hlc, "%Y-%m-%d %H:%M:%S");
     return msg("node %1 on host %2 has been unreachable since %3 UTC", row.node.name(), row.host, since);
 }
 

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/time_text.h"
+
+#include <absl/time/time.h>
+
+namespace indoubt::base {
+
+std::string utc_text(std::int64_t utc_ns, std::string_view pattern) {
+    return absl::FormatTime({pattern.data(), pattern.size()}, absl::FromUnixNanos(utc_ns), absl::UTCTimeZone());
+}
+
+std::string local_text(std::int64_t utc_ns, std::int64_t offset_s, std::string_view pattern) {
+    return absl::FormatTime({pattern.data(), pattern.size()}, absl::FromUnixNanos(utc_ns), absl::FixedTimeZone(static_cast<int>(offset_s)));
+}
+
+std::string date_text(std::int64_t days_since_1970) {
+    return absl::FormatTime("%E4Y-%m-%d", absl::FromUnixSeconds(days_since_1970 * 86'400), absl::UTCTimeZone());
+}
+
+}  // namespace indoubt::base
