@@ -16013,6 +16013,10 @@
         <source>Ask the cluster owner for a new invitation or token. If you are the owner, specify the current token file with --token-file.</source>
         <translation>请向集群所有者索取新的邀请或令牌。如果你是所有者，请用 --token-file 指定当前的令牌文件。</translation>
     </message>
+    <message>
+        <source>Nothing was changed. Retry after the upgrade.</source>
+        <translation>未做任何更改。请在升级后重试。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::StoreDialog</name>

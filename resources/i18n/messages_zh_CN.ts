@@ -1480,6 +1480,14 @@
         <translation>请求被中断，可能已生效；重试失败：%1</translation>
     </message>
     <message>
+        <source>the daemon at %1 has API level %2, but this client needs level %3; upgrade the daemon and restart it</source>
+        <translation>%1 上的守护进程的 API 级别为 %2，但此客户端需要级别 %3；请升级守护进程并重启</translation>
+    </message>
+    <message>
+        <source>the daemon at %1 has API level %2, but this client knows only level %3; upgrade this client</source>
+        <translation>%1 上的守护进程的 API 级别为 %2，但此客户端只支持级别 %3；请升级此客户端</translation>
+    </message>
+    <message>
         <source>the response from %1 was interrupted; try again</source>
         <translation>%1 的响应已中断；请重试</translation>
     </message>
@@ -1548,10 +1556,6 @@
         <translation>与 %1 处集群的连接已断开；请重新请求以获取结果</translation>
     </message>
     <message>
-        <source>the cluster at %1 runs an older version that does not support this; upgrade it</source>
-        <translation>%1 处的集群版本过旧，不支持此功能；请升级</translation>
-    </message>
-    <message>
         <source>the call to %1 failed, or its response could not be decoded; a text field may not be valid UTF-8</source>
         <translation>调用 %1 失败，或无法解析其响应；某个文本字段可能不是有效的 UTF-8</translation>
     </message>
@@ -1600,10 +1604,6 @@
         <translation>无法连接到网关：%1</translation>
     </message>
     <message>
-        <source>the daemon is too old to take payment requests from a queue; upgrade it</source>
-        <translation>守护进程版本过旧，无法从队列接收支付请求；请升级</translation>
-    </message>
-    <message>
         <source>the daemon returned %1 results for %2 messages</source>
         <translation>守护进程对 %2 条消息返回了 %1 个结果</translation>
     </message>
@@ -1620,36 +1620,8 @@
         <translation>事件流需要连接到单个正在运行的集群</translation>
     </message>
     <message>
-        <source>the subscription was added with the default partitioning, because this daemon supports no other; remove it, and upgrade the daemon</source>
-        <translation>此守护进程只支持默认分区方式，订阅已按默认方式添加；请删除该订阅并升级守护进程</translation>
-    </message>
-    <message>
-        <source>the subscription was added without its webhook, because this daemon is too old; upgrade it</source>
-        <translation>守护进程版本过旧，订阅已添加但未设置 Webhook；请升级守护进程</translation>
-    </message>
-    <message>
-        <source>the webhook was set without its options, because this daemon is too old; upgrade it</source>
-        <translation>Webhook 已设置，但其选项未生效，因为此守护进程版本过旧；请升级</translation>
-    </message>
-    <message>
         <source>cannot read the whole log of %1: %2</source>
         <translation>无法完整读取 %1 的日志：%2</translation>
-    </message>
-    <message>
-        <source>this cluster runs an older version that cannot match exactly; specify the payment by its XID</source>
-        <translation>此集群版本过旧，不支持精确匹配；请用 XID 指定支付</translation>
-    </message>
-    <message>
-        <source>this cluster runs an older version that does not support reminders; omit the reminder time, or upgrade it</source>
-        <translation>此集群版本过旧，不支持提醒；请不填提醒时间，或升级集群</translation>
-    </message>
-    <message>
-        <source>the payment limit was not changed; upgrade all daemons of the cluster</source>
-        <translation>单笔限额未更改；请升级集群的所有守护进程</translation>
-    </message>
-    <message>
-        <source>this cluster runs an older version that cannot list operator actions; upgrade it</source>
-        <translation>此集群版本过旧，无法列出操作记录；请升级</translation>
     </message>
     <message>
         <source>%1 keeps the register of instruments, and is not up</source>
@@ -1706,26 +1678,6 @@
     <message>
         <source>this cluster does not support users</source>
         <translation>此集群不支持用户管理</translation>
-    </message>
-    <message>
-        <source>this cluster does not support standing orders or loans; upgrade it</source>
-        <translation>此集群不支持定期支付或贷款；请升级</translation>
-    </message>
-    <message>
-        <source>the search index is not up to date</source>
-        <translation>搜索索引尚未更新到最新</translation>
-    </message>
-    <message>
-        <source>this cluster runs an older version, which lists payments only newest first and without is:mine or is:watched</source>
-        <translation>此集群运行的是旧版本，只能按从新到旧列出支付，且不支持 is:mine 和 is:watched</translation>
-    </message>
-    <message>
-        <source>the service did not finish its search</source>
-        <translation>服务未完成搜索</translation>
-    </message>
-    <message>
-        <source>the daemon is too old to list payments in every state; upgrade it</source>
-        <translation>守护进程版本过旧，无法列出所有状态的支付；请升级</translation>
     </message>
     <message>
         <source>the export was interrupted</source>
@@ -1806,10 +1758,6 @@
     <message>
         <source>nothing was booked; try again</source>
         <translation>未入账任何付款；请重试</translation>
-    </message>
-    <message>
-        <source>the daemon is too old for incident and shift reports; upgrade it</source>
-        <translation>守护进程版本过旧，不支持事故报告和班次报告；请升级</translation>
     </message>
     <message>
         <source>the summary cannot be read: %1 %2</source>
@@ -2512,10 +2460,6 @@
         <translation>在执行日开始时支付，而不是在 %1</translation>
     </message>
     <message>
-        <source>nothing was paid: the cluster runs an older version that cannot detect duplicates across files; upgrade indoubtd, or import with the matching indoubtctl</source>
-        <translation>未支付任何款项：集群版本过旧，无法检测跨文件的重复支付；请升级 indoubtd，或使用配套版本的 indoubtctl 导入</translation>
-    </message>
-    <message>
         <source>unknown participant "%1"; the participants are %2</source>
         <translation>未知参与者“%1”；可用参与者：%2</translation>
     </message>
@@ -2902,10 +2846,6 @@
     <message>
         <source>a daemon for XA databases has no payments and no daily report; use the shift report</source>
         <translation>用于 XA 数据库的守护进程没有支付，也没有日报；请使用班次报告</translation>
-    </message>
-    <message>
-        <source>the daemon is too old for the daily report; upgrade it</source>
-        <translation>守护进程版本过旧，不支持日报；请升级</translation>
     </message>
     <message>
         <source>Payments</source>
@@ -13372,6 +13312,10 @@
         <translation>所有有资金变动的分支都已投票；已无法再投 NO</translation>
     </message>
     <message>
+        <source>branch %1 was forced against the decision, and a delivery does not correct that; `tx compensate` does</source>
+        <translation>分支 %1 的强制结果与决定相反，送达决定无法纠正；请使用 `tx compensate`</translation>
+    </message>
+    <message>
         <source>it may have decided, but no decision record has been received</source>
         <translation>它可能已作出决定，但尚未收到决定记录</translation>
     </message>
@@ -18834,6 +18778,10 @@
     <message>
         <source>a value is missing after %1</source>
         <translation>%1 之后缺少值</translation>
+    </message>
+    <message>
+        <source>a rejected payment has no attempt, so only a list of payments can show it; for aborted attempts, use is:refused</source>
+        <translation>被拒绝的支付没有尝试，因此只有支付列表能显示它；要查找已中止的尝试，请使用 is:refused</translation>
     </message>
     <message>
         <source>filter, character %1: %2</source>
