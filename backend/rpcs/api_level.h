@@ -6,6 +6,7 @@
 namespace indoubt::rpcs {
 
 // Raise it once in a release whose clients need something that the previous daemon lacks or ignores, or the other way round.
+// Raise host_protocol_version with it, so that no gateway forwards a call to one of another level.
 inline constexpr std::uint32_t api_level = 1;
 
 }  // namespace indoubt::rpcs

@@ -1488,6 +1488,10 @@
         <translation>%1 上的守护进程的 API 级别为 %2，但此客户端只支持级别 %3；请升级此客户端</translation>
     </message>
     <message>
+        <source>the cluster at %1 did not respond, so the request was not sent</source>
+        <translation>%1 上的集群没有响应，因此请求未发送</translation>
+    </message>
+    <message>
         <source>the response from %1 was interrupted; try again</source>
         <translation>%1 的响应已中断；请重试</translation>
     </message>

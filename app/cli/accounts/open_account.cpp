@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/account_number.h"
+#include "base/strings.h"
 #include "base/written_amount.h"
 #include "cli/accounts/accounts.h"
 #include "cli/common/render.h"
@@ -118,9 +119,8 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
 }  // namespace
 
 void tell_unopened(Context& context, const std::vector<view::AccountRow>& accounts) {
-    std::string names;
-    for (const auto& row : accounts)
-        if (row.unopened) names += (names.empty() ? "" : ", ") + row.account + " at " + row.node.name();
+    const std::string names =
+        base::join(accounts, ", ", [](const auto& row) { return row.unopened ? row.account + " at " + row.node.name() : ""; });
     if (names.empty()) return;
     context.message("These accounts have lost their opening balance, which is missing from the balances shown: " + names +
                     ". Accounts that Indoubt opened itself began at 0. To restore it: indoubtctl account open ACCOUNT --balance AMOUNT");

@@ -110,7 +110,7 @@ void print_accepted_item(const rpcs::RecoveryItem& item) {
 void print_recovery_item(const rpcs::RecoveryItem& item) {
     say("{}: {}\n  Waiting: {}\n  Before you accept it: {}\n", item.id, item.evidence.english(), item.waits.english(),
         item.advice.english());
-    if (!item.consequence.empty()) say("  If you accept it: {}\n", item.consequence.english());
+    say("  If you accept it: {}\n", item.consequence.english());
     print_readmitted_users(item);
     if (!item.if_paid.empty() || !item.if_unpaid.empty()) print_correction_preview(item);
     if (item.payment_count == 0) return;

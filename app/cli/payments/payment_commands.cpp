@@ -15,7 +15,6 @@
 #include "cli/payments/business_commands.h"
 #include "cli/payments/typed_payment.h"
 #include "client/api/named_account.h"
-#include "client/api/payment_calls.h"
 #include "events/series.h"
 #include "events/clearing_leg.h"
 #include "view/filter/written_due.h"

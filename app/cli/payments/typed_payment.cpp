@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/account_number.h"
+#include "base/strings.h"
 #include "base/written_amount.h"
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
@@ -76,10 +77,9 @@ base::Result<client::ChainedPayment> continued_by(const Context& context, client
         return base::failed_precondition("no " + type->name + " is possible for " + of +
                                          ": no amount remains, or the payment's type does not allow it; see `indoubtctl tx show " + of +
                                          "`");
-    std::string all;
-    for (const auto& one : targets)
-        all += (all.empty() ? "" : ", ") + one.xid.short_text() + " (" + base::text({one.left_minor, one.payment->amount.currency}, true) +
-               " left)";
+    const std::string all = base::join(targets, ", ", [](const auto& one) {
+        return one.xid.short_text() + " (" + base::text({one.left_minor, one.payment->amount.currency}, true) + " left)";
+    });
     return base::failed_precondition("--of " + of + " matches several payments that allow a " + type->name + ": " + all +
                                      "; select one of them");
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tx/advise_xa.h"
 
+#include "base/strings.h"
 #include "cli/common/render.h"
 #include "cli/common/say.h"
 #include "cli/common/server_names.h"
@@ -16,10 +17,8 @@ namespace {
 using Ending = report::XaAdvice::Ending;
 
 std::string together(const std::vector<Text>& sentences) {
-    std::string all;
-    for (const Text& one : sentences)
-        if (!one.empty()) all += (all.empty() ? "" : " ") + capitalized(one) + (one.english().ends_with('.') ? "" : ".");
-    return all;
+    return base::join(sentences, " ",
+                      [](const Text& one) { return one.empty() ? "" : capitalized(one) + (one.english().ends_with('.') ? "" : "."); });
 }
 
 std::string next(Ending ending, const view::Transaction& t, const commit::Advice& advice) {

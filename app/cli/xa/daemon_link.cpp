@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/reason_code.h"
 #include "cli/common/find_payment.h"
 #include "client/api/running.h"
 #include "view/fold/xa.h"
@@ -48,7 +49,10 @@ DaemonLink::DaemonLink(Context& context, const std::string& environment) : m_con
             if (!token.empty()) cluster.connection.token_file = token;
             auto connected = client::connect({cluster.connection});
             if (!connected) continue;
+            const auto earlier_error = m_error;
             consider(**connected, environment);
+            // A payment cluster that has not been upgraded yet must not block a recovery. Only its name tells it from an XA daemon.
+            if (m_error && m_error->reason == base::ReasonCode::api_level_differs && cluster.name != "Databases") m_error = earlier_error;
             if (m_client == connected->get()) m_discovered = std::move(*connected);
         }
     }

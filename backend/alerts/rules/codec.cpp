@@ -82,7 +82,7 @@ void to_message(const ChannelsChange& change, v1::SetRuleRequest& out) {
 
 base::Result<ChannelsChange> channels_change(const v1::SetRuleRequest& request) {
     const ChannelSettings channels = from_message(request.ways());
-    if (request.changes().empty()) return ChannelsChange{channels.webhook, channels.mail, {}};  // the request format of earlier versions
+    if (request.changes().empty()) return ChannelsChange{channels.webhook, channels.mail, {}};  // as rules.proto documents
     if (const auto format = webhook_format_of(request.ways().webhook_format()); !format) return format.error();
     ChannelsChange change;
     for (const auto& field : request.changes()) {

@@ -10,7 +10,6 @@
 #include "base/wide_sum.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::rules {
 namespace {

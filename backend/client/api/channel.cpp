@@ -4,7 +4,6 @@
 #include <grpcpp/generic/generic_stub.h>
 
 #include <thread>
-#include <utility>
 
 #include "base/reason_code.h"
 #include "rpcs/api_level.h"
@@ -13,7 +12,7 @@ namespace indoubt::client {
 namespace {
 
 base::Error interrupted(const base::Error& last) {
-    return {last.code, msg("the request was interrupted and may have taken effect; its retry failed: %1", last.message)};
+    return base::unavailable(msg("the request was interrupted and may have taken effect; its retry failed: %1", last.message));
 }
 
 base::Error other_level(const std::string& address, std::uint32_t level) {
@@ -24,6 +23,13 @@ base::Error other_level(const std::string& address, std::uint32_t level) {
 }
 
 }  // namespace
+
+base::Error error_of_check(const Result<grpc::Status>& check, const Endpoint& endpoint) {
+    if (!check) return check.error();
+    base::Error error = from_status(*check, endpoint.address);
+    if (error.code == base::ErrorCode::deadline_exceeded) error.message = msg("the cluster at %1 did not respond, so the request was not sent", endpoint.address);
+    return error;
+}
 
 // The next connection of a channel may lead to another process.
 void Target::forget_closed_connections() {
@@ -36,13 +42,13 @@ Result<Endpoint*> Target::choose(std::size_t skip, const std::function<bool()>& 
     return m_endpoints.choose(skip, cancelled);
 }
 
-Result<grpc::Status> Target::check_api_level(Endpoint& endpoint, std::chrono::milliseconds deadline, const std::stop_token& stop) {
+Result<grpc::Status> Target::check_api_level(Endpoint& endpoint, const std::stop_token& stop, std::chrono::milliseconds deadline) {
     forget_closed_connections();
     if (const std::lock_guard lock(m_calls_mutex); m_checked.contains(&endpoint)) return grpc::Status::OK;
     v1::ClusterInfo info;
     const auto status = send(endpoint, deadline, stop, [&](Endpoint& daemon, grpc::ClientContext& context) { return daemon.stub->GetInfo(&context, {}, &info); });
     if (!status) return status;
-    // The daemon must reject, and audit, the call that was meant. An invitation is accepted without a valid token.
+    // The call is then sent unchecked: the daemon must reject and audit the call that was meant, and an invitation needs no valid token.
     if (status->error_code() == grpc::UNAUTHENTICATED || status->error_code() == grpc::PERMISSION_DENIED) return grpc::Status::OK;
     if (!status->ok()) return status;
     if (info.api_level() != rpcs::api_level) return other_level(endpoint.address, info.api_level());
@@ -95,13 +101,13 @@ Result<> Target::call(std::chrono::milliseconds deadline, const std::stop_token&
     for (std::size_t failures = 0;;) {
         const auto endpoint = choose(failures, [&] { return stop.stop_requested() || calls_ended(); });
         if (!endpoint) return uncertain ? interrupted(endpoint.error()) : endpoint.error();
-        auto status = check_api_level(**endpoint, deadline, stop);
+        auto status = check_api_level(**endpoint, stop, deadline);
         const bool is_sent = status && status->ok();
         if (is_sent) status = send(**endpoint, deadline, stop, attempt);
         if (!status) return uncertain ? interrupted(status.error()) : status.error();
         if (status->ok()) return base::Ok{};
 
-        base::Error error = from_status(*status, (*endpoint)->address);
+        base::Error error = is_sent ? from_status(*status, (*endpoint)->address) : error_of_check(status, **endpoint);
         GatewayFailure failure = fails_over() ? gateway_failure(*status) : GatewayFailure::none;
         if (!is_sent && failure == GatewayFailure::outcome_unknown) failure = GatewayFailure::not_executed;
         if (failure == GatewayFailure::none) return error;

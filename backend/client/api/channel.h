@@ -29,8 +29,8 @@ class Target {
     bool fails_over() const { return m_endpoints.fail_over(); }
     Result<Endpoint*> choose(std::size_t skip, const std::function<bool()>& cancelled);
     // Precedes every call and stream, and asks the daemon once for each connection. It fails if the daemon has another API level. A status
-    // other than OK means that the daemon did not answer.
-    Result<grpc::Status> check_api_level(Endpoint& endpoint, std::chrono::milliseconds deadline = std::chrono::seconds(10), const std::stop_token& stop = {});
+    // other than OK means that the daemon did not answer. A token that may not ask passes unchecked.
+    Result<grpc::Status> check_api_level(Endpoint& endpoint, const std::stop_token& stop, std::chrono::milliseconds deadline = std::chrono::seconds(10));
 
     Result<std::string> ask_encoded(std::string_view method, const std::string& request, std::chrono::milliseconds deadline);
 
@@ -98,5 +98,7 @@ class Target {
     bool m_ended = false;                    // m_calls_mutex
     std::set<const Endpoint*> m_checked;     // m_calls_mutex: the API level was checked on their present connections
 };
+
+base::Error error_of_check(const Result<grpc::Status>& check, const Endpoint& endpoint);  // of a check_api_level() that has not passed
 
 }  // namespace indoubt::client

@@ -29,7 +29,7 @@ class FailoverSession final : public SubmitSession {
 
     ~FailoverSession() override {
         std::unique_lock lock(m_mutex);
-        m_closing = true;
+        m_stop.request_stop();
         auto stream = m_stream;
         lock.unlock();
         if (stream) stream->close();  // This also ends a comparison in m_task.
@@ -40,7 +40,7 @@ class FailoverSession final : public SubmitSession {
     void submit(const events::Payment& payment, Wait wait, Done done) override {
         const auto item = std::make_shared<Item>(Item{payment, wait, std::move(done)});
         std::unique_lock lock(m_mutex);
-        if (m_closing) {
+        if (m_stop.stop_requested()) {
             lock.unlock();
             return item->done(closed());
         }
@@ -82,7 +82,9 @@ class FailoverSession final : public SubmitSession {
     static void fail(const std::vector<ItemPtr>& items, const base::Error& error) {
         for (const ItemPtr& item : items) item->done(item->uncertain ? after_unknown_attempt(error) : error);
     }
-    bool failing_over() const { return !m_closing && !m_target->calls_ended() && std::chrono::steady_clock::now() < m_failover_ends; }
+    bool failing_over() const {
+        return !m_stop.stop_requested() && !m_target->calls_ended() && std::chrono::steady_clock::now() < m_failover_ends;
+    }
 
     // Releases the lock, because the stream may answer at once.
     void send(const ItemPtr& item, Lock& lock) {
@@ -148,17 +150,17 @@ class FailoverSession final : public SubmitSession {
         auto stream = m_stream;
         lock.unlock();
         if (stream) stream->close();
-        const auto endpoint = m_target->choose(m_streams++, [this] { return m_closing.load(); });
+        const auto endpoint = m_target->choose(m_streams++, [this] { return m_stop.stop_requested(); });
         if (!endpoint) return endpoint.error();
-        const auto checked = m_target->check_api_level(**endpoint);
+        const auto checked = m_target->check_api_level(**endpoint, m_stop.get_token());
         if (!checked || !checked->ok()) {
             lock.lock();
             end_stream(checked ? *checked : grpc::Status::OK);
-            return checked ? from_status(*checked, (*endpoint)->address) : checked.error();
+            return error_of_check(checked, **endpoint);
         }
         stream = make_single_stream(m_target, **endpoint, [this](const grpc::Status& status) { stream_ended(status); });
         lock.lock();
-        if (m_closing) return closed();
+        if (m_stop.stop_requested()) return closed();
         if (m_allow_duplicates) stream->allow_duplicates();
         m_stream = stream;
         m_ended.reset();
@@ -173,7 +175,7 @@ class FailoverSession final : public SubmitSession {
 
     void send_queued() {
         Lock lock(m_mutex);
-        if (m_closing || m_queue.empty()) return;
+        if (m_stop.stop_requested() || m_queue.empty()) return;
         if (!m_stream || m_ended || (!m_ready && failing_over())) {
             if (m_unanswered > 0) return m_task.wake(failover_pause);
             lock.unlock();
@@ -199,7 +201,7 @@ class FailoverSession final : public SubmitSession {
     const std::shared_ptr<Target> m_target;
     std::vector<events::Payment> m_file;  // set before the first payment is submitted
     std::size_t m_streams = 0;
-    std::atomic<bool> m_closing = false;
+    std::stop_source m_stop;  // requested when the session closes
 
     std::mutex m_mutex;
     std::shared_ptr<SingleStream> m_stream;

@@ -56,8 +56,8 @@ class Session : public SingleStream {
     ~Session() override { Session::close(); }
 
     void close() override {
+        m_stop.request_stop();  // A check of the API level holds the lock.
         std::unique_lock lock(m_mutex);
-        m_closing = true;
         if (m_call) m_call->cancel();
         m_idle.wait(lock, [this] { return m_call == nullptr && m_ending == 0; });
     }
@@ -191,13 +191,11 @@ class Session : public SingleStream {
     };
     // m_mutex. The stream that is open, or a new one.
     Result<> open() {
-        if (m_closing) return base::unavailable(msg("the session is being closed"));
+        if (m_stop.stop_requested()) return base::unavailable(msg("the session is being closed"));
         if (m_final_error) return *m_final_error;
         if (m_call) return base::Ok{};
-        if (!m_ended) {  // Otherwise the owner has checked, because it must tell a failed gateway from a failed payment.
-            const auto checked = m_target->check_api_level(m_endpoint);
-            if (!checked || !checked->ok()) return checked ? from_status(*checked, m_endpoint.address) : checked.error();
-        }
+        // With `m_ended`, the owner has checked, because it must tell a failed gateway from a failed payment.
+        if (auto checked = m_ended ? Result<>(base::Ok{}) : check_api_level(); !checked) return checked;
         auto* call = new PayCall(*this);
         if (!call->start(m_endpoint)) {
             delete call;
@@ -207,6 +205,15 @@ class Session : public SingleStream {
         }
         m_call = call;
         return base::Ok{};
+    }
+    // m_mutex. A timeout is reused for a moment, or each remaining row of an import would wait for its own.
+    Result<> check_api_level() {
+        if (std::chrono::steady_clock::now() < m_check_expires) return m_check_error;
+        const auto checked = m_target->check_api_level(m_endpoint, m_stop.get_token());
+        if (checked && checked->ok()) return base::Ok{};
+        m_check_error = error_of_check(checked, m_endpoint);
+        if (m_check_error.code == base::ErrorCode::deadline_exceeded) m_check_expires = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+        return m_check_error;
     }
     void add(const events::Payment& payment, Wait wait, Done done, v1::PayItem& item) {
         const std::uint64_t id = m_next++;
@@ -242,12 +249,15 @@ class Session : public SingleStream {
     Endpoint& m_endpoint;
     const std::function<void(const grpc::Status&)> m_ended;
     std::mutex m_mutex;
+    std::stop_source m_stop;
     std::optional<base::Error> m_final_error;
+    base::Error m_check_error;
+    std::chrono::steady_clock::time_point m_check_expires;
     std::condition_variable m_idle;
     PayCall* m_call = nullptr;   // the stream that is open
     std::thread::id m_reading;   // the thread in read(), while what it submits is held together
     int m_ending = 0;            // streams that are over and not yet gone
-    bool m_writing = false, m_closing = false, m_allow_duplicates = false;
+    bool m_writing = false, m_allow_duplicates = false;
     std::condition_variable m_room;  // of what is to be compared, a part has left
     std::uint64_t m_next = 1;
     v1::PayRequest m_queued;

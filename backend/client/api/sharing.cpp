@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/bounded_read.h"
+#include "base/reason_code.h"
 #include "base/spelling.h"
 #include "client/api/call.h"
 #include "client/api/order_pages.h"
@@ -143,7 +144,8 @@ Result<SavedContext> accept_invitation(const std::string& file, const std::strin
     const auto user = call(**client, rpcs::InvitationAcceptance{invitation->secret, *token});
     if (!user) {
         const base::ErrorCode code = user.error().code;
-        const bool refused = code == base::ErrorCode::unauthenticated || code == base::ErrorCode::failed_precondition;
+        const bool refused = code == base::ErrorCode::unauthenticated ||
+                             (code == base::ErrorCode::failed_precondition && user.error().reason != base::ReasonCode::api_level_differs);
         if (!refused) return user.error();  // The token may be valid by now.
         drop_unused_token(connection->token_file);
         return base::failed_precondition(user.error().message);

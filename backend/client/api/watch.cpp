@@ -14,7 +14,6 @@ namespace {
 using namespace std::chrono_literals;
 constexpr auto again_first = 100ms;
 constexpr auto again_most = 2000ms;
-constexpr auto check_timeout = 10s;
 
 // A frame of which nothing can be read: it will not be sent again, and nobody shall take what came for all there is.
 events::Event missing(std::uint64_t count, std::int64_t hlc, const Text& why) {
@@ -68,8 +67,8 @@ void WatchThread::read() {
     if (!endpoint) return trouble(endpoint.error().message);
     Credentials& credentials = *(*endpoint)->credentials;
     if (!m_refused.empty() && !credentials.has_other_token(m_refused)) return;
-    const auto checked = m_target->check_api_level(**endpoint, check_timeout, m_stop.get_token());
-    if (!checked || !checked->ok()) return trouble(checked ? from_status(*checked, (*endpoint)->address).message : checked.error().message);
+    const auto checked = m_target->check_api_level(**endpoint, m_stop.get_token());
+    if (!checked || !checked->ok()) return trouble(error_of_check(checked, **endpoint).message);
     const auto token = credentials.sign(context);
     if (!token) return trouble(token.error().message);
     const std::stop_callback stops(m_stop.get_token(), [&context] { context.TryCancel(); });

@@ -2,7 +2,6 @@
 #include "client/books/loans.h"
 
 #include <algorithm>
-#include <chrono>
 #include <functional>
 #include <limits>
 #include <map>
@@ -11,7 +10,6 @@
 #include "base/limits.h"
 #include "base/written_amount.h"
 #include "client/api/operator_client.h"
-#include "client/api/payment_calls.h"
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"

@@ -5,15 +5,8 @@
 #include "base/time_text.h"
 #include "net/security/files.h"
 #include "storage/disk/directory_files.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::cluster {
-
-namespace {
-
-using storage::host_marker;
-
-}  // namespace
 
 base::Result<> check_no_backup(const std::filesystem::path& directory) {
     std::error_code code;
@@ -32,8 +25,9 @@ base::Result<> check_no_backup(const std::filesystem::path& directory) {
 }
 
 base::Result<> mark_as_host(const std::filesystem::path& directory) {
-    if (std::error_code code; std::filesystem::exists(directory / host_marker, code)) return base::Ok{};
-    return security::write_private_file(directory / host_marker, "This directory belongs to one host of a cluster on several hosts.\n");
+    if (std::error_code code; std::filesystem::exists(directory / storage::host_marker, code)) return base::Ok{};
+    return security::write_private_file(directory / storage::host_marker,
+                                        "This directory belongs to one host of a cluster on several hosts.\n");
 }
 
 base::Result<> check_no_host(const std::filesystem::path& directory) {
@@ -41,7 +35,7 @@ base::Result<> check_no_host(const std::filesystem::path& directory) {
     const auto has = [&](const std::filesystem::path& file) { return std::filesystem::exists(file, code); };
     // Released versions wrote no marker. Only a host has a gateway, and only one process stored its protocol.
     const auto belongs_to_host = [&](const std::filesystem::path& path) {
-        return has(path / host_marker) || has(path / "gateway" / storage::cluster_lock_file) ||
+        return has(path / storage::host_marker) || has(path / "gateway" / storage::cluster_lock_file) ||
                (has(path.parent_path() / "cluster.json") && has(path / storage::cluster_lock_file) && path.filename() == "data" &&
                 !has(path / storage::protocol_file) && !has(path / storage::configuration_file));
     };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/etcd/decision_keys.h"
+#include "base/strings.h"
 
 #include <fmt/core.h>
 
@@ -48,8 +49,7 @@ bool parse_incarnation(const IncarnationKeys& keys, const Reply& result, store::
     if (!parse_number(result[keys.last_batch].value, head.batch) || !parse_number(result[keys.mark].value, head.mark)) return false;
     for (const auto& [number, entry] : result.below(keys.batches)) {
         if (!entry.value.ends_with('\n')) return false;
-        std::istringstream lines(entry.value);
-        for (std::string line; std::getline(lines, line);) {
+        for (const std::string& line : base::owned(base::split_terminated(entry.value, '\n'))) {
             events::LogEntry& commit = reply.commits.emplace_back();
             if (!parse_number(number, commit.term) || !parse_commit(line, commit)) return false;
         }

@@ -56,8 +56,7 @@ base::Result<> write_token_file(const std::filesystem::path& path, std::string_v
 base::Result<std::string> read_token_file(const std::filesystem::path& path) {
     auto content = read_private_file(path, 256);
     if (!content) return content.error();
-    std::string token = std::move(content).value();
-    while (!token.empty() && (token.back() == '\n' || token.back() == '\r')) token.pop_back();
+    std::string token(base::trimmed_end(*content, "\r\n"));
     if (!well_formed(token)) return base::data_loss(msg("%1 does not contain a token (64 hexadecimal digits)", path.string()));
     return token;
 }

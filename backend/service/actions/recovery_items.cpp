@@ -10,7 +10,6 @@
 #include "service/host/restored_copy.h"
 #include "service/host/safeguard_logs.h"
 #include "storage/disk/directory_files.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::operators {
 namespace {

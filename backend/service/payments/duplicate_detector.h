@@ -2,8 +2,8 @@
 // The stage of payment admission that compares rows of payment files with earlier payments (duplicates.h).
 //
 // An import is the rows of one session. If the client sends the whole file first, every row is compared before any is paid; rows from
-// older clients are compared as they arrive. A row is never a duplicate of another row of its own import. Concurrent imports take turns
-// for payments with the same accounts and amount, and each learns what the others have paid.
+// clients that skip this are compared as they arrive. A row is never a duplicate of another row of its own import. Concurrent imports take
+// turns for payments with the same accounts and amount, and each learns what the others have paid.
 //
 // Thread-safe. Answers come on a worker, on a node's loop thread or on the caller's thread, and must only enqueue.
 #pragma once

@@ -479,9 +479,7 @@ class FilterCompiler {
 }  // namespace
 
 std::string sql_list(const std::vector<std::int64_t>& numbers) {
-    std::string list = "(";
-    for (const std::int64_t number : numbers) list += (list.size() > 1 ? "," : "") + std::to_string(number);
-    return list + ')';
+    return '(' + base::join(numbers, ",", [](std::int64_t number) { return std::to_string(number); }) + ')';
 }
 
 Result<SqlCondition> compile_filter(const view::Filter& filter, const view::FilterContext& context, storage::Connection& connection,

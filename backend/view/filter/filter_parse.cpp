@@ -182,7 +182,7 @@ class Parser {
     }
 
     // The term that takes the value "rejected". For payments, is:rejected is state:rejected, which is added to `terms`. In the audit log it
-    // is a rejected action. No attempt is rejected, and a filter that silently matched none would hide failures.
+    // is a rejected action. No attempt is rejected, so an error points to is:refused.
     FilterNode* rejected_term(FilterNode& term, FilterPiece& piece, std::vector<FilterNodePtr>& terms) {
         const bool is_flag = term.field == FilterField::is && term.info->own_choices.empty();
         const bool is_state = term.field == FilterField::state && term.info->own_choices.empty();

@@ -2,6 +2,7 @@
 // Evaluates at:, ended: and since: in any time zone.
 #include <algorithm>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "view/filter/filter_node.h"
 
@@ -43,9 +44,9 @@ std::vector<Stretch> instants_of(Stretch shown, Zone zone) {
 std::string in_utc(const FilterValue& value, Zone zone, std::int64_t now_ns) {
     const Stretch shown = meant(value, zone, now_ns);
     if (value.clock) return utc_text(first_shown(shown.from, zone));
-    std::string text;
-    for (const Stretch& one : utc_of(shown, zone))
-        text += (text.empty() ? "" : ",") + utc_text(std::max<std::int64_t>(one.from, 0)) + ".." + utc_text(one.to);
+    std::string text = base::join(utc_of(shown, zone), ",", [](const Stretch& one) {
+        return utc_text(std::max<std::int64_t>(one.from, 0)) + ".." + utc_text(one.to);
+    });
     if (text.empty()) return utc_text(0);  // the range lies in an hour that the clocks skipped
     return text;
 }

@@ -8,7 +8,6 @@
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
-#include <sstream>
 #include <string_view>
 
 #include "base/bounded_read.h"
@@ -180,10 +179,9 @@ std::vector<std::string> known_services() {
         constexpr std::size_t service_file_bytes_max = std::size_t{1} << 20;
         const auto text = base::read_file(file, service_file_bytes_max);
         if (!text) continue;  // libpq reports the problem when a service is used
-        std::istringstream input(*text);
-        for (std::string line; std::getline(input, line);)
+        for (const std::string_view line : base::split_at(*text, '\n'))
             if (const std::size_t end = line.find(']'); line.starts_with('[') && end != std::string::npos) {
-                const std::string name = line.substr(1, end - 1);
+                const std::string name(line.substr(1, end - 1));
                 if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
             }
     }

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
-#include <sstream>
 
 #include "base/encoding.h"
 #include "base/strings.h"
@@ -280,8 +279,7 @@ Result<Held> PostgresServer::held(const Branch& branch) {
         waits.push_back({{text(row, 0), text(row, 1), without_values(text(row, 2), Engine::postgresql),
                           row[3] ? std::optional(number<std::int64_t>(row, 3)) : std::nullopt},
                          text(row, 4) == "t"});
-        std::istringstream blockers(text(row, 5));
-        for (std::string blocker; blockers >> blocker;) waits.back().blockers.push_back(blocker);
+        waits.back().blockers = base::owned(base::words_in(text(row, 5)));
     }
     held.waiters = held_up(waits);
     if (std::any_of(held.waiters.begin(), held.waiters.end(),

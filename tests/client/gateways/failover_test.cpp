@@ -156,6 +156,15 @@ class FailoverTest : public QObject {
         QCOMPARE(requests(), std::string());
     }
 
+    void an_interrupted_payment_stays_unknown_if_the_next_gateway_has_another_level() {
+        m_second->api_level = 0;
+        m_first->script({m_broken});
+        const Reply reply = pay_one(false);
+        // On a busy machine, the retry may reach the first gateway again.
+        QVERIFY(reply.ok() || (reply.error().code == base::ErrorCode::unavailable && fails_with(reply, "outcome is unknown")));
+        QCOMPARE(m_second->requests(), std::string());
+    }
+
     void a_gateway_with_a_foreign_certificate_gets_no_call() {
         tests::ScriptedGateway foreign(certificate_of(make_cluster("other")));
         QVERIFY(fails_with(client_of(m_cluster.directory, foreign.address())->info(), "certificate"));

@@ -31,9 +31,9 @@ int heightOfRows(std::size_t rows) {
 }
 
 QString evidenceText(const rpcs::RecoveryItem& item) {
-    QStringList lines{BackupsPage::tr("Evidence: %1.").arg(feed::localized(item.evidence)),
-                      BackupsPage::tr("Before you accept it: %1.").arg(feed::localized(item.advice))};
-    if (!item.consequence.empty()) lines << BackupsPage::tr("If you accept it: %1.").arg(feed::localized(item.consequence));
+    const QStringList lines{BackupsPage::tr("Evidence: %1.").arg(feed::localized(item.evidence)),
+                            BackupsPage::tr("Before you accept it: %1.").arg(feed::localized(item.advice)),
+                            BackupsPage::tr("If you accept it: %1.").arg(feed::localized(item.consequence))};
     return lines.join(u'\n');
 }
 

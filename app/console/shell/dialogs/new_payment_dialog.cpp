@@ -10,7 +10,6 @@
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "client/api/operator_client.h"
-#include "client/api/payment_calls.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/external_accounts.h"
 #include "engine/runtime/faults.h"

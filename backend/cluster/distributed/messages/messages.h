@@ -8,7 +8,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 10;
+inline constexpr std::uint32_t host_protocol_version = 11;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {

@@ -4,7 +4,6 @@
 #include "base/time_text.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/view.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::view {
 
