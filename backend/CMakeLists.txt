@@ -2,7 +2,7 @@
 # One static library per entry, named after the last part of its folder. ARROWS are the libraries that it may include. LAYERS are its
 # sub-folders from the lowest to the highest: each may include only those before it. tests/architecture checks every include against this file.
 # PART_OF only says with which library a folder is compiled. It permits no further includes.
-indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES} Threads::Threads PRIVATE_LIBRARIES absl::strings absl::time)
+indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES} Threads::Threads PRIVATE_LIBRARIES absl::strings absl::str_format absl::time)
 indoubt_library(events RUN_FAST ARROWS base)
 indoubt_library(wire   RUN_FAST ARROWS messages events base)
 

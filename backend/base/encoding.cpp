@@ -3,9 +3,9 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/escaping.h>
+#include <absl/strings/str_format.h>
 
 #include <algorithm>
-#include <format>
 
 namespace indoubt::base {
 
@@ -16,7 +16,8 @@ std::optional<std::string> from_hex(std::string_view text) {
     return absl::HexStringToBytes({text.data(), text.size()});
 }
 
-std::string hex_number(std::uint64_t number, std::size_t digits) { return std::format("{:0{}x}", number, digits); }
+// std::format would need a newer libgcc_s than Debian 12 has.
+std::string hex_number(std::uint64_t number, std::size_t digits) { return absl::StrFormat("%0*x", static_cast<int>(digits), number); }
 
 std::string hex_lowest_first(std::uint64_t number, std::size_t digits) {
     std::string text = hex_number(number);
