@@ -40,6 +40,10 @@ base::Result<> read_optional_members(const Json& entry, Stored& stored) {
     return base::Ok{};
 }
 
+bool has_own_content_type(const outbox::Webhook& webhook) {
+    return !webhook.content_type.empty() && webhook.content_type != outbox::default_content_type;
+}
+
 void write_optional_members(const Stored& stored, Json& entry) {
     if (const outbox::BlockingEvent& event = stored.blocking_event; !event.id.empty())
         entry["blocking_event"] = {
@@ -55,7 +59,7 @@ void write_optional_members(const Stored& stored, Json& entry) {
                         {"incarnation", stored.webhook_incarnation},
                         {"directory", stored.webhook_directory}};
     if (webhook.parallel > 1) entry["webhook"]["parallel"] = webhook.parallel;
-    if (!webhook.content_type.empty()) entry["webhook"]["content_type"] = webhook.content_type;
+    if (has_own_content_type(webhook)) entry["webhook"]["content_type"] = webhook.content_type;
 }
 
 // Throws if a member is missing or has another type.
@@ -102,7 +106,7 @@ base::Result<> check_name(std::string_view name) {
             name_bytes_max));
 }
 
-std::string file_text(const Table& table) {
+static std::string table_text(const Table& table, int format) {
     Json entries = Json::object();
     for (const auto& [name, stored] : table) {
         entries[name] = {{"types", outbox::short_names(stored.types)},
@@ -114,7 +118,24 @@ std::string file_text(const Table& table) {
                          {"partition_by_payment", stored.partition_by_payment}};
         write_optional_members(stored, entries[name]);
     }
-    return Json{{"format", file_format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+    return Json{{"format", format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+std::string file_text(const Table& table) { return table_text(table, file_format); }
+
+std::string digested_text(Table table) {
+    int format = 1;  // The digests in stored logs cover the lowest format that could express the table.
+    for (auto& [name, stored] : table) {
+        stored = {.types = stored.types,
+                  .full = stored.full,
+                  .partition_by_payment = stored.partition_by_payment,
+                  .webhook = stored.webhook,
+                  .application = stored.application};
+        if (!stored.webhook.url.empty())
+            format = std::max(format, stored.webhook.parallel > 1 || has_own_content_type(stored.webhook) ? 3 : 2);
+        if (!stored.application.empty()) format = 3;
+    }
+    return table_text(table, format);
 }
 
 base::Result<Table> parse_file(std::string_view text) {

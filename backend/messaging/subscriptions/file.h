@@ -40,6 +40,8 @@ using Table = std::map<std::string, Stored>;  // by name
 base::Result<> check_name(std::string_view name);
 
 std::string file_text(const Table& table);
+// What the nodes' logs keep a digest of: the settings without positions and states. Its bytes must not change.
+std::string digested_text(Table table);
 // Errors: DATA_LOSS if it is damaged, FAILED_PRECONDITION if a newer version wrote it.
 base::Result<Table> parse_file(std::string_view text);
 // Returns an unreadable file unchanged, because no subscription can be read from it.

@@ -18,16 +18,8 @@ constexpr std::array<std::string_view, 6> guarded_files{storage::users_file,    
 std::string setting_digest(std::string_view name, std::string content) {
     constexpr std::size_t digits = 16;  // too few to be of use against the secrets in some of the files
     if (name == rules::book_file) content = rules::with_channels_off(content);
-    if (auto table = name == subscriptions::file_name ? subscriptions::parse_file(content)
-                                                      : base::Result<subscriptions::Table>(base::data_loss({}))) {
-        for (auto& [subscription, stored] : *table)
-            stored = {.types = stored.types,
-                      .full = stored.full,
-                      .partition_by_payment = stored.partition_by_payment,
-                      .webhook = stored.webhook,
-                      .application = stored.application};
-        content = subscriptions::file_text(*table);
-    }
+    if (name == subscriptions::file_name)
+        if (auto table = subscriptions::parse_file(content)) content = subscriptions::digested_text(std::move(*table));
     return security::hash_of_token("setting " + content).substr(0, digits);
 }
 
