@@ -6,6 +6,7 @@
 #include <grpcpp/server.h>
 
 #include <future>
+#include <mutex>
 #include <shared_mutex>
 
 #include "indoubt/v1/operator_service.grpc.pb.h"
@@ -197,6 +198,8 @@ Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::
     // transport keeps it out of the nodes' servers.
     grpc::reflection::InitProtoReflectionServerBuilderPlugin();
     // The library's switch is global, but only this server shall have it: nodes' servers are none of a health checker's business.
+    static std::mutex health_switch;  // Two clusters may start in one process at the same time.
+    const std::lock_guard switching(health_switch);
     grpc::EnableDefaultHealthCheckService(true);
     self->m_parts->server = builder.BuildAndStart();
     grpc::EnableDefaultHealthCheckService(false);
