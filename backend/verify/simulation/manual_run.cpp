@@ -77,7 +77,11 @@ ManualRun::Work ManualRun::delivery_of(std::size_t message) const {
 bool ManualRun::may_vote(NodeId node, const Xid& xid) const {
     const runtime::Core* core = m_world.core(node);
     const commit::Machine* machine = core ? core->instance(xid, false) : nullptr;
-    return machine && machine->phase() == commit::Phase::active && !core->books().holds(xid);
+    if (!machine || machine->phase() != commit::Phase::active || core->books().holds(xid)) return false;
+    // A branch that waits for an earlier attempt to release its idempotency key has not been asked for its vote yet.
+    return std::ranges::none_of(m_world.armed_timers(node), [&](const runtime::PendingTimer& timer) {
+        return timer.xid == xid && timer.kind == commit::TimerKind::lock && !timer.coordinator;
+    });
 }
 
 bool ManualRun::forces(NodeId node) const {

@@ -154,8 +154,9 @@ class ClientsTest : public QObject {
 
     void the_correct_saga_ends_right_after_random_moves() {
         std::set<std::string> ends;
-        for (std::uint64_t run = 0; run < 60; ++run) {
-            const std::uint64_t seed = run < 30 ? run : rotation() * 100 + run;
+        constexpr std::uint64_t retry_waits_for_its_key = 38341;
+        for (std::uint64_t run = 0; run <= 60; ++run) {
+            const std::uint64_t seed = run < 30 ? run : run < 60 ? rotation() * 100 + run : retry_waits_for_its_key;
             base::Prng random(seed);
             Stepper stepper = stepper_of(simulation::explore::saga_scenario(Variant::correct));
             for (int made = 0; made < 70; ++made) {
