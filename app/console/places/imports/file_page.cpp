@@ -199,7 +199,7 @@ QString FilePage::whyNotNow() const {
 }
 
 void FilePage::follow() {
-    if (m_run.stage() == Stage::Asking) m_nodesUp = nodesUp();
+    if (m_run.stage() == Stage::Asking) m_starts = startsOfNodesUp();
     const auto& refusal = m_run.refusal();
     const bool unfit = !refusal.question && (refusal.needs_mapping || m_run.readings().maps_columns());
     setMapping(m_run.stage() == Stage::Refused && m_run.canMap() && (unfit || m_run.needsSheet()));
@@ -210,15 +210,19 @@ bool FilePage::worthChecking() const {
            in(m_run.totals(), Standing::Unclear).payments + in(m_run.totals(), Standing::Refused).payments > 0;
 }
 
-std::ptrdiff_t FilePage::nodesUp() const {
-    return std::ranges::count(m_context.feed->newest().nodes(), view::NodeState::up, &view::NodeRow::state);
+// The sum grows whenever a node returns, even if it was down for too short a time to be seen.
+std::uint64_t FilePage::startsOfNodesUp() const {
+    std::uint64_t starts = 0;
+    for (const view::NodeRow& node : m_context.feed->newest().nodes())
+        if (node.state == view::NodeState::up) starts += node.incarnation;
+    return starts;
 }
 
 // A node that was down may be why rows could not be checked.
 void FilePage::followNodes() {
-    const auto up = nodesUp();
+    const auto starts = startsOfNodesUp();
     if (m_run.stage() == Stage::Asking) return;  // The answer may be from before the node's return.
-    if (std::exchange(m_nodesUp, up) < up && worthChecking() && !m_mapping) m_run.ask();
+    if (std::exchange(m_starts, starts) < starts && worthChecking() && !m_mapping) m_run.ask();
 }
 
 void FilePage::setMapping(bool mapping) {

@@ -36,7 +36,7 @@ class FilePage : public feed::Page {
     void addCommands();
     void follow();
     void followNodes();
-    std::ptrdiff_t nodesUp() const;
+    std::uint64_t startsOfNodesUp() const;
     bool worthChecking() const;
     void setMapping(bool mapping);
     void showHead();
@@ -63,8 +63,8 @@ class FilePage : public feed::Page {
     FileQuestion* m_question;
     MappingEditor* m_editor;
     IgnoredEditor* m_ignored;
-    std::ptrdiff_t m_nodesUp = nodesUp();  // the count when the file was checked, or a second ago
-    bool m_mapping = false;                // the editor is shown, and nothing can be paid
+    std::uint64_t m_starts = startsOfNodesUp();  // the sum when the file was checked, or a second ago
+    bool m_mapping = false;                      // the editor is shown, and nothing can be paid
     widgets::TextLabel *m_warning, *m_detail;
     widgets::ElidedLabel* m_note;
     QWidget* m_foot;
