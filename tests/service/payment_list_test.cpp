@@ -260,6 +260,7 @@ class PaymentListTest : public QObject {
             telling = true;
             done.wait();
         };
+        QVERIFY(service.client->info().ok());  // The check of the API level lists the nodes too.
         service.host.while_listing = &hold_up;
         auto wrong = std::async(std::launch::async, [&] { return service.client->rules().what_is_wrong(); });
         while (!telling) std::this_thread::yield();

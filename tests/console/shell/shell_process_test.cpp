@@ -24,7 +24,8 @@ class ShellProcessTest : public QObject {
         if (!QFile::exists(program)) QSKIP("the console is not built");
         QProcess console;
         auto environment = QProcessEnvironment::systemEnvironment();
-        for (const char* name : {"XDG_RUNTIME_DIR", "XDG_DATA_HOME", "XDG_CONFIG_HOME", "HOME"}) environment.insert(name, directory.path());
+        for (const char* name : {"XDG_RUNTIME_DIR", "XDG_DATA_HOME", "HOME"}) environment.insert(name, directory.path());
+        environment.insert("XDG_CONFIG_HOME", directory.filePath("config"));
         environment.insert("QT_QPA_PLATFORM", "offscreen");
         console.setProcessEnvironment(environment);
         console.start(program, {"--data", directory.filePath("data")});

@@ -74,7 +74,7 @@ class DeliveredHistory : public FakeCluster {
     }
     base::Result<client::TransactionList> answer(const client::PageRequest& request, std::size_t limit) {
         using Wanted = client::PageRequest::Wanted;
-        const auto filter = view::Filter::parse(request.filter);
+        const auto filter = view::Filter::parse(request.filter, request.scope);
         if (!filter) return filter.error();
         const std::lock_guard lock(m_mutex);
         m_last = request;
