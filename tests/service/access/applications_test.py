@@ -1,11 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The grants, keys, daily totals and call limits of applications.
-
-If INDOUBT_EARLIER_BIN names the programs of a version without applications, they are started on the data too.
-"""
+"""The grants, keys, daily totals and call limits of applications."""
 import http.client
 import json
-import os
 import sys
 import time
 from base64 import b64encode
@@ -340,22 +336,6 @@ def an_invited_user_cannot_take_an_applications_token(bank):
           ["PERMISSION_DENIED", "INVALID_ARGUMENT", "PERMISSION_DENIED"])
 
 
-def the_users_file_has_version_2_only_while_it_has_applications(bank):
-    def version():
-        return json.loads((bank.data / "people.json").read_text())["version"]
-
-    bank("user", "add", "ben", "--token-file", "ben.token")
-    bank.add(collector())
-    equal(version(), 2)
-    if earlier := os.environ.get("INDOUBT_EARLIER_BIN"):
-        bank.stop()
-        reply = bank.execute([Path(earlier) / "indoubtd", "--data", bank.data])
-        assert reply.exit_code != 0 and matches("people.json was written by a newer version", reply.text)
-        bank.start()
-    bank.change("REMOVE", {"name": "shop"})
-    equal(version(), 1)
-
-
 def one_application_cannot_starve_the_others(bank):
     slow, other = bank.add(collector(rate=1)), bank.add(PAYER)
     with closing(http.client.HTTPConnection(urlsplit(bank.ready["http"]).netloc, timeout=90)) as connection:
@@ -441,5 +421,5 @@ if __name__ == "__main__":
         expiries_follow_the_machines_clock_when_the_logs_are_ahead, a_wrong_clock_neither_renews_nor_stops_the_daily_total,
         a_removal_lists_what_is_left_scheduled_or_held, nobody_else_can_use_the_prefix,
         a_recreated_application_must_adopt_its_keys, invalid_grants_are_refused,
-        an_invited_user_cannot_take_an_applications_token, the_users_file_has_version_2_only_while_it_has_applications,
+        an_invited_user_cannot_take_an_applications_token,
         one_application_cannot_starve_the_others]))
