@@ -12,5 +12,7 @@ inline constexpr std::string_view iso_second = "%Y-%m-%dT%H:%M:%SZ", readable_se
 std::string utc_text(std::int64_t utc_ns, std::string_view pattern = "%Y-%m-%dT%H:%M:%E9SZ");  // "2026-11-20T08:15:30.000000000Z"
 std::string local_text(std::int64_t utc_ns, std::int64_t offset_s, std::string_view pattern);
 std::string date_text(std::int64_t days_since_1970);  // "2026-12-18"
+// As mail and HTTP write it before the zone, in English whatever the locale: "Fri, 20 Nov 2026 08:15:30"
+std::string header_date_text(std::int64_t utc_s);
 
 }  // namespace indoubt::base

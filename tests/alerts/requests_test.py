@@ -111,7 +111,7 @@ def a_dead_coordinator_counts_each_answer_and_refused_connections_apart(shop):
         replies = Counter()
         for _ in range(131):
             connection = held.enter_context(socket.create_connection((address.hostname, address.port)))
-            connection.sendall(f"POST {PATH}GetClock HTTP/1.1\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n".encode())
+            connection.sendall(f"POST {PATH}GetClock HTTP/1.1\r\nHost: test\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n".encode())
             replies[connection.recv(12)] += 1
     refused = replies[b"HTTP/1.1 503"]
     assert refused > 0, replies

@@ -3,9 +3,7 @@
 
 #include <algorithm>
 #include <ctime>
-#include <iomanip>
 #include <nlohmann/json.hpp>
-#include <sstream>
 
 #include "base/encoding.h"
 #include "base/strings.h"
@@ -154,13 +152,8 @@ std::string as_alertmanager(const Message& message, const std::optional<Message>
 }
 
 std::string origin_headers(std::time_t now, unsigned random, const std::string& host) {
-    std::tm parts{};
-    ::gmtime_r(&now, &parts);
-    std::ostringstream headers;
-    headers.imbue(std::locale::classic());  // The names of days and months must be English.
-    headers << "Date: " << std::put_time(&parts, "%a, %d %b %Y %H:%M:%S +0000") << "\r\nMessage-ID: <" << now << '.' << random << '@'
-            << host << ">\r\n";
-    return headers.str();
+    return "Date: " + base::header_date_text(now) + " +0000\r\nMessage-ID: <" + std::to_string(now) + '.' + std::to_string(random) + '@' +
+           host + ">\r\n";
 }
 
 std::string as_mail(const Message& message, const std::vector<std::string>& to, const std::string& from) {

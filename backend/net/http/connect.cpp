@@ -112,10 +112,11 @@ class HttpCall final : public transport::UnaryCall, public std::enable_shared_fr
           m_exchange(std::move(exchange)),
           m_json(json) {}
 
-    void enter(transport::UnaryEntry& entry) {
-        if (const auto parsed = parse_body(m_exchange->request().body, m_json, request()); !parsed)
-            return m_exchange->respond(error_response(parsed.error()));
-        entry.enter(shared_from_this());
+    std::size_t unconverted_bytes() const override { return m_is_converted ? 0 : m_exchange->request().body.size(); }
+    grpc::Status convert() override {
+        m_is_converted = true;
+        const auto parsed = parse_body(m_exchange->request().body, m_json, request());
+        return parsed ? grpc::Status::OK : transport::to_status(parsed.error());
     }
 
   private:
@@ -139,6 +140,7 @@ class HttpCall final : public transport::UnaryCall, public std::enable_shared_fr
 
     const ExchangePtr m_exchange;
     const bool m_json;
+    bool m_is_converted = false;
 };
 
 // Returns the response if the request is rejected.
@@ -162,7 +164,7 @@ std::optional<Response> start_call(transport::UnaryEntry& entry, const ExchangeP
 
     const auto call = std::make_shared<HttpCall>(*method, std::move(headers).value(), *timeout, exchange, type == json_type);
     exchange->set_timeout(*timeout, [call] { call->cancel(); });
-    exchange->run(thread_for(request.body.size()), [call, &entry] { call->enter(entry); });
+    exchange->run(thread_for(request.body.size()), [call, &entry] { entry.enter(call); });
     return std::nullopt;
 }
 

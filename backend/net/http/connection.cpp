@@ -7,9 +7,11 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/http/status.hpp>
+#include <ctime>
 #include <exception>
 
 #include "base/text.h"
+#include "base/time_text.h"
 #include "base/turn.h"
 
 namespace indoubt::http {
@@ -25,6 +27,12 @@ constexpr std::size_t all_bodies_bytes_max = 256 << 20, small_body_bytes_max = 6
 
 Refusal too_many_bytes() { return {503, msg("too many large requests are in progress; try again")}; }
 
+const std::string& date_now() {
+    thread_local std::pair<std::time_t, std::string> last;
+    if (const std::time_t now = std::time(nullptr); now != last.first) last = {now, base::header_date_text(now) + " GMT"};
+    return last.second;
+}
+
 std::string head_of(const Response& response, const RequestReader::Wishes& wishes, bool closes, const Headers& common) {
     namespace beast = boost::beast::http;
     const beast::status known = beast::int_to_status(static_cast<unsigned>(response.status));
@@ -32,6 +40,7 @@ std::string head_of(const Response& response, const RequestReader::Wishes& wishe
     const auto add = [&head](std::string_view name, std::string_view value) {
         head.append("\r\n").append(name).append(": ").append(value);
     };
+    add("Date", date_now());
     add("Content-Type", response.content_type);
     add("Content-Length", std::to_string(response.body.size()));
     add("Connection", closes ? "close" : "keep-alive");
@@ -39,6 +48,7 @@ std::string head_of(const Response& response, const RequestReader::Wishes& wishe
     if (response.status == 401)
         add("WWW-Authenticate", wishes.has_token ? R"(Bearer realm="indoubt", error="invalid_token")" : R"(Bearer realm="indoubt")");
     if (response.status == 405) add("Allow", "POST");
+    if (response.status == 429) add("Retry-After", "1");
     for (const auto& [name, value] : common) add(name, value);
     return head.append("\r\n\r\n");
 }
@@ -147,6 +157,7 @@ void Connection::close() {
     end_exchange(true);
     m_site.connections.erase(this);
     if (m_admitted) --m_site.admitted;
+    if (is_encrypted() && m_sending.empty()) end_tls([] {});  // Asio writes at once if the socket has room.
     error_code ignored;
     std::ignore = m_socket.close(ignored);
     m_timer.cancel(ignored);
@@ -182,13 +193,13 @@ void Connection::expire() {
 // It also reads while a request is served, which shows when the client disconnects.
 void Connection::read() {
     if (m_phase == Phase::closed || m_input_ended || m_input.size() >= head_bytes_max || std::exchange(m_is_reading, true)) return;
-    auto done = [self = shared_from_this()](error_code error, std::size_t bytes) {
+    auto done = [self = shared_from_this(), was_encrypted = is_encrypted()](error_code error, std::size_t bytes) {
         self->m_is_reading = false;
-        self->m_input_ended = error.failed();
+        self->m_input_ended = error.failed() && was_encrypted == self->is_encrypted();  // The end of TLS fails the pending read.
         if (self->m_phase != Phase::draining) self->m_input.append(self->m_buffer.data(), bytes);
         self->advance();
     };
-    if (m_tls)
+    if (is_encrypted())
         m_tls->async_read_some(asio::buffer(m_buffer), std::move(done));
     else
         m_socket.async_read_some(asio::buffer(m_buffer), std::move(done));
@@ -264,12 +275,21 @@ void Connection::flush() {
         std::string().swap(self->m_sending);
         if (error) return self->close();
         if (!self->m_unsent.empty()) return self->flush();
-        if (self->m_phase == Phase::writing) self->after_response();
+        if (self->m_phase != Phase::writing) return;
+        if (!self->m_closes || !self->is_encrypted()) return self->after_response();
+        self->end_tls([self] { self->m_phase == Phase::writing ? self->after_response() : void(); });
     };
     if (m_tls)
         asio::async_write(*m_tls, asio::buffer(m_sending), std::move(done));
     else
         asio::async_write(m_socket, asio::buffer(m_sending), std::move(done));
+}
+
+// Sends close_notify, without waiting for that of the client (RFC 9112, section 9.8).
+void Connection::end_tls(std::function<void()> then) {
+    m_tls_ended = true;
+    SSL_set_shutdown(m_tls->native_handle(), SSL_RECEIVED_SHUTDOWN);
+    m_tls->async_shutdown([self = shared_from_this(), then = std::move(then)](error_code) { then(); });
 }
 
 // Closing a socket with unread data resets the connection, which can destroy the response. So the rest is read for a moment.

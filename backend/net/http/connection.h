@@ -79,12 +79,15 @@ class Connection : public std::enable_shared_from_this<Connection> {
     void refuse(const Refusal& refusal);
     void send(const Response& response);
     void flush();
+    bool is_encrypted() const { return m_tls && !m_tls_ended; }
+    void end_tls(std::function<void()> then);
     void after_response();
 
     Site& m_site;
     const bool m_admitted;
     asio::ip::tcp::socket m_socket;
     std::optional<asio::ssl::stream<asio::ip::tcp::socket&>> m_tls;
+    bool m_tls_ended = false;
     std::string m_peer;
 
     Phase m_phase = Phase::idle;

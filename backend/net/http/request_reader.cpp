@@ -48,6 +48,25 @@ bool is_ambiguous_length(const Headers::value_type& header) {
     return absl::EqualsIgnoreCase(header.first, "Content-Length") && !is_number(header.second);
 }
 
+bool is_host(const Headers::value_type& header) { return absl::EqualsIgnoreCase(header.first, "Host"); }
+
+// RFC 9112, section 3.2. The host of an absolute target replaces the header, and only the path is kept.
+bool take_target(std::string_view target, bool needs_host, Request& request) {
+    const auto hosts = std::ranges::count_if(request.headers, is_host);
+    if (hosts > 1 || (hosts == 0 && needs_host)) return false;
+    target = target.substr(0, target.find('?'));
+    for (const std::string_view scheme : {"http://", "https://"}) {
+        if (!absl::StartsWithIgnoreCase({target.data(), target.size()}, {scheme.data(), scheme.size()})) continue;
+        const std::size_t path = std::min(target.find('/', scheme.size()), target.size());
+        if (path == scheme.size()) return false;
+        std::erase_if(request.headers, is_host);
+        request.headers.emplace_back("Host", target.substr(scheme.size(), path - scheme.size()));
+        target = path < target.size() ? target.substr(path) : "/";
+    }
+    request.path = target;
+    return request.header("Host").find_first_of(" \t/?#@\\") == std::string::npos;
+}
+
 Refusal head_too_large() { return {431, msg("the headers of a request can have at most %1 bytes", head_bytes_max)}; }
 Refusal ambiguous_length() { return {400, msg("the headers are ambiguous; send either one Content-Length or Transfer-Encoding: chunked")}; }
 Refusal malformed(const boost::system::error_code& error) { return {400, msg("the request is not valid HTTP/1.1: %1", error.message())}; }
@@ -96,14 +115,16 @@ std::optional<Refusal> RequestReader::consume_head(std::string& input) {
     input.erase(0, used);
 
     m_request.method = std::string(message.method_string());
-    m_request.path = std::string(message.target().substr(0, message.target().find('?')));
     for (const auto& field : message) m_request.headers.emplace_back(field.name_string(), field.value());
     if (std::ranges::any_of(m_request.headers, is_ambiguous_length)) return ambiguous_length();
+    const bool is_version_1_0 = message.version() == 10;
+    if (!take_target({message.target().data(), message.target().size()}, !is_version_1_0, m_request))
+        return Refusal{400, msg("the request must have one valid Host header")};
     if (const std::string encoding = m_request.header("Content-Encoding"); !encoding.empty() && encoding != "identity")
         return Refusal{415, msg("a request cannot be compressed")};
-    m_wishes.keep_alive = m_parser->keep_alive();
+    m_wishes.keep_alive = m_parser->keep_alive() && !(is_version_1_0 && m_parser->chunked());  // RFC 9112, section 6.1
     m_wishes.has_token = security::bearer_token(m_request.header("Authorization")).has_value();
-    m_awaits_continue = absl::EqualsIgnoreCase(m_request.header("Expect"), "100-continue");
+    m_awaits_continue = !is_version_1_0 && absl::EqualsIgnoreCase(m_request.header("Expect"), "100-continue");
     return std::nullopt;
 }
 

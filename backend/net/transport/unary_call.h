@@ -43,6 +43,10 @@ class UnaryCall {
     google::protobuf::Message& request() { return *m_request; }
     google::protobuf::Message& reply() { return *m_reply; }
 
+    // Converting JSON takes many times its size in memory, so HTTP leaves request() empty until the service has checked the token.
+    virtual std::size_t unconverted_bytes() const { return 0; }
+    virtual grpc::Status convert() { return grpc::Status::OK; }
+
     void finish(const grpc::Status& status);
     void cancel();  // The caller has gone, the deadline has passed, or the service is stopping.
     bool cancelled() const { return m_cancelled; }

@@ -82,6 +82,7 @@ bool wanted(const Progress& progress, v1::Wait wait) {
 // `item` is a SubmitRequest or a PayItem.
 template <class Item>
 Result<PaymentRequest> payment_request(const Item& item, const Caller& caller, bool allow_duplicate) {
+    if (!v1::Wait_IsValid(item.wait())) return base::invalid_argument(msg("wait: %1 is not a known value", static_cast<int>(item.wait())));
     auto payment = wire::decode_payment(item.payment().SerializeAsString());
     if (!payment) return payment.error();
     Result<PaymentRequest> request = PaymentRequest{.payment = std::move(payment).value(), .has_amount = item.payment().has_amount(), .allow_duplicate = allow_duplicate};

@@ -64,9 +64,20 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     // Every unary call enters here, from gRPC and from HTTP. What has to wait continues on a worker.
     void serve(const UnaryCallPtr& call) {
         const std::shared_lock serving(m_serving);
+        if (call->unconverted_bytes() > 0)
+            if (const grpc::Status converted = convert(*call); !converted.ok()) return call->finish(converted);
         if (forwards(call->method())) return m_forwarder->forward(call);
         if (m_unary.serves(call->method())) return m_unary.serve(call);
         call->finish({grpc::UNIMPLEMENTED, ""});
+    }
+
+    // An invitation needs no token, and the primary judges that of a forwarded call. Such a request is converted if it is small.
+    grpc::Status convert(transport::UnaryCall& call) {
+        constexpr std::size_t small_bytes_max = 8 << 10;
+        const bool is_judged_later = forwards(call.method()) || call.method().name() == "AcceptInvitation";
+        if (is_judged_later && call.unconverted_bytes() <= small_bytes_max) return call.convert();
+        const grpc::Status identified = m_components.gate.identify(call.headers()).status;
+        return identified.ok() ? call.convert() : identified;
     }
 
     Forwarder* forwarder() { return m_forwarder ? &*m_forwarder : nullptr; }

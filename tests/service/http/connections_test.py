@@ -26,7 +26,7 @@ class ManyConnections(HttpDaemon):
     launcher = "prlimit", "--nofile=1024:"  # the usual soft limit
 
     def request(self, method, body="{}", headers=""):
-        return (f"POST {PATH}{method} HTTP/1.1\r\nAuthorization: Bearer {self.owner_token}\r\nContent-Type: application/json\r\n{headers}"
+        return (f"POST {PATH}{method} HTTP/1.1\r\nHost: test\r\nAuthorization: Bearer {self.owner_token}\r\nContent-Type: application/json\r\n{headers}"
                 f"Content-Length: {len(body)}\r\n\r\n{body}").encode()
 
     def threads(self):
@@ -80,7 +80,7 @@ def a_connection_stays_open_exactly_if_the_response_says_so(daemon):
         for path in "/openapi.json", PATH + "GetClock", "/none?x=1":
             for version, rest, stays in [("1.1", "\r\n", True), ("1.1", "Content-Type: multipart/form-data\r\nContent-Length: 2\r\n\r\n{}", True),
                                          ("1.1", "Connection: close\r\n\r\n", False), ("1.0", "\r\n", False), ("1.0", "Connection: keep-alive\r\n\r\n", True)]:
-                with daemon.open_socket(f"{method} {path} HTTP/{version}\r\n{rest}".encode()) as connection:
+                with daemon.open_socket(f"{method} {path} HTTP/{version}\r\nHost: test\r\n{rest}".encode()) as connection:
                     equal(next_response(connection, method)[0].getheader("Connection"), "keep-alive" if stays else "close")
                     if stays:
                         connection.sendall(daemon.request("GetClock"))
@@ -114,7 +114,7 @@ def large_bodies_are_limited_together(daemon):
             statuses = [held.enter_context(daemon.open_socket(head)).recv(12)[9:] for _ in range(70)]
             filler = held.enter_context(daemon.open_socket(head.replace(b"4000000", b"400000")))
             equal((statuses, filler.recv(12)[9:], daemon.post("GetClock")[0]), ([b"100"] * 67 + [b"503"] * 3, b"100", 200))
-            return equal(response_on(daemon.open_socket(b"GET /openapi.json HTTP/1.1\r\nConnection: close\r\n\r\n")), (503, "unavailable"))
+            return equal(response_on(daemon.open_socket(b"GET /openapi.json HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n")), (503, "unavailable"))
     eventually(refuses_only_large_ones)
     eventually(lambda: equal(daemon.curl("GetClock", "{}" + " " * 4_000_000)[0], 200))
 
@@ -124,7 +124,7 @@ def the_limits_hold_with_and_without_tls(daemon):
     secure = ManyConnections(daemon.programs)
     secure.options += "--http-tls", identity
     client = ssl.create_default_context(cafile=certificate)
-    head = f"POST {PATH}GetInfo HTTP/1.1\r\nContent-Type: application/json\r\n".encode()
+    head = f"POST {PATH}GetInfo HTTP/1.1\r\nHost: test\r\nContent-Type: application/json\r\n".encode()
 
     def connect(server, sent):
         connection = client.wrap_socket(server.open_socket(), server_hostname="127.0.0.1") if server is secure else server.open_socket()
@@ -141,7 +141,7 @@ def the_limits_hold_with_and_without_tls(daemon):
         closes(connection)
 
     def slow_reader_is_dropped(server):
-        with connect(server, b"GET /openapi.json HTTP/1.1\r\n\r\n" * 400) as connection:
+        with connect(server, b"GET /openapi.json HTTP/1.1\r\nHost: test\r\n\r\n" * 400) as connection:
             equal(next_response(connect(server, server.request("Submit", transfer("meanwhile"))))[0].status, 200)
             with suppress(ConnectionError, ssl.SSLError):  # It reads nothing, and learns of the end when it writes.
                 eventually(lambda: not connection.send(b"\r\n"))

@@ -126,7 +126,7 @@ def a_mistake_is_named_and_pays_nothing(daemon):
 
 
 def oversized_and_stalled_requests_are_refused(daemon):
-    head = f"POST {PATH}GetInfo HTTP/1.1\r\nContent-Type: application/json\r\n".encode()
+    head = f"POST {PATH}GetInfo HTTP/1.1\r\nHost: test\r\nContent-Type: application/json\r\n".encode()
     stalled = [daemon.open_socket(part) for part in (head[:10], head, head + b"Content-Length: 10\r\n\r\n{")]
     # The refusals come although the rest of each request never does.
     equal(response_on(daemon.open_socket(head + b"Content-Length: 99999999999999999999999\r\n\r\n")), (413, "resource_exhausted"))
@@ -152,7 +152,7 @@ def connections_are_limited_and_do_not_delay_a_stop(daemon):
     def get_info():
         return post(daemon.ready["http"], "GetInfo", {}, f"Bearer {daemon.owner_token}")
 
-    request = f"POST {PATH}GetClock HTTP/1.1\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n".encode()
+    request = f"POST {PATH}GetClock HTTP/1.1\r\nHost: test\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n".encode()
     with ExitStack() as held:
         connections = [held.enter_context(daemon.open_socket(request)) for _ in range(CONNECTIONS_MAX)]
         equal({connection.recv(12) for connection in connections}, {b"HTTP/1.1 401"})
@@ -167,7 +167,7 @@ def connections_are_limited_and_do_not_delay_a_stop(daemon):
 def abandoned_calls_release_their_connections(daemon):
     daemon.ctl("fault", "add", *"drop ACK from A to T always".split())
     body = transfer("stuck")
-    request = (f"POST {PATH}Submit HTTP/1.1\r\nAuthorization: Bearer {daemon.owner_token}\r\nContent-Type: application/json\r\n"
+    request = (f"POST {PATH}Submit HTTP/1.1\r\nHost: test\r\nAuthorization: Bearer {daemon.owner_token}\r\nContent-Type: application/json\r\n"
                f"Connect-Timeout-Ms: 3600000\r\nContent-Length: {len(body)}\r\n\r\n")
     with ExitStack() as held:
         for number in range(CONNECTIONS_MAX):

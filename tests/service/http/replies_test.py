@@ -196,7 +196,7 @@ def an_account_keeps_its_id(daemon):
 def headers_follow_the_specifications(daemon):
     for scheme, status in ("bearer ", 200), ("BEARER  ", 200), ("Bearer", 401), ("Basic ", 401):
         equal(post(daemon.ready["http"], "GetClock", {}, scheme + daemon.owner_token)[0], status)
-    head, body = f"POST {PATH}Submit HTTP/1.1\r\nConnection: close\r\nContent-Type: application/json\r\n", transfer("k")
+    head, body = f"POST {PATH}Submit HTTP/1.1\r\nHost: test\r\nConnection: close\r\nContent-Type: application/json\r\n", transfer("k")
     for header, challenge in ("", ""), ("Authorization: Bearer wrong\r\n", ', error="invalid_token"'):
         with daemon.open_socket(f"{head}{header}Content-Length: 2\r\n\r\n{{}}".encode()) as connection:
             matches(f'WWW-Authenticate: Bearer realm="indoubt"{challenge}\r\n', connection.makefile("rb").read().decode())
