@@ -27,7 +27,8 @@ let code = '', shownHtml = '', waits = false, offline = false, pointerDown = fal
 let borrowed = false;
 /** A trainer's runs end with the tab, so that the next class starts afresh. @returns {Record<string, string>} */
 const runs = () => tab.trainer ? tab : kept;
-const runKey = () => 'run ' + state.lesson;
+/** Students may share a browser, so a run is kept under the name with which its student joined. */
+const runKey = () => JSON.stringify(['run', runs().student ?? '', state.lesson]);
 /** The request that draws the current page again. */
 let redraw = ['show', ''];
 
@@ -63,7 +64,7 @@ async function send(action, value, options = {}) {
   if (!options.quiet || offline || waits !== reply.waits) announce(reply.notice, reply.succeeded);
   offline = false;
   if (reply.token) {
-    kept.token = reply.token;
+    Object.assign(kept, {token: reply.token, student: options.name.trim().toLowerCase()});
     delete tab.trainer;
     return send('show', '');
   }

@@ -245,10 +245,14 @@ def a_run_survives_a_reload_a_link_and_a_restart(room):
     room.stop()
     ana.press("s")
     matches("does not answer", ana.texts("#notice")[0])
-    room.start("block-2pc", listen=("--listen", room.url[7:-1]))
-    wait_for("the join page", lambda: ana.texts("form"))
-    ana.press(room.code, Keys.TAB, "Ana", Keys.ENTER)
-    equal(ana.trace(), trace)
+    for name, has_the_run in ("Ana", True), ("Cem of the next class", False), ("ana ", True):
+        room.stop()
+        room.start("block-2pc", listen=("--listen", room.url[7:-1]))
+        if name != "Ana":  # Her page asks again by itself, because its last request got no answer.
+            ana.driver.refresh()
+        wait_for("the join page", lambda: ana.texts("form"))
+        ana.press(room.code, Keys.TAB, name, Keys.ENTER)
+        equal((ana.texts("h1"), ana.trace() == trace), (["Challenge: block 2PC"], has_the_run))
 
 
 def the_trainer_sees_the_answers_before_revealing_them(room):
