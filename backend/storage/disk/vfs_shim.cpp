@@ -48,6 +48,7 @@ struct VfsShim::State {
     std::atomic<std::int64_t> sync_delay_ms{0};
     std::atomic<bool> sync_fails{false}, fold_sync_fails{false}, full{false};
     std::atomic<int> write_fails{0};  // an errno
+    std::atomic<bool> found_truncation{false};
 
     // While a recorder listens, changes and syncs of all files go one by one: its order is then the disk's.
     std::atomic<bool> recording{false};
@@ -84,7 +85,25 @@ int recorded(State& state, Tell tell, Change change) {
     return result;
 }
 
+// SQLite does not notice that another program has truncated a write-ahead log. It writes on behind a hole, where recovery finds nothing.
+int fail_as_truncated(ShimFile& self) {
+    self.state->found_truncation = true;
+    return noted(SQLITE_IOERR_WRITE, EIO);
+}
+
+bool ends_before(ShimFile& self, sqlite3_int64 at) {
+    sqlite3_int64 size = 0;
+    return self.real()->pMethods->xFileSize(self.real(), &size) == SQLITE_OK && size < at;
+}
+
+// This also finds a truncation between ends_before() and the write.
+bool has_lost_header(ShimFile& self) {
+    char first = 0;  // of the magic number
+    return self.real()->pMethods->xRead(self.real(), &first, 1, 0) == SQLITE_OK && first == 0;
+}
+
 int write_through(ShimFile& self, const void* from, int size, sqlite3_int64 at) {
+    if (self.role == Role::wal && ends_before(self, at)) return fail_as_truncated(self);
     return recorded(
         *self.state, [&](DiskRecorder& to) { to.wrote(self.path, at, {static_cast<const char*>(from), static_cast<std::size_t>(size)}); },
         [&] { return noted(self.real()->pMethods->xWrite(self.real(), from, size, at), self.real()); });
@@ -101,7 +120,11 @@ thread_local Gathered gathered;
 
 int write_gathered() {
     ShimFile* file = std::exchange(gathered.file, nullptr);
-    return file ? write_through(*file, gathered.bytes.data(), static_cast<int>(gathered.bytes.size()), gathered.at) : SQLITE_OK;
+    if (!file) return SQLITE_OK;
+    const bool wanted = std::exchange(gathered.wanted, false);  // The VFS below may be another shim.
+    const int result = write_through(*file, gathered.bytes.data(), static_cast<int>(gathered.bytes.size()), gathered.at);
+    gathered.wanted = wanted;
+    return result;
 }
 
 int gather(ShimFile& self, const void* from, int size, sqlite3_int64 at) {
@@ -148,6 +171,7 @@ int file_sync(sqlite3_file* file, int flags) {
     const int result = recorded(
         state, [&](DiskRecorder& to) { to.synced(self.path); }, [&] { return noted(self.real()->pMethods->xSync(self.real(), flags), self.real()); });
     if (result != SQLITE_OK) return result;
+    if (checkpoint_depth == 0 && self.role == Role::wal && has_lost_header(self)) return fail_as_truncated(self);
     if (checkpoint_depth > 0) {
         state.checkpoint_syncs.fetch_add(1, std::memory_order_relaxed);
     } else if (self.role == Role::wal && self.header_written) {
@@ -251,6 +275,8 @@ VfsShim::Counts VfsShim::counts() const {
     return {m_state->commit_syncs.load(), m_state->reset_syncs.load(), m_state->checkpoint_syncs.load(), m_state->other_syncs.load(),
             m_state->last_commit_sync_ns.load()};
 }
+
+bool VfsShim::found_truncation() const { return m_state->found_truncation; }
 
 void VfsShim::set_sync_delay_ms(std::int64_t ms) { m_state->sync_delay_ms = ms; }
 void VfsShim::set_sync_fails(bool fails) { m_state->sync_fails = fails; }

@@ -39,6 +39,7 @@ class VfsShim {
         std::uint64_t other_syncs = 0;       // journals and directories, before the file is in WAL mode
         std::int64_t last_commit_sync_ns = 0;
     };
+    bool found_truncation() const;  // of a write-ahead log, by another program
     Counts counts() const;
 
     // Faults of the disk, until set back. An error hits every later call of that kind.

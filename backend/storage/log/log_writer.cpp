@@ -270,6 +270,7 @@ void SqliteLog::Writer::fail(Operation doing) {
 }
 
 void SqliteLog::Writer::fail(base::Error error) {
+    if (m_vfs->found_truncation()) error.message = msg("the write-ahead log of %1 was truncated while the node was running", m_path);
     error.message = msg("%1; the node stops because the state of the data on disk is unknown", error.message);
     {
         std::lock_guard lock(m_mutex);
