@@ -182,10 +182,14 @@ class MysqlSession final : public Session {
     Result<databases::Rows> read_run() override { return m_connection.ask("SELECT " + run_expression()); }
 
     // MariaDB does not list the holders of metadata locks, so this is the oldest statement that needs one for a whole table.
+    // Without a plugin, the server does not list who holds a table's lock. A statement that locks a table of Indoubt's is the only
+    // evidence.
     LockHolder table_locker() override {
         const auto row = first_row(
             "SELECT id, user FROM information_schema.processlist WHERE (db = database() OR locate(database(), info) > 0) AND "
-            "lower(info) RLIKE '^[[:space:]]*(/[*].*[*]/[[:space:]]*)?(alter|create|drop|flush|lock|optimize|rename|repair|truncate)' "
+            "lower(info) RLIKE '^[[:space:]]*(/[*].*[*]/[[:space:]]*)?(alter|drop|flush|lock|optimize|rename|repair|truncate|"
+            "create[[:space:]]+(unique[[:space:]]+)?index)[[:space:]]' AND "
+            "lower(info) RLIKE '[^a-z0-9_]indoubt_(journal|accounts)([^a-z0-9_]|$)' "
             "ORDER BY time DESC LIMIT 1");
         return row ? LockHolder{databases::number<std::int64_t>(*row, 0), databases::text(*row, 1)} : LockHolder{};
     }

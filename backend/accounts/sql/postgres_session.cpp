@@ -102,11 +102,11 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
     using Statements = std::vector<PostgresConnection::Statement>;
 
     Result<> check_server() override {
-        const auto rows =
-            m_connection.pipeline({{"SELECT pg_is_in_recovery(), current_setting('max_prepared_transactions'), "
-                                    "current_setting('fsync'), current_setting('default_transaction_read_only'), "
-                                    "current_setting('synchronous_standby_names') <> '', current_setting('synchronous_commit') = 'off', "
-                                    "current_setting('client_min_messages') = 'error'"}});
+        const auto rows = m_connection.pipeline(
+            {{"SELECT pg_is_in_recovery(), current_setting('max_prepared_transactions'), "
+              "current_setting('fsync'), current_setting('default_transaction_read_only'), "
+              "current_setting('synchronous_standby_names') <> '', current_setting('synchronous_commit') IN ('off', 'local'), "
+              "current_setting('client_min_messages') = 'error'"}});
         if (!rows) return rows.error();
         const databases::Row row = rows->empty() ? databases::Row() : rows->front();
         if (databases::text(row, 0) != "f")

@@ -58,8 +58,9 @@ def maintenance_ends_when_its_branch_is_decided(site):
         site.has(alice=-paid, bob=paid)
 
 
-def the_alert_names_the_session(site, lock_timeout_ms=1000, reconnects=False):
-    site.open(*PATIENT, "--lock-timeout-ms", str(lock_timeout_ms))
+def the_alert_names_the_session(site, lock_timeout_ms=1000, reconnects=False, is_open=False):
+    if not is_open:
+        site.open(*PATIENT, "--lock-timeout-ms", str(lock_timeout_ms))
     site.hold("held", 20)
     time.sleep(1.5)
     session, done = begin_maintenance(site, statements_for(site)[0])
@@ -71,6 +72,12 @@ def the_alert_names_the_session(site, lock_timeout_ms=1000, reconnects=False):
     done.result(60)
     site.pay("after", 1)
     site.has(alice=-21, bob=21)
+
+
+def an_unrelated_statement_is_not_blamed(site):
+    site.open(*PATIENT)
+    begin_maintenance(site, "CREATE TABLE report AS SELECT SLEEP(600) AS slept")
+    the_alert_names_the_session(site, is_open=True)
 
 
 def the_alert_names_the_session_after_lost_connections(site):
@@ -209,6 +216,7 @@ if __name__ == "__main__":
     run_cases(__doc__, {
         "postgresql|mariadb|mysql": [maintenance_ends_when_its_branch_is_decided, the_alert_names_the_session,
                                      the_alert_names_the_session_after_lost_connections],
+        "mariadb|mysql": [an_unrelated_statement_is_not_blamed],
         "postgresql": [maintenance_ends_when_an_orphan_is_found, resolve_reports_a_commit_that_the_standby_lacks,
                        the_service_refuses_to_book_what_a_balance_may_include, only_a_physical_copy_resumes_before_its_audit],
     })

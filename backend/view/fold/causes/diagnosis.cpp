@@ -236,6 +236,12 @@ std::optional<Reason> Diagnosis::why_no_votes(Slot slot, const Transaction& tx, 
     const bool none_voted = std::ranges::all_of(tx.branches, [](const Branch& branch) { return branch.vote == Vote::none; });
     if (!none_voted) return std::nullopt;
     if (const auto queued = behind_accounts(tx)) return queued;
+    // Banks with external accounts are asked in turn, so the first one keeps the others from voting.
+    NodeId first;
+    for (const Branch& branch : tx.branches)
+        if (m_nodes.shape() && m_nodes.shape()->has_external_accounts(branch.node) && (first.empty() || branch.node < first))
+            first = branch.node;
+    if (!first.empty()) return Reason{Cause::Kind::no_answer, first, tx.begun_hlc};
     return Reason{Cause::Kind::not_known, tx.xid.coordinator, tx.begun_hlc};
 }
 
