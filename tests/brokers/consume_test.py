@@ -105,6 +105,9 @@ def answers_and_dead_letters(source, server, name):
     matches(f"stored: {len(sender.sent)}, duplicates: {len(sender.sent) - 1}, dead letters: {len(unreadable)}", consumer.output())
     eventually(lambda: matches("message-5.*larger than", source.run("audit", "--json").output))
     matches("not an ISO 4217 currency code", consumer.output())
+    recorded = [json.loads(line) for line in (source.directory / ".local/state/indoubt/dead-letters.jsonl").read_text().splitlines()]
+    equal(len(recorded), len(unreadable))
+    equal([record.get("body", record.get("body_base64")) for record in recorded[:3]], ["", "pay me", "//57fQ=="])
     source.run("scheduled", "list")
     assert "Scheduled payments failed" not in source.run("alerts").output
 

@@ -151,6 +151,14 @@ def redis_full(source, server, name):
     source.verify(stream, publisher)
 
 
+def a_failed_reader_of_a_pipe_loses_nothing(source, _, name):
+    source.once(name, "-")
+    source.pay(1, "piped")
+    reader = f"{source.ctl_program} publish {name} --to - --once | /usr/bin/python3 -c 'import select; select.select([0], [], [])'"
+    matches("exited before it had read", source.execute(["sh", "-c", reader]).messages)
+    matches("piped", source.once(name, "-").output)
+
+
 def redis_credentials(source, server, name):
     stream = Stream(server, name)
     matches("NOAUTH", source.run("publish", name, "--to", stream.address, codes=(2,)).messages)
@@ -158,8 +166,11 @@ def redis_credentials(source, server, name):
     source.wait_for_error(name, "WRONGPASS")
     server.client.execute_command("ACL", "SETUSER", "a@b", "on", f">{PASSWORD}", f"~{name}", "+xadd", "+multi", "+exec", "+ping", "+select")
     (source.directory / "notepad").write_text(PASSWORD + "\r\n  \r\n", encoding="utf-8-sig")
-    done = source.once(name, stream.address.replace("//", "//a%40b@") + "?db=3", "--password-file", source.directory / "notepad", "--json")
-    matches("cannot read the Redis configuration", done.messages)
+    address, options = stream.address.replace("//", "//a%40b@") + "?db=3", ("--password-file", source.directory / "notepad", "--json")
+    matches("unknown whether Redis keeps", source.once(name, address, *options, codes=(1, 2)).messages)
+    address = address.replace("127.0.0.1", "0.0.0.0") + "&durable=no"  # It reaches this machine, but is no loopback address.
+    matches("password would cross the network", source.once(name, address, *options, codes=(2,)).messages)
+    done = source.once(name, address + "&cleartext=yes", *options)
     count = len(read_feed(source.client))
     equal(json.loads(done.output), {"subscription": name, "published": count})
     equal(redis.Redis("127.0.0.1", server.port, 3, PASSWORD).xlen(name), count)
@@ -177,9 +188,10 @@ def redis_settings(source, server, name):
     server.client.set(name, "not a stream")
     matches("WRONGTYPE", source.once(name, stream.address, *server.options, codes=(1,)).messages)
     server.client.delete(name)
-    equal(source.once(name, stream.address, *server.options).messages, "")
     server.client.config_set("appendfsync", "everysec")
-    matches("warning: .*appendfsync is 'everysec'", source.once(name, stream.address, *server.options).messages)
+    matches("appendfsync is 'everysec'", source.once(name, stream.address, *server.options, codes=(1, 2)).messages)
+    equal(server.client.exists(name), 0)
+    equal(source.once(name, stream.address + "?durable=no", *server.options).messages, "")
     server.client.config_set("appendfsync", "always")
     source.verify(stream)
 
@@ -455,7 +467,7 @@ def kafka_full(source, server, name):
 
 # For each broker: its server, the quick cases and the slow ones.
 SUITES = {
-    "redis": (Redis, [json_lines, control_characters_in_a_key, a_publisher_cannot_pay, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full, redis_failover,
+    "redis": (Redis, [json_lines, a_failed_reader_of_a_pipe_loses_nothing, control_characters_in_a_key, a_publisher_cannot_pay, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full, redis_failover,
                       killed_publisher, killed_broker, killed_daemon, restored_backup],
               [rewound_and_removed, broker_down_at_start, stopped_in_mid_batch, slow_broker, frozen_publisher]),
     "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_several_hosts, rabbitmq_only_write_permission,

@@ -9,6 +9,7 @@
 #include "base/reason_code.h"
 #include "cli/common/confirm.h"
 #include "cli/common/output.h"
+#include "cli/feed/dead_letters.h"
 
 namespace indoubt::cli {
 namespace {
@@ -82,7 +83,10 @@ base::Result<> Intake::store(brokers::QueueConsumer& queue, std::vector<brokers:
     using Disposition = client::EnqueueResult::Disposition;
     const auto retry_at = Clock::now() + intake_retry;
     for (std::size_t i = 0; i < batch.size() && connection; ++i) {
-        const auto result = results ? (*results)[i] : client::EnqueueResult{Disposition::retry, false, results.error().message};
+        auto result = results ? (*results)[i] : client::EnqueueResult{Disposition::retry, false, results.error().message};
+        if (result.disposition == Disposition::dead_letter)
+            if (const auto recorded = record_dead_letter(m_dead_letter_file, batch[i], result.reason); !recorded)
+                result = {Disposition::retry, false, recorded.error().message};
         switch (result.disposition) {
             case Disposition::acknowledge:
                 ++(result.duplicate ? m_totals.duplicates : m_totals.stored);

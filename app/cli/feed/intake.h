@@ -22,7 +22,8 @@ class Intake {
     };
     using Open = std::function<base::Result<std::unique_ptr<brokers::QueueConsumer>>()>;
 
-    explicit Intake(client::OperatorClient& cluster) : m_cluster(cluster) {}
+    Intake(client::OperatorClient& cluster, std::string dead_letter_file)
+        : m_cluster(cluster), m_dead_letter_file(std::move(dead_letter_file)) {}
 
     // Runs until stop_signal() is set, and retries after errors. It fails only if the broker rejects the first connection.
     base::Result<> run(const Open& open);
@@ -44,6 +45,7 @@ class Intake {
     void report_problem(const Text& problem);
 
     client::OperatorClient& m_cluster;
+    std::string m_dead_letter_file;
     std::vector<Held> m_held;
     Totals m_totals;
     Text m_problem;  // the last one that was printed

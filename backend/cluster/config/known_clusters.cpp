@@ -55,9 +55,7 @@ NotedLogState compare_noted_log(const MachineNote& note, base::NodeId node, cons
 std::filesystem::path MachineNote::path_for(const std::filesystem::path& data) {
     std::error_code code;
     const std::string path = (std::filesystem::absolute(data, code).lexically_normal() / "").string();
-    const char* state = std::getenv("XDG_STATE_HOME");
-    const auto folder = state && *state == '/' ? std::filesystem::path(state) / "indoubt" : security::home_directory();
-    return folder / "clusters" / std::to_string(base::digest128(path).low);
+    return security::state_directory() / "clusters" / std::to_string(base::digest128(path).low);
 }
 
 // Released versions wrote only the first two lines, with the cluster's name and the directory.

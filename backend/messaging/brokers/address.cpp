@@ -26,11 +26,11 @@ struct Scheme {
     int port;
     std::string_view parameters;
 };
-constexpr Scheme schemes[] = {{"KAFKA", Kind::kafka, false, 9092, "sasl"},
+constexpr Scheme schemes[] = {{"KAFKA", Kind::kafka, false, 9092, "sasl, cleartext"},
                               {"KAFKAS", Kind::kafka, true, 9093, "sasl"},
-                              {"AMQP", Kind::amqp, false, 5672, "exchange, queue"},
+                              {"AMQP", Kind::amqp, false, 5672, "exchange, queue, cleartext"},
                               {"AMQPS", Kind::amqp, true, 5671, "exchange, queue"},
-                              {"REDIS", Kind::redis, false, 6379, "db, replicas"}};
+                              {"REDIS", Kind::redis, false, 6379, "db, replicas, durable, cleartext"}};
 
 // Returns the text before the first separator, and leaves the text after it in `rest`.
 std::string_view take_until(std::string_view& rest, std::string_view separator) {
@@ -74,6 +74,9 @@ base::Result<> parse_parameters(std::string_view query, const Scheme& scheme, Ad
             if (!parse_number(value, address.database)) return base::invalid_argument(msg("'%1' is not a Redis database number", value));
         } else if (address.kind == Kind::redis && name == "replicas") {
             if (!parse_number(value, address.replicas)) return base::invalid_argument(msg("'%1' is not a number of replicas", value));
+        } else if ((address.kind == Kind::redis && name == "durable") || (!address.tls && name == "cleartext")) {
+            if (value != "yes" && value != "no") return base::invalid_argument(msg("the parameter '%1' must be yes or no", name));
+            name == "durable" ? address.may_lose_events = value == "no" : address.allows_cleartext = value == "yes";
         } else if (address.kind == Kind::kafka && name == "sasl") {
             address.sasl = base::upper(value);
             if (address.sasl != "PLAIN" && address.sasl != "SCRAM-SHA-256" && address.sasl != "SCRAM-SHA-512")
@@ -176,6 +179,10 @@ base::Result<Credentials> load_credentials(const Address& address, const Credent
     }
     if (address.user.empty() && address.kind != Kind::redis)
         return base::invalid_argument(msg("--password-file needs a user name in the broker address, as in USER@HOST"));
+    const bool stays_here = std::ranges::all_of(address.hosts, security::is_loopback, &security::HostPort::host);
+    if (!address.tls && !stays_here && !address.allows_cleartext)
+        return base::invalid_argument(
+            msg("the password would cross the network unencrypted; use TLS, or add cleartext=yes to the address"));
     const auto password = read_password(files.password);
     if (!password) return password.error();
     return Credentials{*password, files};

@@ -21,6 +21,8 @@ struct Address {
     std::string exchange, queue;            // AMQP; the caller checks for the one that it needs
     std::string sasl = "PLAIN";             // Kafka
     int database = 0, replicas = 0;         // Redis; so many replicas must confirm each batch
+    bool may_lose_events = false;           // Redis; its settings are not checked
+    bool allows_cleartext = false;          // A password may leave this machine without TLS.
 
     std::string hosts_text() const;  // "HOST:PORT,HOST:PORT"
 };

@@ -31,6 +31,7 @@ class RedisSink final : public Sink {
         if (m_address.database != 0) append({"SELECT", std::to_string(m_address.database)});
         append({"PING"});
         auto connected = check_replies();
+        if (connected && !m_address.may_lose_events) connected = check_durability();
         // Without this check, every new run would add its events again while a replica is missing.
         return connected && m_address.replicas > 0 ? wait_for_replicas([](const Text& cause) { return base::unavailable(cause); })
                                                    : connected;
@@ -56,15 +57,6 @@ class RedisSink final : public Sink {
 
     std::vector<Text> warnings() override {
         std::vector<Text> found;
-        for (const auto& [name, safe] : {std::pair{"appendonly", "yes"}, {"appendfsync", "always"}, {"maxmemory-policy", "noeviction"}}) {
-            append({"CONFIG", "GET", name});
-            const RedisReply reply = next_reply();
-            if (!reply || reply->type != REDIS_REPLY_ARRAY || reply->elements != 2)
-                return {msg("cannot read the Redis configuration, so it is unknown whether Redis keeps confirmed events")};
-            const std::string_view value(reply->element[1]->str, reply->element[1]->len);
-            if (value != safe)
-                found.push_back(msg("Redis can lose confirmed events because %1 is '%2'; set it to '%3'", name, value, safe));
-        }
         append({"ROLE"});
         if (const RedisReply role = next_reply(); role && role->elements == 3 && role->element[2]->elements > 0 && m_address.replicas == 0)
             found.push_back(msg("a failover to a Redis replica can lose confirmed events; add replicas=1 to the address"));
@@ -72,6 +64,22 @@ class RedisSink final : public Sink {
     }
 
   private:
+    base::Result<> check_durability() {
+        for (const auto& [name, safe] : {std::pair{"appendonly", "yes"}, {"appendfsync", "always"}, {"maxmemory-policy", "noeviction"}}) {
+            append({"CONFIG", "GET", name});
+            const RedisReply reply = next_reply();
+            if (!reply) return connection_error();
+            if (reply->type != REDIS_REPLY_ARRAY || reply->elements != 2)
+                return base::failed_precondition(
+                    msg("it is unknown whether Redis keeps confirmed events; permit CONFIG GET, or add durable=no to the address"));
+            if (const std::string_view value(reply->element[1]->str, reply->element[1]->len); value != safe)
+                return base::failed_precondition(
+                    msg("Redis can lose confirmed events because %1 is '%2'; set it to '%3', or add durable=no to the address", name, value,
+                        safe));
+        }
+        return base::Ok{};
+    }
+
     // Redis replicates asynchronously, so its own reply does not survive a failover.
     // WAIT covers only the writes of its own connection, so it is repeated here. A new connection would have to add the events again.
     base::Result<> wait_for_replicas(const WhileWaiting& while_waiting) {

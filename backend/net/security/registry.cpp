@@ -115,6 +115,11 @@ void remove_older(const std::filesystem::path& directory, const std::string& dat
 
 }  // namespace
 
+std::filesystem::path state_directory() {
+    const char* state = std::getenv("XDG_STATE_HOME");
+    return state && *state == '/' ? std::filesystem::path(state) / "indoubt" : home_directory();
+}
+
 std::filesystem::path home_directory() {
     const char* home = std::getenv("HOME");
     if (!is_ours(home)) {  // a service has none, and some ways to become root keep another user's

@@ -29,6 +29,7 @@ struct RunningCluster {
 
 std::filesystem::path runtime_directory();
 std::filesystem::path home_directory();  // .../.local/state/indoubt; the runtime directory too where XDG_RUNTIME_DIR is not set
+std::filesystem::path state_directory();  // `indoubt` below XDG_STATE_HOME, or else the home directory above
 
 // Start time of a process, in clock ticks since boot; 0 = no such process, or one that has ended.
 std::uint64_t process_started(std::int64_t pid);
