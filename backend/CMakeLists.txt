@@ -57,7 +57,7 @@ indoubt_library(xa/drill     PART_OF databases ARROWS databases security base)
 indoubt_library(accounts/adapter COMPILE_SOON ARROWS ports events base)
 indoubt_library(accounts/remote  PART_OF adapter ARROWS adapter security PRIVATE_LIBRARIES transport accounts_messages)
 indoubt_library(accounts/sql     ARROWS adapter databases LIBRARIES Threads::Threads)
-indoubt_library(accounts/factory PART_OF adapter ARROWS remote sql adapter runtime)
+indoubt_library(accounts/factory PART_OF adapter ARROWS remote sql adapter databases runtime)
 
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
@@ -70,7 +70,7 @@ indoubt_library(xa/takeover PART_OF recovery ARROWS recovery storage view)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc
-                ARROWS rpcs outbox delivery subscriptions clearing risk statements types rules channels summary advice view wire rpc transport http runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
+                ARROWS rpcs outbox delivery subscriptions clearing risk statements types rules channels summary advice view wire rpc transport http runtime storage read_model backup databases security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(cluster LAYERS config node repair examine history control xa COLD config repair examine history xa
                 ARROWS hosts factory recovery databases service transport storage runtime)

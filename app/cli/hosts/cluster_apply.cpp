@@ -86,7 +86,7 @@ base::Result<> apply_live(Context& context, const hosts::ClusterFile& stored, co
 }
 
 void apply_to_cluster(Context& context, const ClusterApplyOptions& options) {
-    const auto change = change_of(options);
+    auto change = change_of(options);
     if (!context.take(change)) return;
     std::filesystem::path directory = options.directory;
     if (directory.filename() == storage::configuration_file) directory.replace_filename(".");
@@ -95,11 +95,14 @@ void apply_to_cluster(Context& context, const ClusterApplyOptions& options) {
         const auto write = [&](const hosts::Configuration& after) {
             return options.live ? apply_live(context, after, directory) : maintenance::store_change(after, directory);
         };
+        if (const auto present = maintenance::plan_change(directory, {}))
+            change->accounts = factory::with_verified_tls(change->accounts, present->after.accounts);
         return preview_and_apply(context, options, maintenance::plan_change(directory, *change), write,
                                  options.live ? "The cluster has restarted." : "Restart the cluster.");
     }
     const auto stored = hosts::ClusterFile::read(directory);
     if (!context.take(stored)) return;
+    change->accounts = factory::with_verified_tls(change->accounts, stored->accounts);
     const auto write = [&](const hosts::ClusterFile& after) {
         return options.live ? apply_live(context, *stored, after) : hosts::apply_change(after, hosts::default_certificate_days, now_ns());
     };

@@ -12,6 +12,7 @@
 #include "cli/common/confirm.h"
 #include "cli/participant/rules.h"
 #include "cli/participant/store_commands.h"
+#include "xa/databases/verified_tls.h"
 
 namespace indoubt::cli {
 namespace {
@@ -75,6 +76,7 @@ void check_participant(Context& context, const ParticipantOptions& options) {
     contract::Target target = options.target;
     const auto currency = base::Currency::parse(options.currency);
     if (!context.take(factory::check_address(target.address)) || !context.take(currency)) return;
+    target.address = databases::with_verified_tls(target.address);
     target.currency = *currency;
     if (target.from == target.to || target.from.empty() || target.to.empty())
         return context.fail(base::invalid_argument("--from and --to must name two different accounts"));

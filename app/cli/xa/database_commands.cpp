@@ -14,6 +14,7 @@
 #include "xa/databases/attaching.h"
 #include "xa/databases/decisions.h"
 #include "xa/databases/terminal_password.h"
+#include "xa/databases/verified_tls.h"
 #include "xa/drill/stuck.h"
 #include "xa/recovery/copy_time.h"
 
@@ -46,7 +47,7 @@ base::Result<std::string> uri_given(const DatabaseOptions& options) {
 void add_database(Context& context, DatabaseOptions options) {
     auto uri = uri_given(options);
     if (!context.take(uri)) return;
-    options.server.uri = *uri;
+    options.server.uri = databases::with_verified_tls(*uri);
     auto attached = Attached::read(Attached::file());
     if (!context.take(attached)) return;
     const auto before = attached->servers();

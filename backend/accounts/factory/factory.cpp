@@ -7,6 +7,7 @@
 #include "accounts/sql/sql_accounts.h"
 #include "base/utf8.h"
 #include "engine/runtime/external_accounts.h"
+#include "xa/databases/verified_tls.h"
 
 namespace indoubt::factory {
 namespace {
@@ -57,6 +58,11 @@ base::Result<Addresses> parse_options(const std::vector<std::string>& options) {
         if (!added) return base::invalid_argument(msg("accounts: node %1 is given twice", node->name()));
         if (const auto checked = check_address_of(*node, entry->second); !checked) return checked.error();
     }
+    return addresses;
+}
+
+Addresses with_verified_tls(Addresses addresses, Addresses present) {
+    for (auto& [node, address] : addresses) address = databases::with_verified_tls(address, present[node]);
     return addresses;
 }
 

@@ -19,6 +19,8 @@ base::Result<std::unique_ptr<ports::Accounts>> open(adapter::Settings settings);
 
 // Parses options of the form NODE=URI, and checks their addresses.
 base::Result<Addresses> parse_options(const std::vector<std::string>& options);
+// Gives verified TLS to those that are not among the `present` ones (xa/databases/verified_tls.h).
+Addresses with_verified_tls(Addresses addresses, Addresses present = {});
 // Checks that these participants can use the addresses with the cluster's default protocol.
 base::Result<> check_cluster(const Addresses& addresses, int participants, std::string_view protocol);
 // Removes the arguments that may contain a password from an error message of a command-line parser.

@@ -2,29 +2,15 @@
 #include "accounts/sql/host_list.h"
 
 #include <algorithm>
-#include <array>
 
-#include "base/strings.h"
 #include "xa/databases/address.h"
 
 namespace indoubt::sql {
 
-std::vector<std::string> split_hosts(const std::string& address) {
-    const auto has = [&](const char* part) { return address.find(part) != address.npos; };
-    if (!has("://")) return {address};
-    if (std::ranges::any_of(std::array{"?host", "&host", "?port=", "&port="}, has)) return databases::postgres_hosts(address);
-    const std::size_t authority = address.find("://") + 3, end = std::min(address.find_first_of("/?#", authority), address.size());
-    const std::size_t user_end = address.rfind('@', end), begin = user_end == address.npos ? authority : user_end + 1;
-    std::vector<std::string> addresses;
-    for (const std::string_view host : base::split_at(std::string_view(address).substr(begin, end - begin), ','))
-        addresses.push_back(address.substr(0, begin) + std::string(host) + address.substr(end));
-    return addresses;
-}
-
 Result<std::unique_ptr<Session>> connect_to_primary(const adapter::Settings& settings, databases::Engine engine, bool install,
                                                     std::size_t& host) {
     constexpr int silent_host_ms = 2000;  // libpq's minimum
-    const auto addresses = split_hosts(settings.address);
+    const auto addresses = databases::split_hosts(settings.address);
     databases::Opening opening{{}, static_cast<int>(settings.call_timeout_ms)};
     if (addresses.size() > 1 || settings.address.find(',') != std::string::npos)
         opening.connect_timeout_ms = std::min(opening.timeout_ms, silent_host_ms);

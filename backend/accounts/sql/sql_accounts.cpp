@@ -3,6 +3,7 @@
 
 #include "accounts/sql/host_list.h"
 #include "accounts/sql/pool.h"
+#include "xa/databases/address.h"
 #include "xa/databases/server.h"
 
 namespace indoubt::sql {
@@ -24,7 +25,7 @@ class SqlAccounts final : public ports::Accounts {
 }  // namespace
 
 base::Result<> check_address(const std::string& address) {
-    for (const std::string& host : split_hosts(address))
+    for (const std::string& host : databases::split_hosts(address))
         if (const auto engine = databases::check(host); !engine)
             return base::invalid_argument(msg("invalid database address: %1", engine.error().message));
     return base::Ok{};
@@ -32,7 +33,7 @@ base::Result<> check_address(const std::string& address) {
 
 base::Result<std::unique_ptr<ports::Accounts>> open(adapter::Settings settings) {
     if (const auto valid = check_address(settings.address); !valid) return valid.error();
-    const databases::Engine engine = *databases::check(split_hosts(settings.address).front());
+    const databases::Engine engine = *databases::check(databases::split_hosts(settings.address).front());
     return std::unique_ptr<ports::Accounts>(std::make_unique<SqlAccounts>(std::move(settings), engine));
 }
 

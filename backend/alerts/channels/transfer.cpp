@@ -18,6 +18,12 @@ int ask_stop(void* stop, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
 
 }  // namespace
 
+bool exposes_login(const std::string& address) {
+    constexpr std::string_view scheme = "http://";
+    return address.starts_with(scheme) && address.find('@') < address.find_first_of("/?#", scheme.size()) &&
+           !address.ends_with("#cleartext") && !is_loopback_url(address);
+}
+
 bool is_loopback_url(const std::string& address) {
     const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> url(curl_url(), &curl_url_cleanup);
     char* host = nullptr;

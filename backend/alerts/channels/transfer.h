@@ -46,5 +46,7 @@ void prepare_post(Transfer& transfer, const std::string& json, const std::string
 Attempt result_of_post(const Transfer& transfer, CURLcode done, const std::string& address, const std::string& answer);
 
 bool is_loopback_url(const std::string& address);
+// An http:// URL of another machine has a login, and does not end in #cleartext.
+bool exposes_login(const std::string& address);
 
 }  // namespace indoubt::channels

@@ -21,7 +21,7 @@ inline constexpr std::string_view no_primary = "no-primary", host = "host", link
                                   disk_stall = "disk-stall", recovery = "recovery", settlement = events::settlement_alert_word;
 inline constexpr std::string_view insufficient_funds = "insufficient-funds";
 inline constexpr std::string_view accepted_loss = "accepted-loss", history_unwritable = "history-unwritable";
-inline constexpr std::string_view logs_ahead = "logs-ahead";
+inline constexpr std::string_view logs_ahead = "logs-ahead", unverified_tls = "unverified-tls";
 inline constexpr std::string_view drain = "drain", drain_overdue = "drain-overdue", cluster_change = "cluster-change";
 }  // namespace checks
 inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other

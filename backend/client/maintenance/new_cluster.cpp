@@ -79,6 +79,7 @@ base::Result<hosts::Configuration> connected(hosts::Configuration configuration,
     };
     for (const auto& [node, password] : passwords)
         if (const auto added = files.add(configuration.accounts[node], password); !added) return of_bank(node, added.error());
+    configuration.accounts = factory::with_verified_tls(configuration.accounts);
     if (auto usable = factory::check_cluster(configuration.accounts, configuration.participants, configuration.protocol); !usable)
         return usable.error();
     for (const auto& [node, address] : configuration.accounts)

@@ -69,6 +69,7 @@ base::Result<> complete(ClusterOptions& options, const DataDirectory& directory)
         defaults.accounts.clear();
     }
     options.logged_accounts = found.accounts;  // Opening replaces these with the latest addresses.
+    options.accounts = factory::with_verified_tls(options.accounts, *stored ? defaults.accounts : found.accounts);
     const hosts::Configuration wanted = overridden(defaults, options);
     if (auto same = check_same_nodes(wanted, found, defaults.participants, directory); !same) return same;
     if (auto valid = wanted.validate(); !valid) return valid;

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "alerts/channels/transfer.h"
 #include "alerts/rules/smtp_server.h"
 #include "base/strings.h"
 #include "events/alert_names.h"
@@ -473,6 +474,9 @@ Result<rules::ChannelSettings> AlertEvaluator::set(const rules::ChannelsChange& 
     rules::change(channels, change);
     const auto settings = rules::valid(std::move(channels));
     if (!settings) return settings.error();
+    if (settings->webhook != known->channels.webhook && channels::exposes_login(settings->webhook))
+        return base::invalid_argument(
+            msg("webhook: the login would cross the network unencrypted; use https://, or append #cleartext to the URL"));
     rules::ChannelsChange exact = change;
     if (exact.webhook) exact.webhook = settings->webhook;
     if (exact.mail) exact.mail = settings->mail;

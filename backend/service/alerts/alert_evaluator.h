@@ -144,7 +144,8 @@ class AlertEvaluator {
     RiskControl* const m_risk;
     const SettlementScheduler* const m_settlement;
     const BankGate* const m_bank_gate;
-    const std::string m_path, m_notified_path;  // empty: no file
+    std::map<std::string, bool> m_lacks_tls_mode;  // by address, because finding that out reads files; only for find_problems()
+    const std::string m_path, m_notified_path;     // empty: no file
     const std::int64_t m_started_ns;
     bool m_first_run = true, m_resumed = false;  // used only by the task
     std::set<std::string> m_changed_early;       // used only by the task: rules that fired or resolved before their history was read

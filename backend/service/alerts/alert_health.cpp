@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "alerts/channels/transfer.h"
 #include "base/duration_text.h"
 #include "service/actions/recovery_items.h"
 #include "service/alerts/accepted_loss.h"
@@ -13,6 +14,7 @@
 #include "service/payments/bank_gate.h"
 #include "service/payments/risk_control.h"
 #include "service/settlement/settlement_scheduler.h"
+#include "xa/databases/verified_tls.h"
 
 namespace indoubt::operators {
 
@@ -49,6 +51,19 @@ rules::Findings AlertEvaluator::find_problems() {
     if (Text why = m_host.journal().unwritable(); !why.empty())
         found.push_back({rules::checks::history_unwritable, storage::journal_file, std::move(why)});
     std::ranges::move(findings_of_accepted_losses(m_host), std::back_inserter(found));
+    for (const auto& member : m_host.facts().shape.members) {
+        const auto [known, is_new] = m_lacks_tls_mode.try_emplace(member.accounts);
+        if (is_new) known->second = databases::lacks_tls_mode(member.accounts);
+        if (known->second)
+            found.push_back(
+                {rules::checks::unverified_tls, member.node.name(),
+                 msg("%1 does not verify the certificate of its database; add sslmode=verify-full to the address, or state another mode",
+                     member.node.name())});
+    }
+    if (const std::lock_guard lock(m_mutex); channels::exposes_login(m_book.channels.webhook))
+        found.push_back(
+            {rules::checks::unverified_tls, rules::whole_cluster,
+             msg("the login of the alert webhook crosses the network unencrypted; use https://, or append #cleartext to the URL")});
     if (Text held = m_risk ? m_risk->holding() : Text(); !held.empty())
         found.push_back({rules::checks::risk_history, rules::whole_cluster, std::move(held)});
     if (Text failure = m_alert_notifier.failing(); !failure.empty())

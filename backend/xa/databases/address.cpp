@@ -3,6 +3,7 @@
 
 #include <curl/curl.h>
 #include <libpq-fe.h>
+#include <array>
 
 #include <algorithm>
 #include <cstdlib>
@@ -90,6 +91,18 @@ std::string escaped(const std::string& text) {
     curl_free(safe);
     for (std::size_t at = 0; (at = result.find("%2F", at)) != std::string::npos;) result.replace(at, 3, "/");  // keep paths readable
     return result;
+}
+
+std::vector<std::string> split_hosts(const std::string& address) {
+    const auto has = [&](const char* part) { return address.find(part) != address.npos; };
+    if (!has("://")) return {address};
+    if (std::ranges::any_of(std::array{"?host", "&host", "?port=", "&port="}, has)) return postgres_hosts(address);
+    const std::size_t authority = address.find("://") + 3, end = std::min(address.find_first_of("/?#", authority), address.size());
+    const std::size_t user_end = address.rfind('@', end), begin = user_end == address.npos ? authority : user_end + 1;
+    std::vector<std::string> addresses;
+    for (const std::string_view host : base::split_at(std::string_view(address).substr(begin, end - begin), ','))
+        addresses.push_back(address.substr(0, begin) + std::string(host) + address.substr(end));
+    return addresses;
 }
 
 std::string with_parameter(const std::string& uri, const std::string& name, const std::string& value) {

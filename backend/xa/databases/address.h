@@ -26,6 +26,8 @@ std::vector<std::string> known_services();  // as libpq finds them
 
 // Splits a PostgreSQL URI by its lists of hosts, addresses and ports, wherever they stand. An invalid URI is returned as it is.
 std::vector<std::string> postgres_hosts(const std::string& uri);
+// One address for each host that the address itself lists.
+std::vector<std::string> split_hosts(const std::string& address);
 // Appends a parameter, which overrides the earlier parts of a PostgreSQL URI.
 std::string with_parameter(const std::string& uri, const std::string& name, const std::string& value);
 

@@ -82,6 +82,7 @@ struct OptionFileReader {
         if (option.starts_with("loose-") || option.starts_with("loose_")) option.erase(0, std::string_view("loose-").size());
         const auto is_tls = options.tls.set(option, equals == std::string::npos ? std::string() : option_value(line.substr(equals + 1)));
         if (!is_tls) return base::invalid_argument(base::verbatim(file + ": ") + is_tls.error().message);
+        if (option == "host" && equals != std::string::npos) options.host = option_value(line.substr(equals + 1));
         // default-auth only saves a round trip, and would replace the plugin that starts TLS (mariadb_tls.cpp).
         if (!*is_tls && option != "default-auth" && option != "default_auth") options.others += line + '\n';
         return base::Ok{};

@@ -11,6 +11,7 @@ namespace indoubt::databases {
 
 struct ClientOptions {
     TlsOptions tls;
+    std::string host;
     std::string others;  // the remaining lines of the groups that apply, for the client library; they can hold a password
 };
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What administrators do to a real database or service behind a participant. The rows of the store show what happened to the money."""
+import re
 import sys
 import threading
 import time
@@ -337,6 +338,65 @@ def pgbouncer_in_transaction_mode(site):
                   [("0", "0", 0, 0)])
 
 
+def a_pooler_must_not_skip_the_standby(site):
+    port = Pooler(site, 3).port
+    site.server.sql("ALTER SYSTEM SET synchronous_commit = local", "SELECT pg_reload_conf()")
+    try:
+        site.open(port=port)
+        site.pay("alone", 1)
+        site.server.await_missing_standby(True)
+        site.restart()
+        site.alerts("might not reach the synchronous standby")
+    finally:
+        site.server.sql("ALTER SYSTEM RESET synchronous_commit")
+        site.server.await_missing_standby(False)
+
+
+def a_stalled_standby_is_blamed_on_its_bank(site):
+    site.open()
+    site.server.await_missing_standby(True)
+    blamed = set()
+
+    def is_explained():
+        site.submit(f"k{time.time_ns()}", 1, "alice", "bob", operator.WAIT_NONE)
+        causes = [cause for cause in site.run("alerts", "--json").json["alerts"] if cause["kind"] != "rule"]
+        blamed.update(cause["node"] for cause in causes)
+        return any("synchronous standby" in cause["text"] for cause in causes)
+    try:
+        threading.Event().wait(0.5)  # The checkpointer announces the setting.
+        eventually(is_explained, 60)
+    finally:
+        site.server.await_missing_standby(False)
+    equal(blamed, {"B"})
+
+
+def another_machine_needs_verified_tls(site):
+    """0.0.0.0 reaches this machine, but is no loopback address. No server of the tests has a certificate for it."""
+    def start_with(address):
+        site.kill()
+        site.start(f"--accounts=B={address}")
+
+    site.open()
+    site.pay("local", 1)
+    remote = site.b.address().replace("127.0.0.1", "0.0.0.0")
+    for file in site.server.directory.glob("pgpass"):
+        file.write_text(file.read_text().replace("127.0.0.1", "*"))
+    start_with(remote)
+    site.aborts("unverified", 1)
+    stored = site.data / "configuration.json"
+    mode = re.search("[?&](sslmode=verify-full|ssl-mode=VERIFY_IDENTITY)", stored.read_text())[0]
+    stored.write_text(stored.read_text().replace(mode, ""))  # as 0.6.0 stored it
+    start_with(remote)
+    site.pay("as-before", 1)
+    site.alerts("unverified-tls.B +warning")
+    start_with(remote + mode[0] + "sslmode=prefer")
+    site.pay("stated", 1)
+    equal(site.json("cluster", "apply", site.data, f"--accounts=B={remote}", "--yes")["changes"], [])
+    start_with(remote)
+    site.pay("same-options", 1)
+    eventually(lambda: "unverified-tls" not in site.run("alerts").output, 60)
+
+
 def tables_without_transactions_are_refused(site):
     site.open()
     site.b.sql("CREATE TABLE notes (text TEXT) ENGINE = MyISAM")
@@ -462,8 +522,9 @@ EVERYWHERE = [imports_keep_the_file_order, a_wrong_store_is_refused_and_left_alo
               damage_is_compensated_or_corrected]
 DATABASES = [own_payments_never_deadlock, a_burst_aborts_only_by_timeout, waiting_behind_a_slow_payment_is_no_lock_timeout, a_failover_loses_commits,
              a_missing_standby_costs_no_more_connections, a_commit_counts_only_when_it_is_replicated, branches_of_other_databases_are_left_alone,
-             xa_recovery_asks_the_cluster, branches_of_dtm_are_one_transaction]
-POSTGRES = [pgbouncer_in_transaction_mode, an_old_copy_of_the_store_ends_no_branch, a_commit_by_hand_can_be_lost_too]
+             xa_recovery_asks_the_cluster, branches_of_dtm_are_one_transaction, another_machine_needs_verified_tls]
+POSTGRES = [pgbouncer_in_transaction_mode, an_old_copy_of_the_store_ends_no_branch, a_commit_by_hand_can_be_lost_too, a_pooler_must_not_skip_the_standby,
+            a_stalled_standby_is_blamed_on_its_bank]
 MYSQL = [tables_without_transactions_are_refused]
 
 

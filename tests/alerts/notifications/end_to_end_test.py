@@ -71,6 +71,18 @@ def has_ended(pid_file):
         return True
 
 
+def a_login_leaves_this_machine_only_on_request(daemon):
+    """0.0.0.0 is this machine, but is no loopback address."""
+    url = "http://mara:secret@0.0.0.0:9/alerts"
+    matches("login would cross the network unencrypted", daemon.error("channel", "set", "--webhook", url))
+    daemon.ctl("channel", "set", "--webhook", url + "#cleartext")
+    daemon.stop()
+    stored = daemon.data / "rules.json"
+    stored.write_text(stored.read_text().replace("#cleartext", ""))  # as 0.6.0 stored it
+    daemon.start()
+    eventually(lambda: matches("unverified-tls.cluster +warning", daemon.run("alerts", codes=(0, 1)).output))
+
+
 def an_alert_reaches_the_webhook_and_the_mailbox(daemon):
     hook, server = Webhook(), MailServer()
     daemon.ctl("channel", "set", "--webhook", hook.url, "--smtp", f"smtp://{server.address}", "--mail", "a@example.org,b@example.org",
@@ -198,6 +210,7 @@ if __name__ == "__main__":
     logging.getLogger("mail.log").disabled = True  # Some handshakes fail on purpose.
     run_parts(__doc__,
               daemon=(RestrictedDaemon, [an_alert_reaches_the_webhook_and_the_mailbox, a_password_goes_only_to_a_trusted_server,
+                                         a_login_leaves_this_machine_only_on_request,
                                          a_failed_sendmail_leaves_no_child, alertmanager_follows_an_alert_across_a_crash]),
               slow=(RestrictedDaemon, [mail_that_hangs_times_out, alertmanager_gets_a_later_expiry_every_minute]),
               hosts=(running_cluster, [the_next_primary_continues_the_notifications]))

@@ -14,6 +14,7 @@
 #include "xa/databases/address.h"
 #include "xa/databases/attaching.h"
 #include "xa/databases/typed_passwords.h"
+#include "xa/databases/verified_tls.h"
 #include "xa/drill/stuck.h"
 
 namespace indoubt::console::xa {
@@ -105,7 +106,7 @@ AttachedServer AttachDialog::server() const {
         place =
             databases::uri_of_option_file(typed.startsWith(QLatin1String("~/")) ? QDir::home().filePath(typed.mid(2)).toStdString() : place,
                                           m_group->text().trimmed().toStdString());
-    return {m_name->text().trimmed().toStdString(), place, m_where->currentData().toString().toStdString()};
+    return {m_name->text().trimmed().toStdString(), databases::with_verified_tls(place), m_where->currentData().toString().toStdString()};
 }
 
 void AttachDialog::begin(const QString& what) {
