@@ -385,6 +385,15 @@ NoteFacts facts_of_request(OrderKind action, std::string_view reason) {
     return {.kind = note_kind(action), .comment = base::verbatim(reason)};
 }
 
+bool TokenChange::may_grant(const Text& summary) const { return is_cut ? summary.english().starts_with(grant) : summary == grant; }
+
+std::optional<ThresholdChange> threshold_change_of(std::string_view action) {
+    constexpr std::string_view set = "second person above ";
+    if (!action.starts_with(set) && !action.starts_with("no second person for ")) return std::nullopt;
+    return ThresholdChange{std::string(action.substr(action.rfind(' ') + 1)),
+                           std::string(action.starts_with(set) ? action.substr(set.size()) : "")};
+}
+
 std::optional<TokenChange> token_change_of(std::string_view action) {
     using enum TokenChange::Kind;
     const auto begins = [&action](std::string_view words) {
@@ -392,8 +401,14 @@ std::optional<TokenChange> token_change_of(std::string_view action) {
         action.remove_prefix(words.size());
         return true;
     };
-    if (begins("add person ")) return TokenChange{added, std::string(action.substr(0, action.rfind(": ")))};
-    if (begins("add application ")) return TokenChange{added, std::string(action.substr(0, action.find_first_of(" :")))};
+    const bool is_cut = action.size() + 3 >= base::limits::text_bytes_max;  // It is cut between characters.
+    const auto granted = [&action, is_cut](TokenChange::Kind kind, std::size_t name_end, std::size_t colon) {
+        return TokenChange{kind, std::string(action.substr(0, name_end)), std::string(colon == action.npos ? "" : action.substr(colon + 2)),
+                           is_cut};
+    };
+    const auto kind = action.starts_with("add ") ? added : regranted;
+    if (begins("add person ") || begins("set person ")) return granted(kind, action.rfind(": "), action.rfind(": "));
+    if (begins("add application ") || begins("set application ")) return granted(kind, action.find_first_of(" :"), action.find(": "));
     if (begins("remove person ") || begins("remove application ")) return TokenChange{removed, std::string(action)};
     if (begins("new token for application ") || begins("new token for ")) return TokenChange{replaced, std::string(action)};
     return std::nullopt;

@@ -56,7 +56,7 @@ constexpr void visit_fields(V& v, In<V, BankDebt>& x) {
 }
 
 struct ReadmittedUser {
-    enum class Standing : std::uint8_t { unknown, unchanged, removed, replaced };
+    enum class Standing : std::uint8_t { unknown, unchanged, removed, replaced, changed };
     std::string name;
     Standing standing = Standing::unknown;
 };

@@ -2,6 +2,7 @@
 """Acceptance is deliberate: an operator learns what an acceptance lifts, and nothing that is accepted or wrong stays unnoticed."""
 import shutil
 import sqlite3
+import os
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -101,6 +102,30 @@ def applications_and_users_that_were_added_again_are_named(bank):
     bank.start()
     equal({user["name"]: user["standing"] for user in bank.open_items()["people.json"]["users"]},
           {"ben": "replaced", "gone": "removed", "renewed": "replaced"})
+
+
+def limits_and_permissions_that_come_back_are_named(bank):
+    for name in "shop", "same":
+        bank.ctl("application", "add", name, "--pay", "--accounts", "payer", "--daily", "90000.00EUR", "--token-file", f"{name}.token")
+    bank.ctl("user", "add", "ben", "--permissions", "act,approve", "--token-file", "ben.token")
+    older = (bank.data / "people.json").read_bytes()
+    bank.ctl("application", "set", "shop", "--daily", "10.00EUR")
+    bank.ctl("user", "set", "ben", "--permissions", "approve")
+    bank.ctl("user", "approval-threshold", "50.00EUR")
+    bank.stop()
+    (bank.data / "people.json").write_bytes(older)
+    bank.start()
+    eventually(lambda: equal({user["name"]: user["standing"] for user in bank.open_items()["people.json"]["users"]},
+                             {"ben": "changed", "same": "unchanged", "shop": "changed"}))
+    matches('threshold is none instead of 50.00 EUR.*shop has "pays, 90,000.00 EUR a day, payer" instead of "pays, 10.00 EUR a day, payer"', bank.run("recovery", "show", codes=(1,)).output)
+
+
+def a_node_with_a_truncated_write_ahead_log_acknowledges_nothing(bank):
+    bank.pay("before", "payer", "shop", 1)
+    for key, node, size in ("emptied", "A", 0), ("shortened", "T", 5000):
+        os.truncate(bank.data / f"{node}.db-wal", size)
+        assert bank.submit(key, "payer", "shop", 1).exit_code != 0
+        eventually(lambda: matches(f"{node}.db was truncated while the node was running", bank.run("--json", "node", "list", codes=(0, 1)).output))
 
 
 def the_json_lists_each_lifted_item(bank):
@@ -272,6 +297,7 @@ CASES = [accepting_the_users_file_names_the_removed_user, the_json_lists_each_li
          a_loss_that_the_option_accepts_alerts_until_it_is_acknowledged, a_right_recovery_by_hand_raises_nothing,
          an_opening_balance_that_would_have_been_overdrawn_is_reported, an_opening_balance_that_is_too_high_is_reported,
          a_contradiction_that_was_not_noticed_at_entry_fails_the_verification,
+         limits_and_permissions_that_come_back_are_named, a_node_with_a_truncated_write_ahead_log_acknowledges_nothing,
          history_files_that_cannot_be_opened_alert_until_they_can, a_journal_that_cannot_be_written_alerts_until_it_can]
 
 if __name__ == "__main__":

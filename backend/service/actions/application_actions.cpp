@@ -70,16 +70,6 @@ Result<> require_unused_prefix(Host& host, const std::string& name) {
         base::ReasonCode::adoption_required);
 }
 
-// The audit log cuts a long text, so the accounts come last.
-Text grant_summary(const rpcs::Application& application) {
-    std::vector<Text> parts{application.role == rpcs::Application::Role::pay ? msg("pays") : msg("collects")};
-    if (!application.limit.currency.empty()) parts.push_back(msg("%1 a payment", base::text(application.limit, true)));
-    if (!application.daily.currency.empty()) parts.push_back(msg("%1 a day", base::text(application.daily, true)));
-    if (application.rate != rpcs::application_rate_default) parts.push_back(msg("%1 calls a second", application.rate));
-    for (const rpcs::ApplicationAccount& account : application.accounts) parts.push_back(base::verbatim(account.account));
-    return base::join(parts);
-}
-
 Text application_action(const rpcs::ApplicationChange& change) {
     const std::string& name = change.application.name;
     if (change.change == ApplicationEdit::remove) return msg("remove application %1", name);
@@ -90,6 +80,16 @@ Text application_action(const rpcs::ApplicationChange& change) {
 }
 
 }  // namespace
+
+// The audit log cuts a long text, so the accounts come last.
+Text grant_summary(const rpcs::Application& application) {
+    std::vector<Text> parts{application.role == rpcs::Application::Role::pay ? msg("pays") : msg("collects")};
+    if (!application.limit.currency.empty()) parts.push_back(msg("%1 a payment", base::text(application.limit, true)));
+    if (!application.daily.currency.empty()) parts.push_back(msg("%1 a day", base::text(application.daily, true)));
+    if (application.rate != rpcs::application_rate_default) parts.push_back(msg("%1 calls a second", application.rate));
+    for (const rpcs::ApplicationAccount& account : application.accounts) parts.push_back(base::verbatim(account.account));
+    return base::join(parts);
+}
 
 Result<rpcs::ChangedApplication> change_application(Host& host, Users& users, const Requester& by, rpcs::ApplicationChange change) {
     if (by.actor.empty()) return actor_missing();
