@@ -5,6 +5,7 @@
 
 #include "base/strings.h"
 #include "view/filter/filter.h"
+#include "view/filter/filter_node.h"
 
 namespace indoubt::cli {
 
@@ -99,6 +100,10 @@ std::string filter_man_page() {
                 ".br\n\\fI" + roff(choice.text) + "\\fR" + (choice.description.empty() ? "" : "  " + roff(choice.description)) + "\n";
         page += choices;
     }
+    page += ".SH STATES OF PAYMENTS\n" +
+            roff("In a list of payments, state: also takes these values, and is:rejected means state:rejected.") + "\n";
+    for (const view::FilterChoice& state : view::fields_of(view::Scope::payments).front().own_choices)
+        page += ".br\n\\fIstate:" + roff(std::string(state.text)) + "\\fR  " + roff(std::string(state.description)) + "\n";
     return page + ".SH SEE ALSO\n.BR indoubtctl (1)\n";
 }
 

@@ -146,7 +146,7 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
         {"look-again", translatable("reminder due: its time has passed")},
         {"reminder", translatable("has a reminder, due or not")},
         {"reminder-due", translatable("has a reminder that is due")},
-        {"refused", translatable("aborted; in the audit, a rejected action")},
+        {"refused", translatable("ended unpaid; in the audit, a rejected action")},
         {"faulted", translatable("affected by an injected fault")}, {"clearing", translatable("closes or settles a clearing window")},
         {"drill", translatable("part of a practice exercise")}, {"watched", translatable("watched by you")}, {"mine", translatable("you acted on it")}};
     // A payment that the rules reject never starts, so no list has it.
