@@ -118,6 +118,7 @@ int main(int argc, char** argv) {
     app.failure_message([](const CLI::App* program, const CLI::Error& error) { return text_for(stderr, Lines{"indoubtctl: " + explain(*program, error) + "\n"}); });
     try {
         app.parse(std::vector<std::string>(context.words.rbegin(), context.words.rend() - 1));  // CLI11 takes them in reverse
+        if (context.list_file) context.take(context.list_file->write({}));
     } catch (const CLI::ParseError& error) {
         const int code = app.exit(error);  // prints help, version or what is wrong
         if (code == 0) return finish_output(exit_ok);

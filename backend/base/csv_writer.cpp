@@ -8,6 +8,11 @@
 namespace indoubt::base {
 namespace {
 
+bool is_signed_number(std::string_view text) {  // "-1,200.00", but not "-1 EUR", which a spreadsheet would evaluate
+    return text.size() >= 2 && (text[0] == '-' || text[0] == '+') && text[1] >= '0' && text[1] <= '9' &&
+           text.find_first_not_of("0123456789.,", 1) == text.npos;
+}
+
 bool is_plain_number(std::string_view text) {  // "-120.00 EUR", "+5.2 ms"
     if (text.size() < 2 || (text[0] != '-' && text[0] != '+') || text[1] < '0' || text[1] > '9') return false;
     const auto end = text.find_first_not_of("0123456789.,: ", 1);
@@ -23,7 +28,7 @@ bool may_be_formula(std::string_view text) {
     if (begin == text.npos) return false;
     const std::string_view rest = text.substr(begin);
     for (const std::string_view sign : {"=", "+", "-", "@", "\t", "\r", "\n", "\uff1d", "\uff0b", "\uff0d", "\uff20"})
-        if (rest.starts_with(sign) && rest.size() > sign.size()) return !is_plain_number(text);
+        if (rest.starts_with(sign) && rest.size() > sign.size()) return true;
     return false;
 }
 
@@ -50,14 +55,15 @@ std::string csv_quoted(const std::string& text) {
 
 }  // namespace
 
-std::string formula_guarded(const std::string& text) { return may_be_formula(text) ? "'" + text : text; }
+std::string formula_guarded(const std::string& text) { return may_be_formula(text) && !is_plain_number(text) ? "'" + text : text; }
 
 std::string CsvStyle::row(const CsvCells& cells) const {
     std::string out;
     for (const CsvCell& cell : cells) {
         if (&cell != cells.data()) out += decimal_comma ? ';' : ',';
         const bool is_protected = spreadsheet && cell.kind == CsvCell::Kind::text && may_be_converted(cell.text);
-        std::string text = csv_quoted(is_protected ? "=\"" + cell.text + '"' : formula_guarded(cell.text));
+        const bool is_guarded = may_be_formula(cell.text) && !is_signed_number(cell.text);
+        std::string text = csv_quoted(is_protected ? "=\"" + cell.text + '"' : is_guarded ? "'" + cell.text : cell.text);
         if (decimal_comma && cell.kind == CsvCell::Kind::number) std::ranges::replace(text, '.', ',');
         out += text;
     }

@@ -122,7 +122,7 @@ int OutputFile::create_draft() {
     const bool replaces = ::lstat(m_target.c_str(), &old) == 0;
     if (replaces && (m_options.secret || !S_ISREG(old.st_mode))) return EEXIST;  // It appeared after open().
     const auto draft = std::filesystem::path(m_target).replace_filename(".indoubt-" + std::to_string(std::random_device()()) + ".part");
-    m_descriptor = ::open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, replaces || m_options.secret ? 0600 : 0666);
+    m_descriptor = ::open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, m_options.is_public && !replaces ? 0666 : 0600);
     if (m_descriptor < 0) return errno;
     m_draft = draft.string();
     return !replaces || copy_permissions(m_target, old, m_descriptor) ? 0 : EPERM;

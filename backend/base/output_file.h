@@ -12,6 +12,7 @@ namespace indoubt::base {
 struct OutputOptions {
     bool secret = false;       // A regular file must be new, and only its owner may read it.
     bool interactive = false;  // Fail if a pipe has no reader (ErrorCode::unavailable) or its reader stalls, instead of waiting.
+    bool is_public = false;    // It has no data of customers, so other users may read a new file as far as the umask allows.
 };
 
 // Symbolic links are followed. Pipes, devices and inherited descriptors are written directly. A regular file is replaced atomically and

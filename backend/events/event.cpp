@@ -68,6 +68,7 @@ std::string mask_account(std::string_view account) {
     std::string plain;
     for (char c : account)
         if (c != ' ') plain += c;
+    if (plain.size() > 4 && plain.size() <= 8 && plain.find_first_not_of("0123456789") == plain.npos) return ".. " + plain.substr(plain.size() - 4);
     if (plain.size() <= 8) return plain;  // nothing would be hidden
     if (is_own_name(plain)) return plain;
     auto boundary = [&](std::size_t at) {  // never cuts a UTF-8 character

@@ -54,4 +54,33 @@ std::string_view iso_reason(Refusal refusal, std::string_view text, const Paymen
     return "AB05";
 }
 
+std::string_view iso_reason_meaning(std::string_view code) {
+    static constexpr std::pair<std::string_view, std::string_view> meanings[] = {
+        {"AB05", "the payee's bank did not answer in time"},
+        {"AB06", "a bank did not answer in time"},
+        {"AC01", "an account is unknown"},
+        {"AC03", "the payee's account is not valid for this payment"},
+        {"AC04", "an account is closed"},
+        {"AC06", "an account is blocked"},
+        {"AG01", "the payment type is not allowed for an account"},
+        {"AGNT", "the bank of an account is ambiguous"},
+        {"AM02", "the amount exceeds the limit for one payment"},
+        {"AM03", "an account has another currency"},
+        {"AM04", "insufficient funds"},
+        {"AM05", "suspected duplicate"},
+        {"AM12", "the amount is not valid"},
+        {"AM14", "the amount exceeds a daily limit"},
+        {"AM21", "the amount exceeds a limit of the payee's account"},
+        {"AM23", "the amount exceeds a limit between the banks"},
+        {"ARDT", "the payment was already returned"},
+        {"BE01", "the payee's name does not match the account"},
+        {"DS02", "the payment was cancelled, or is not to be made"},
+        {"DT01", "the execution date or time is not valid"},
+        {"FF01", "a value of the payment is not valid"},
+        {"RC01", "the bank is unknown"}};
+    for (const auto& [known, meaning] : meanings)
+        if (known == code) return meaning;
+    return "the bank gives no reason";
+}
+
 }  // namespace indoubt::events

@@ -14,4 +14,7 @@ std::string_view iso_reason(Refusal refusal);    // AM04 insufficient funds, AC0
 // The same of a payment: of a time-out the codes tell at whose bank it was, AB05 the payee's, AB06 any other. `text` names who did not answer.
 std::string_view iso_reason(Refusal refusal, std::string_view text, const Payment& payment);
 
+// What a reason code means, for a reader outside the bank.
+std::string_view iso_reason_meaning(std::string_view code);
+
 }  // namespace indoubt::events

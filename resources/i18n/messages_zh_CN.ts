@@ -24,6 +24,10 @@
         <translation>--from 必须指定 RabbitMQ 队列，例如 amqp://app@host?queue=requests</translation>
     </message>
     <message>
+        <source>cannot record a dead letter in %1: %2</source>
+        <translation>无法在 %1 中记录死信：%2</translation>
+    </message>
+    <message>
         <source>cannot write to standard output: %1</source>
         <translation>无法写入标准输出：%1</translation>
     </message>
@@ -816,6 +820,10 @@
         <translation>数据丢失或还原后有事项未经证实</translation>
     </message>
     <message>
+        <source>an address reaches another machine without verified TLS</source>
+        <translation>某个地址未经已验证的 TLS 连接到另一台机器</translation>
+    </message>
+    <message>
         <source>the daemon's option --accept-loss has accepted a loss of records</source>
         <translation>守护进程的 --accept-loss 选项接受了记录丢失</translation>
     </message>
@@ -840,8 +848,8 @@
         <translation>释放部分空间，或扩容磁盘</translation>
     </message>
     <message>
-        <source>after a drain, resume the bank on the cluster map or with `indoubtctl node resume %1`</source>
-        <translation>排空之后，在集群图上或用 `indoubtctl node resume %1` 恢复该银行</translation>
+        <source>after a drain, resume the bank on the cluster map or with `%1`</source>
+        <translation>排空之后，在集群图上或用 `%1` 恢复该银行</translation>
     </message>
     <message>
         <source>check the disk</source>
@@ -876,8 +884,8 @@
         <translation>检查该文件、其权限和剩余空间</translation>
     </message>
     <message>
-        <source>remove the option, run `indoubtctl log verify`, and then `indoubtctl alerts --acknowledge %1 --reason TEXT`</source>
-        <translation>移除该选项，运行 `indoubtctl log verify`，然后运行 `indoubtctl alerts --acknowledge %1 --reason TEXT`</translation>
+        <source>remove the option, run `indoubtctl log verify`, and then `%1`</source>
+        <translation>移除该选项，运行 `indoubtctl log verify`，然后运行 `%1`</translation>
     </message>
     <message>
         <source>restore the missing host or log, or review the held payments</source>
@@ -1544,8 +1552,8 @@
         <translation>没有名为 %1 的连接；`indoubtctl context list` 可列出所有连接</translation>
     </message>
     <message>
-        <source>the cluster %1 is not running; open it in the console, or run indoubtd --data %2</source>
-        <translation>集群 %1 未运行；请在控制台中打开它，或运行 indoubtd --data %2</translation>
+        <source>the cluster %1 is not running; open it in the console, or run %2</source>
+        <translation>集群 %1 未运行；请在控制台中打开它，或运行 %2</translation>
     </message>
     <message>
         <source>cannot decode the response from the service: %1</source>
@@ -2420,8 +2428,8 @@
         <translation>此前已支付</translation>
     </message>
     <message>
-        <source>not decided yet; see `indoubtctl tx show %1`</source>
-        <translation>尚未决定；请查看 `indoubtctl tx show %1`</translation>
+        <source>not decided yet; see `%1`</source>
+        <translation>尚未决定；请查看 `%1`</translation>
     </message>
     <message>
         <source>also paid, although its end-to-end id, parties and amount match %1</source>
@@ -2600,8 +2608,8 @@
         <translation>%1 中没有日志；请先在该目录启动一次集群</translation>
     </message>
     <message>
-        <source>the logs in %1 are not intact; see `indoubtctl log verify --data %1`, and repair them first</source>
-        <translation>%1 中的日志不完整；请查看 `indoubtctl log verify --data %1` 并先修复</translation>
+        <source>the logs in %1 are not intact; see `%2`, and repair them first</source>
+        <translation>%1 中的日志不完整；请查看 `%2` 并先修复</translation>
     </message>
     <message>
         <source>this cluster was created by the first release and has no identity, so it cannot run on several hosts</source>
@@ -3544,8 +3552,8 @@
         <translation>另有 %1 项</translation>
     </message>
     <message>
-        <source>see indoubtctl tx advise %1</source>
-        <translation>请参见 indoubtctl tx advise %1</translation>
+        <source>see %1</source>
+        <translation>请参见 %1</translation>
     </message>
     <message>
         <source>its cluster has recorded a heuristic outcome; %1</source>
@@ -4248,8 +4256,8 @@
         <translation>无法写入 %1：%2</translation>
     </message>
     <message>
-        <source>%1 is a backup, not a data directory; restore it with: indoubtctl restore %2 --data NEW</source>
-        <translation>%1 是备份，不是数据目录；请用以下命令还原：indoubtctl restore %2 --data NEW</translation>
+        <source>%1 is a backup, not a data directory; restore it with: %2</source>
+        <translation>%1 是备份，不是数据目录；请用以下命令还原：%2</translation>
     </message>
     <message>
         <source>the cluster in %1 has moved to several hosts (%2), and would pay its scheduled payments a second time; if those hosts have never started, delete %3 to undo the move</source>
@@ -5092,8 +5100,8 @@
         <translation>%1，因此暂时无法检查其账户以往的支付</translation>
     </message>
     <message>
-        <source>node %1 cannot read its record %2 (indoubtctl node restart %1 --accept-loss skips it)</source>
-        <translation>节点 %1 无法读取其记录 %2（indoubtctl node restart %1 --accept-loss 可跳过该记录）</translation>
+        <source>node %1 cannot read its record %2 (%3 skips it)</source>
+        <translation>节点 %1 无法读取其记录 %2（%3 可跳过该记录）</translation>
     </message>
     <message>
         <source>node %1 has read %2 of its %3 records</source>
@@ -5128,8 +5136,8 @@
         <translation>节点正在停止</translation>
     </message>
     <message>
-        <source>%1; see indoubtctl participant compare %2</source>
-        <translation>%1；请参见 indoubtctl participant compare %2</translation>
+        <source>%1; see %2</source>
+        <translation>%1；请参见 %2</translation>
     </message>
     <message>
         <source>this data directory is a copy, and cannot know what the original decided; commit or roll back the prepared branches by hand (%1 left, including %2)</source>
@@ -5172,8 +5180,8 @@
         <translation>节点“%1”不在本集群中；现有节点：%2</translation>
     </message>
     <message>
-        <source>%1. To continue without the lost records: indoubtctl node restart %2 --accept-loss --reason TEXT</source>
-        <translation>%1。如要放弃丢失的记录并继续运行：indoubtctl node restart %2 --accept-loss --reason TEXT</translation>
+        <source>%1. To continue without the lost records: %2</source>
+        <translation>%1。如要放弃丢失的记录并继续运行：%2</translation>
     </message>
     <message>
         <source>node %1 is suspended: %2</source>
@@ -6128,8 +6136,8 @@
         <translation>账户 %1 缺少 %2；请先入金，再重新补偿</translation>
     </message>
     <message>
-        <source>account %1 is short by %2; grant an overdraft, then compensate again: indoubtctl account set %3 --overdraft %4 --reason TEXT</source>
-        <translation>账户 %1 缺少 %2；请先设置透支额度，再重新补偿：indoubtctl account set %3 --overdraft %4 --reason TEXT</translation>
+        <source>account %1 is short by %2; grant an overdraft, then compensate again: %3</source>
+        <translation>账户 %1 缺少 %2；请先设置透支额度，再重新补偿：%3</translation>
     </message>
     <message>
         <source>an account name is required</source>
@@ -9568,6 +9576,10 @@
         <translation>“%1”不是副本数量</translation>
     </message>
     <message>
+        <source>the parameter '%1' must be yes or no</source>
+        <translation>参数“%1”必须是 yes 或 no</translation>
+    </message>
+    <message>
         <source>unknown SASL mechanism '%1'; use plain, scram-sha-256 or scram-sha-512</source>
         <translation>未知的 SASL 机制“%1”；请使用 plain、scram-sha-256 或 scram-sha-512</translation>
     </message>
@@ -9630,6 +9642,10 @@
     <message>
         <source>--password-file needs a user name in the broker address, as in USER@HOST</source>
         <translation>使用 --password-file 时，消息代理地址需要用户名，格式为 USER@HOST</translation>
+    </message>
+    <message>
+        <source>the password would cross the network unencrypted; use TLS, or add cleartext=yes to the address</source>
+        <translation>密码将以明文通过网络传输；请使用 TLS，或在地址中添加 cleartext=yes</translation>
     </message>
     <message>
         <source>%1 is not a CA certificate in PEM format</source>
@@ -9696,16 +9712,24 @@
         <translation>%1。如果密码正确，原因就是 librdkafka %2：较新的 Kafka 代理会拒绝它的 SCRAM 随机数；请使用 librdkafka 2.6.1 或更高版本，或在 kafkas:// 上使用 sasl=plain</translation>
     </message>
     <message>
-        <source>cannot read the Redis configuration, so it is unknown whether Redis keeps confirmed events</source>
-        <translation>无法读取 Redis 配置，因此不能确定 Redis 是否会保留已确认的事件</translation>
+        <source>the reader of standard output has exited before it had read all events</source>
+        <translation>标准输出的读取方在读完所有事件之前已退出</translation>
     </message>
     <message>
-        <source>Redis can lose confirmed events because %1 is '%2'; set it to '%3'</source>
-        <translation>%1 为“%2”，Redis 可能丢失已确认的事件；请将其设为“%3”</translation>
+        <source>the reader of standard output has not read the events yet</source>
+        <translation>标准输出的读取方尚未读取这些事件</translation>
     </message>
     <message>
         <source>a failover to a Redis replica can lose confirmed events; add replicas=1 to the address</source>
         <translation>故障转移到 Redis 副本时可能丢失已确认的事件；请在地址中加上 replicas=1</translation>
+    </message>
+    <message>
+        <source>it is unknown whether Redis keeps confirmed events; permit CONFIG GET, or add durable=no to the address</source>
+        <translation>无法确定 Redis 是否会保留已确认的事件；请允许 CONFIG GET，或在地址中添加 durable=no</translation>
+    </message>
+    <message>
+        <source>Redis can lose confirmed events because %1 is '%2'; set it to '%3', or add durable=no to the address</source>
+        <translation>由于 %1 为“%2”，Redis 可能丢失已确认的事件；请将其设为“%3”，或在地址中添加 durable=no</translation>
     </message>
     <message>
         <source>only %1 of %2 replicas of Redis at %3 have confirmed the events</source>
@@ -9900,8 +9924,8 @@
         <translation>etcd 中 %1 下的键已损坏</translation>
     </message>
     <message>
-        <source>etcd was restored from a snapshot or has lost data, so it may lack commit decisions and is not used; start an empty etcd, or run: etcdctl del --prefix %1</source>
-        <translation>etcd 已从快照恢复或丢失了数据，可能缺少提交决定，因此不予使用；请启动空的 etcd，或运行：etcdctl del --prefix %1</translation>
+        <source>etcd was restored from a snapshot or has lost data, so it may lack commit decisions and is not used; start an empty etcd, or run: %1</source>
+        <translation>etcd 已从快照恢复或丢失了数据，可能缺少提交决定，因此不予使用；请启动空的 etcd，或运行：%1</translation>
     </message>
     <message>
         <source>cannot read %1</source>
@@ -9916,8 +9940,8 @@
         <translation>无法写入 %1</translation>
     </message>
     <message>
-        <source>etcd already holds data of this cluster; use an empty etcd, or stop all hosts and run: etcdctl del --prefix %1</source>
-        <translation>etcd 中已有此集群的数据；请使用空的 etcd，或停止所有主机后运行：etcdctl del --prefix %1</translation>
+        <source>etcd already holds data of this cluster; use an empty etcd, or stop all hosts and run: %1</source>
+        <translation>etcd 中已有此集群的数据；请使用空的 etcd，或停止所有主机后运行：%1</translation>
     </message>
     <message>
         <source>%1 has %2 bytes, but a shared file may have at most %3</source>
@@ -9996,8 +10020,8 @@
         <translation>etcd：%1 的端点也必须改为 %2</translation>
     </message>
     <message>
-        <source>move the etcd member %1; before you stop it, run: etcdctl member update ID --peer-urls=https://%2</source>
-        <translation>迁移 etcd 成员 %1；停止它之前请运行：etcdctl member update ID --peer-urls=https://%2</translation>
+        <source>move the etcd member %1; before you stop it, run: %2</source>
+        <translation>迁移 etcd 成员 %1；停止它之前请运行：%2</translation>
     </message>
     <message>
         <source>run the node %1 on %2, at %3</source>
@@ -10374,6 +10398,10 @@
     <message>
         <source>one header of a request can have at most %1 bytes</source>
         <translation>请求的单个标头最多 %1 字节</translation>
+    </message>
+    <message>
+        <source>the request must have one valid Host header</source>
+        <translation>请求必须有且只有一个有效的 Host 头</translation>
     </message>
     <message>
         <source>a request cannot be compressed</source>
@@ -12464,8 +12492,8 @@
         <translation>aliases：%1 是 %2 上某个账户的账号</translation>
     </message>
     <message>
-        <source>%1 is both an account at %2 and an alias of account %3; remove the alias, or close the other account: indoubtctl account close %4 --to %3 --reason TEXT</source>
-        <translation>%1 既是 %2 上的账户，又是账户 %3 的别名；请删除该别名，或注销另一个账户：indoubtctl account close %4 --to %3 --reason TEXT</translation>
+        <source>%1 is both an account at %2 and an alias of account %3; remove the alias, or close the other account: %4</source>
+        <translation>%1 既是 %2 上的账户，又是账户 %3 的别名；请删除该别名，或注销另一个账户：%4</translation>
     </message>
     <message>
         <source>%1 is not a valid follow-up of a payment of type %2</source>
@@ -12516,8 +12544,8 @@
         <translation>结算代理行未运行</translation>
     </message>
     <message>
-        <source>%1 is repaid by instalments; to repay it early, use `indoubtctl loan payoff %2`</source>
-        <translation>%1 按分期偿还；如需提前还款，请使用 `indoubtctl loan payoff %2`</translation>
+        <source>%1 is repaid by instalments; to repay it early, use `%2`</source>
+        <translation>%1 按分期偿还；如需提前还款，请使用 `%2`</translation>
     </message>
     <message>
         <source>%1 is the account of a loan; only an overpayment can be transferred from it</source>
@@ -12856,26 +12884,6 @@
         <translation>已有支付的幂等键以 %1 开头；请另选名称，或用 --adopt 将这些支付交给此应用</translation>
     </message>
     <message>
-        <source>pays</source>
-        <translation>付款</translation>
-    </message>
-    <message>
-        <source>collects</source>
-        <translation>收款</translation>
-    </message>
-    <message>
-        <source>%1 a payment</source>
-        <translation>每笔 %1</translation>
-    </message>
-    <message>
-        <source>%1 a day</source>
-        <translation>每日 %1</translation>
-    </message>
-    <message>
-        <source>%1 calls a second</source>
-        <translation>每秒 %1 次调用</translation>
-    </message>
-    <message>
         <source>remove application %1</source>
         <translation>移除应用 %1</translation>
     </message>
@@ -12894,6 +12902,26 @@
     <message>
         <source>add application %1: %2</source>
         <translation>添加应用 %1：%2</translation>
+    </message>
+    <message>
+        <source>pays</source>
+        <translation>付款</translation>
+    </message>
+    <message>
+        <source>collects</source>
+        <translation>收款</translation>
+    </message>
+    <message>
+        <source>%1 a payment</source>
+        <translation>每笔 %1</translation>
+    </message>
+    <message>
+        <source>%1 a day</source>
+        <translation>每日 %1</translation>
+    </message>
+    <message>
+        <source>%1 calls a second</source>
+        <translation>每秒 %1 次调用</translation>
     </message>
     <message>
         <source>change: required</source>
@@ -13376,6 +13404,14 @@
         <translation>完成：已补偿 %1 的启发式不一致</translation>
     </message>
     <message>
+        <source>the approval threshold is %1 instead of %2</source>
+        <translation>审批阈值是 %1 而不是 %2</translation>
+    </message>
+    <message>
+        <source>%1 has "%2" instead of "%3"</source>
+        <translation>%1 的设置是“%2”而不是“%3”</translation>
+    </message>
+    <message>
         <source>only the owner's token works until users are added again</source>
         <translation>在重新添加用户之前，只有所有者的令牌有效</translation>
     </message>
@@ -13392,8 +13428,8 @@
         <translation>%1；该文件可能含有 %2 已吊销的令牌，您必须轮换</translation>
     </message>
     <message>
-        <source>%1; the audit log is incomplete, so it may lack the removal of %2</source>
-        <translation>%1；审计日志不完整，可能缺少移除 %2 的记录</translation>
+        <source>%1; the audit log is incomplete, so it may lack a change or the removal of %2</source>
+        <translation>%1；审计日志不完整，可能缺少对 %2 的更改或移除记录</translation>
     </message>
     <message>
         <source>payments continue without the risk rules and block lists that this file lacks</source>
@@ -13446,6 +13482,10 @@
     <message>
         <source>the payments are added to the positions or count as settled elsewhere, as you choose; the choice is final</source>
         <translation>按您的选择，这些支付将计入头寸或视为已在别处结算；该选择不可更改</translation>
+    </message>
+    <message>
+        <source>%1; the file lacks changes that you must repeat: %2</source>
+        <translation>%1；该文件缺少以下更改，必须重新执行：%2</translation>
     </message>
     <message>
         <source>%1; the file lacks %2, whom you must add again</source>
@@ -13776,6 +13816,10 @@
         <translation>name：“%1”是内置告警；请换一个名称</translation>
     </message>
     <message>
+        <source>webhook: the login would cross the network unencrypted; use https://, or append #cleartext to the URL</source>
+        <translation>webhook：登录信息将以明文通过网络传输；请使用 https://，或在 URL 末尾添加 #cleartext</translation>
+    </message>
+    <message>
         <source>set the threshold for failed requests to %1 %</source>
         <translation>将请求失败率的阈值设为 %1 %</translation>
     </message>
@@ -13814,6 +13858,14 @@
     <message>
         <source>the history file %1 cannot be written: %2</source>
         <translation>历史文件 %1 无法写入：%2</translation>
+    </message>
+    <message>
+        <source>%1 does not verify the certificate of its database; add sslmode=verify-full to the address, or state another mode</source>
+        <translation>%1 不验证其数据库的证书；请在地址中添加 sslmode=verify-full，或指定其他模式</translation>
+    </message>
+    <message>
+        <source>the login of the alert webhook crosses the network unencrypted; use https://, or append #cleartext to the URL</source>
+        <translation>告警 webhook 的登录信息以明文通过网络传输；请使用 https://，或在 URL 末尾添加 #cleartext</translation>
     </message>
     <message>
         <source>cannot silence "%1": the cluster has no node %2</source>
@@ -14052,8 +14104,8 @@
         <translation>订阅“%1”不存在；`indoubtctl subscription list` 可列出所有订阅</translation>
     </message>
     <message>
-        <source>subscription "%1" was paused by an operator or by a restore; `indoubtctl subscription resume %1` resumes it</source>
-        <translation>订阅“%1”已被操作员暂停，或因从备份恢复而暂停；`indoubtctl subscription resume %1` 可将其恢复</translation>
+        <source>subscription "%1" was paused by an operator or by a restore; `%2` resumes it</source>
+        <translation>订阅“%1”已被操作员暂停，或因从备份恢复而暂停；`%2` 可将其恢复</translation>
     </message>
     <message>
         <source>subscription "%1" was rewound or reopened; read it again from its stored position</source>
@@ -14310,6 +14362,10 @@
     <message>
         <source>the log of node %1 cannot be read now</source>
         <translation>现在无法读取节点 %1 的日志</translation>
+    </message>
+    <message>
+        <source>wait: %1 is not a known value</source>
+        <translation>wait：%1 不是已知的值</translation>
     </message>
     <message>
         <source>an account of the payment does not exist</source>
@@ -15264,8 +15320,8 @@
         <translation>没有银行 %1；现有银行：%2</translation>
     </message>
     <message>
-        <source>To use a new account, open it first: indoubtctl account open %1/%2 --at %1 --kind own</source>
-        <translation>如需使用新账户，请先开立：indoubtctl account open %1/%2 --at %1 --kind own</translation>
+        <source>To use a new account, open it first: %1</source>
+        <translation>如需使用新账户，请先开立：%1</translation>
     </message>
     <message>
         <source>there is no account %1/%2. %3</source>
@@ -15356,8 +15412,8 @@
         <translation>将 %1 调整 %2</translation>
     </message>
     <message>
-        <source>the adjustment exceeds the approval threshold and is held for review; another user must release it with `indoubtctl review release %1`</source>
-        <translation>该调整超过审批阈值，正在等待审核；须由另一名用户通过 `indoubtctl review release %1` 放行</translation>
+        <source>the adjustment exceeds the approval threshold and is held for review; another user must release it with `%1`</source>
+        <translation>该调整超过审批阈值，正在等待审核；须由另一名用户通过 `%1` 放行</translation>
     </message>
     <message>
         <source>the adjustment with this key was rejected in review; use a new key to submit it again</source>
@@ -15532,8 +15588,8 @@
         <translation>%1在重新设置所有丢失的冻结、销户和限额之前，请让应用保持停止。</translation>
     </message>
     <message>
-        <source>If the hosts were restored from different backups, stop them all, empty etcd, and restore the same backup on each.</source>
-        <translation>如果各主机是从不同的备份恢复的，请全部停止，清空 etcd，并在每台主机上恢复同一份备份。</translation>
+        <source>If the hosts were restored from different backups, stop them all, empty etcd once, and restore the same backup on each.</source>
+        <translation>如果各主机是从不同的备份还原的，请停止所有主机，清空一次 etcd，然后在每台主机上还原同一个备份。</translation>
     </message>
     <message>
         <source>Otherwise, start the node as it is. It then rebuilds what the other logs prove.</source>
@@ -15598,6 +15654,10 @@
     <message>
         <source>records of %1 disappeared while they were being read: it had %2 and now has %3; the disk may be faulty</source>
         <translation>读取期间 %1 丢失了记录：原有 %2 条，现有 %3 条；磁盘可能有故障</translation>
+    </message>
+    <message>
+        <source>the write-ahead log of %1 was truncated while the node was running</source>
+        <translation>%1 的预写日志在节点运行期间被截断</translation>
     </message>
     <message>
         <source>%1; the node stops because the state of the data on disk is unknown</source>
@@ -15724,8 +15784,8 @@
         <translation>%1，正在根据日志重建；在此之前支付将等待</translation>
     </message>
     <message>
-        <source>%1, so duplicate payments cannot be detected; %2. To continue without the lost data: indoubtctl node restart %3 --accept-loss --reason TEXT</source>
-        <translation>%1，因此无法检测重复支付；%2。如要放弃丢失的数据并继续运行：indoubtctl node restart %3 --accept-loss --reason TEXT</translation>
+        <source>%1, so duplicate payments cannot be detected; %2. To continue without the lost data: %3</source>
+        <translation>%1，因此无法检测重复支付；%2。如要放弃丢失的数据并继续运行：%3</translation>
     </message>
     <message>
         <source>record %1 of %2 is damaged</source>
@@ -18584,8 +18644,8 @@
         <translation>有已到期的提醒</translation>
     </message>
     <message>
-        <source>aborted; in the audit, a rejected action</source>
-        <translation>已中止；在审计中指被拒绝的操作</translation>
+        <source>ended unpaid; in the audit, a rejected action</source>
+        <translation>以未支付结束；在审计中指被拒绝的操作</translation>
     </message>
     <message>
         <source>affected by an injected fault</source>
@@ -20092,8 +20152,8 @@
         <translation>路径 %1 不是有效的 UTF-8</translation>
     </message>
     <message>
-        <source>%1. `indoubtctl database decisions --forget %2` silences this warning</source>
-        <translation>%1。运行 `indoubtctl database decisions --forget %2` 可消除此警告</translation>
+        <source>%1. `%2` silences this warning</source>
+        <translation>%1。运行 `%2` 可消除此警告</translation>
     </message>
     <message>
         <source>it is a replica: prepared transactions must be resolved on its primary. Attach the primary too</source>
@@ -20256,8 +20316,8 @@
         <translation>PgDog 运行期间会重试；崩溃后只能依据其预写日志处理该事务</translation>
     </message>
     <message>
-        <source>in the log of the payment's coordinator; run indoubtctl tx show %1</source>
-        <translation>在该支付的协调者日志中；请运行 indoubtctl tx show %1</translation>
+        <source>in the log of the payment's coordinator; run %1</source>
+        <translation>在该支付的协调者日志中；请运行 %1</translation>
     </message>
     <message>
         <source>the participant resolves it as soon as it learns the decision, and records a manual resolution as a heuristic outcome</source>
@@ -21402,6 +21462,46 @@
     <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>node %1 cannot read its record %2 (indoubtctl node restart %1 --accept-loss skips it)</source>
+        <translation type="vanished">节点 %1 无法读取其记录 %2（indoubtctl node restart %1 --accept-loss 可跳过该记录）</translation>
+    </message>
+    <message>
+        <source>%1; see indoubtctl participant compare %2</source>
+        <translation type="vanished">%1；请参见 indoubtctl participant compare %2</translation>
+    </message>
+    <message>
+        <source>%1. To continue without the lost records: indoubtctl node restart %2 --accept-loss --reason TEXT</source>
+        <translation type="vanished">%1。如要放弃丢失的记录并继续运行：indoubtctl node restart %2 --accept-loss --reason TEXT</translation>
+    </message>
+    <message>
+        <source>account %1 is short by %2; grant an overdraft, then compensate again: indoubtctl account set %3 --overdraft %4 --reason TEXT</source>
+        <translation type="vanished">账户 %1 缺少 %2；请先设置透支额度，再重新补偿：indoubtctl account set %3 --overdraft %4 --reason TEXT</translation>
+    </message>
+    <message>
+        <source>etcd was restored from a snapshot or has lost data, so it may lack commit decisions and is not used; start an empty etcd, or run: etcdctl del --prefix %1</source>
+        <translation type="vanished">etcd 已从快照恢复或丢失了数据，可能缺少提交决定，因此不予使用；请启动空的 etcd，或运行：etcdctl del --prefix %1</translation>
+    </message>
+    <message>
+        <source>%1 is both an account at %2 and an alias of account %3; remove the alias, or close the other account: indoubtctl account close %4 --to %3 --reason TEXT</source>
+        <translation type="vanished">%1 既是 %2 上的账户，又是账户 %3 的别名；请删除该别名，或注销另一个账户：indoubtctl account close %4 --to %3 --reason TEXT</translation>
+    </message>
+    <message>
+        <source>%1 is repaid by instalments; to repay it early, use `indoubtctl loan payoff %2`</source>
+        <translation type="vanished">%1 按分期偿还；如需提前还款，请使用 `indoubtctl loan payoff %2`</translation>
+    </message>
+    <message>
+        <source>subscription "%1" was paused by an operator or by a restore; `indoubtctl subscription resume %1` resumes it</source>
+        <translation type="vanished">订阅“%1”已被操作员暂停，或因从备份恢复而暂停；`indoubtctl subscription resume %1` 可将其恢复</translation>
+    </message>
+    <message>
+        <source>To use a new account, open it first: indoubtctl account open %1/%2 --at %1 --kind own</source>
+        <translation type="vanished">如需使用新账户，请先开立：indoubtctl account open %1/%2 --at %1 --kind own</translation>
+    </message>
+    <message>
+        <source>%1, so duplicate payments cannot be detected; %2. To continue without the lost data: indoubtctl node restart %3 --accept-loss --reason TEXT</source>
+        <translation type="vanished">%1，因此无法检测重复支付；%2。如要放弃丢失的数据并继续运行：indoubtctl node restart %3 --accept-loss --reason TEXT</translation>
     </message>
 </context>
 </TS>

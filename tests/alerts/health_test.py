@@ -418,8 +418,8 @@ def payments_without_any_vote_are_stuck_everywhere(site):
             eventually(lambda: equal(stuck_counts(site), [5, 5, 5, 5]))
             equal(site.webhook.expect("node-suspended.A", "firing")["impact"]["stuck"]["payments"], 5)
             for command in ("events",), ("events", "--csv"), ("events", "--since", "1"):  # That alert took ten seconds.
-                assert "BEGIN" in site.ctl(*command, "--filter", "record:begin since:1h")
-                assert "BEGIN" not in site.ctl(*command, "--filter", "record:begin since:5s")
+                assert "BEGIN" in site.ctl(*command, "--filter", "record:begin since:1h", codes=(0, 1))
+                assert "BEGIN" not in site.ctl(*command, "--filter", "record:begin since:5s", codes=(0, 1))
         finally:
             for bank in "AB":
                 site.json("node", "resume", bank)

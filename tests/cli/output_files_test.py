@@ -50,7 +50,7 @@ def links_and_permissions_stay(output):
     link.symlink_to("inner/next")
     target.with_name("next").symlink_to("target")
     assert "warning" not in output.write(link.name)
-    output.expect(target, 0o600 if output.command == TOKEN else 0o644)
+    output.expect(target, 0o644 if output.command[0] in ("lesson", "simulate", "explore") or "--save-map" in output.command else 0o600)
     if output.command == TOKEN:
         matches("already exists", output.write(link.name, code=1))
         output.bank("--token-file", target, "account", "list")

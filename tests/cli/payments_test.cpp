@@ -198,8 +198,8 @@ class PaymentsTest : public QObject {
         QCOMPARE(daemon.ctl({"traffic", "--rate", "50", "--count", "3"}).code, 0);  // opens the accounts
         for (const char* node : {"A", "B", "C"}) QCOMPARE(daemon.ctl({"fault", "add", QString("drop YES from %1 to T always").arg(node)}).code, 0);
         const Answer said = daemon.ctl({"traffic", "--rate", "50", "--seconds", "1"});
-        QVERIFY2(said.out.contains("Current state: ") && said.out.contains("indoubtctl tx list --filter 'ref:MORNING-"), said.text());
-        const QString filter = said.out.section('\'', 1, 1);
+        QVERIFY2(said.out.contains("Current state: ") && said.out.contains("indoubtctl tx list --filter ref:MORNING-"), said.text());
+        const QString filter = said.out.section("--filter ", 1).section('\n', 0, 0);
         const qint64 listed = daemon.json({"tx", "list", "--filter", filter, "--limit", "1"}).json().value("matched").toInteger();
         static const QRegularExpression counts("Current state: ([0-9]+) committed, ([0-9]+) aborted, ([0-9]+) open");
         const auto became = counts.match(said.out);

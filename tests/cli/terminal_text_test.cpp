@@ -59,9 +59,9 @@ class TerminalTextTest : public QObject {
         QVERIFY2(wrong.contains(QStringLiteral("x␛[2Ky")) && !wrong.contains("\x1b[2K"), qPrintable(wrong));
     }
 
-    void files_pipes_and_json_get_the_text_verbatim() {
+    void json_and_csv_get_the_text_verbatim_and_a_pipe_does_not() {
         const Answer shown = m_daemon->ctl({"tx", "show", "T-1"});
-        QVERIFY2(shown.out.contains(steering), shown.text());
+        QVERIFY2(!shown.out.contains('\x1b') && shown.out.contains(QStringLiteral("␛")), shown.text());
         const auto creditor = m_daemon->json({"tx", "show", "T-1"}).json().value("creditor").toObject();
         QCOMPARE(creditor.value("name").toString(), steering);
     }

@@ -403,6 +403,9 @@ def banks_and_a_host_join_under_load(cluster):
     matches("only append banks and hosts", apply(cluster, "--bank", "A=HAFBDEH9:Renamed", "--live"))
     with client_at(cluster, first, "growth") as client:
         time.sleep(1)
+        equal(apply(cluster, *DONAU).exit_code, 0)
+        checked = cluster.ctl("cluster", "check")
+        assert checked.exit_code == 1 and matches("D is in this cluster file, but", checked.text)
         reply = apply(cluster, *DONAU, "--live")
         assert reply.exit_code == 0, reply
         cluster.adopt_the_file()

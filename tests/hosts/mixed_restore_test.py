@@ -81,6 +81,15 @@ def main():
         assert cluster.ctl(*transfer("too-much", 1000)).exit_code != 0
 
         report("Restoring the same backup on every host.")
+        restore(cluster, "previous")
+        start_in_order(cluster, cluster.hosts)
+        start_result(older, "C")
+        findings = cluster.ctl("doctor", older.data, file=older.file).json["findings"]
+        commands = [command for finding in findings for remedy in finding["remedies"] if remedy["action"] == "restore" for command in remedy["commands"]]
+        for host in cluster.hosts.values():
+            host.kill()
+        equal(cluster.run(["sh", "-c", next(command for command in commands if command.startswith("etcdctl"))]).exit_code, 0)
+        assert "kvs" not in older.etcdctl("get", "--prefix", "/indoubt/").json
         restore(cluster, "latest")
         start_in_order(cluster, cluster.hosts)
         cluster.wait_until_healthy()

@@ -176,6 +176,14 @@ def a_log_that_is_deleted_while_its_node_runs(bank):
     bank.stop()
 
 
+@finds("log-removed", "log-lost")
+def a_write_ahead_log_that_is_emptied_while_its_node_runs(bank):
+    (bank.data / "B.db-wal").write_bytes(b"")
+    equal(found(bank), [("log-removed", "B")])
+    bank.follow_doctor()
+    bank.stop()
+
+
 @finds("log-newer")
 def a_log_that_looks_newer(bank):
     bank.stop()

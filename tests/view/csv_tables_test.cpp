@@ -29,12 +29,10 @@ class CsvTablesTest : public QObject {
         QCOMPARE(view::iso_time(0, csv_test_zone), std::string());
     }
 
-    // The same rule as the console's own (WidgetsTypedTextTest).
     void a_formula_stays_text_and_a_number_a_number() {
-        for (const char* formula : {"=1+1", "=1", "+1+cmd", "-2+3", "-1|x", "@SUM(A1)", "\uff1d1+1", "'=1"})
+        for (const char* formula : {"=1+1", "=1", "+1+cmd", "-2+3", "-1|x", "@SUM(A1)", "\uff1d1+1", "'=1", "-120.00 EUR", "+49 30 123456"})
             QCOMPARE(base::CsvStyle().row({formula}), "'" + std::string(formula));
-        for (const char* safe : {"-120.00 EUR", "+5.2 ms", "+5.2 \u00b5s", "+49 30 123456", "-", "+01:00", "'t Hoen", "a=1"})
-            QCOMPARE(base::CsvStyle().row({safe}), std::string(safe));
+        for (const char* safe : {"-120.00", "+5", "-", "'t Hoen", "a=1"}) QCOMPARE(base::CsvStyle().row({safe}), std::string(safe));
     }
 
     void a_payment_has_its_day_amount_and_currency_in_cells_of_their_own() {

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 
+#include "base/shell_command.h"
 #include "cli/accounts/account_bookings.h"
 #include "cli/accounts/account_overview.h"
 #include "cli/accounts/accounts.h"
@@ -55,7 +56,7 @@ Json at_json(const view::AccountRow& row, std::int64_t at, const std::optional<s
 std::string unclear_bank(const view::AccountRow& row) {
     const auto banks = view::banks_of(row);
     if (banks.size() < 2) return "";
-    return "the bank is ambiguous: payments have named " + join(banks, " and ") + "; to set it: indoubtctl account set " + row.account + " --bank " + banks.front();
+    return "the bank is ambiguous: payments have named " + join(banks, " and ") + "; to set it: " + base::command_text("indoubtctl account set {} --bank {}", row.account, banks.front());
 }
 
 // All accounts together, per currency. Legs of a payment sum to zero: what is posted is what was opened, unless a payment is applied
@@ -150,7 +151,7 @@ void list(Context& context, const AccountOptions& options) {
     if (options.csv) {
         print_accounts_csv(context, found->accounts);
         for (const Text& location : locations) context.message(location);
-        return context.message(missing_coverage(found->coverage));
+        return context.note_gap(missing_coverage(found->coverage));
     }
     if (context.json) {
         Json rows = Json::array();

@@ -17,8 +17,6 @@ struct BooksOptions {
     std::string output;
 };
 
-base::CsvStyle books_style(const Context& context) { return {.spreadsheet = true, .decimal_comma = context.csv_style.decimal_comma}; }
-
 Json books_json(const books::TrialBalance& trial, const ReportFile& file) {
     return {{"day", trial.period.last},
             {"time_zone", trial.zone},
@@ -55,7 +53,7 @@ void show_trial_balance(Context& context, client::OperatorClient& client, const 
     auto file = ReportFile::open(options.output, "--output", OutputFormat::csv);
     if (!context.take(file)) return;
     const auto trial = books::trial_balance(client, options.period.last);
-    if (!context.take(trial) || !context.take(file->write(books::trial_balance_csv(*trial, books_style(context))))) return;
+    if (!context.take(trial) || !context.take(file->write(books::trial_balance_csv(*trial, context.csv_style_for(true))))) return;
     if (!trial->balances() && !trial->external) context.fail_expectation();
     if (!context.json) {
         file->wanted() ? say("Wrote {}: {}.\n", file->name(), counted(trial->lines.size(), "account")) : print_trial_table(*trial);
@@ -81,7 +79,7 @@ void show_trial_balance(Context& context, client::OperatorClient& client, const 
 void export_journal(Context& context, client::OperatorClient& client, const BooksOptions& options) {
     auto file = ReportFile::open(options.output, "--output", OutputFormat::csv);
     if (!context.take(file) || !context.use_cluster_time_zone()) return;
-    const auto journal = books::journal(client, options.period, books_style(context));
+    const auto journal = books::journal(client, options.period, context.csv_style_for(true));
     if (!context.take(journal) || !context.take(file->write(journal->csv))) return;
     const books::TrialBalance& closing = journal->closing;
     Json document = books_json(closing, *file);
@@ -119,8 +117,7 @@ void add_books_commands(CLI::App& app, Context& context) {
     journal->callback([&context, options] { context.connected(export_journal, *options); });
     for (auto* command : {trial, journal}) {
         command->add_option("--output", options->output, "the CSV file to write")->type_name("FILE")->required(command == journal);
-        command->add_flag("--spreadsheet")->description("has no effect, because this file is always written for a spreadsheet");
-        add_decimal_option(*command, context);
+        add_spreadsheet_options(*command, context, nullptr);
     }
 }
 

@@ -19,15 +19,18 @@ struct StatementOptions {
 };
 
 void export_statement(Context& context, client::OperatorClient& client, const StatementOptions& options) {
-    const bool spreadsheet = context.csv_style.spreadsheet;
+    const bool spreadsheet = context.csv_style.spreadsheet || context.csv_style.decimal_comma;
     const bool csv = options.format.empty() ? spreadsheet || base::spelled(options.output).ends_with(".csv") : options.format == "csv";
-    if (spreadsheet && !csv) return context.fail(base::invalid_argument("--spreadsheet writes CSV, not " + options.format));
+    if (spreadsheet && !csv)
+        return context.fail(base::invalid_argument(
+            (context.csv_style.spreadsheet ? "--spreadsheet writes CSV, not " : "--decimal applies to CSV, not to ") + options.format));
     auto file = ReportFile::open(options.output == "-" ? "" : options.output, "--output", csv ? OutputFormat::csv : OutputFormat::xml);
     if (!context.take(file) || !context.use_cluster_time_zone()) return;
     const auto statement = books::statement_of(client, {options.account, options.node}, options.period);
     if (!context.take(statement)) return;
     const int version = options.format.empty() ? 8 : options.format.back() - '0';
-    const auto content = csv ? camt::statement_csv(*statement, context.csv_style) : camt::statement_xml(*statement, version, now_ns());
+    const auto content =
+        csv ? camt::statement_csv(*statement, context.csv_style_for(file->wanted())) : camt::statement_xml(*statement, version, now_ns());
     if (!context.take(content) || (file->wanted() && !context.take(file->write(*content)))) return;
     const bool provisional = statement->last_day >= statement->today;
     if (context.json)
@@ -41,7 +44,7 @@ void export_statement(Context& context, client::OperatorClient& client, const St
                               {"closing_minor", statement->closing_minor},
                               {"entries", statement->entries.size()},
                               {"file", file->wanted() ? Json(file->name()) : Json()}});
-    if (!file->wanted()) return say("{}", Lines{*content});
+    if (!file->wanted()) return say("{}", Document{*content});
     say("Wrote {}: {} {}, opening balance {}, closing balance {}.\n", file->name(), count_text(statement->entries.size()),
         statement->entries.size() == 1 ? "entry" : "entries", base::text({statement->opening_minor, statement->currency}, true),
         base::text({statement->closing_minor, statement->currency}, true));

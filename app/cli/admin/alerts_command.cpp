@@ -10,6 +10,7 @@
 
 #include "alerts/rules/built_in.h"
 #include "alerts/rules/findings.h"
+#include "base/shell_command.h"
 #include "cli/admin/silence_commands.h"
 #include "cli/common/event_queue.h"
 #include "cli/common/json.h"
@@ -54,16 +55,19 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
     for (const batch::StepAction& action : next.actions) {
         using enum batch::StepAction::Kind;
         if (action.kind == remove_fault)
-            commands.push_back(fmt::format("indoubtctl fault clear {} (active fault: {})", action.fault.id, action.fault.rule));
+            commands.push_back(
+                fmt::format("{} (active fault: {})", base::command_text("indoubtctl fault clear {}", action.fault.id), action.fault.rule));
         if (action.kind == run_doctor) commands.emplace_back("indoubtctl doctor");
         if (action.kind == restart || action.kind == resume)
-            commands.push_back(fmt::format("indoubtctl node {} {}", batch::word(action.kind), full_name(action.node)));
+            commands.push_back(base::command_text("indoubtctl node {} {}", batch::word(action.kind), full_name(action.node)));
     }
     if (!commands.empty()) {
         const bool deliverable =
             cause.kind == Kind::cut_link && cause.repaired_hlc == 0 && batch::prospects_of(view, cause.payments, actor).deliver_first();
-        return fmt::format("{}{}{}", fmt::join(commands, ", then "), besides(view, cause),
-                           deliverable ? "; or, without the link: indoubtctl tx deliver --filter cause:" + cause.place() : "");
+        return fmt::format(
+            "{}{}{}", fmt::join(commands, ", then "), besides(view, cause),
+            deliverable ? "; or, without the link: " + base::command_text("indoubtctl tx deliver --filter {}", "cause:" + cause.place())
+                        : "");
     }
     std::string step = next.text.english();
     if (cause.repaired_hlc != 0 || view::is_etcd(cause.node) || view::disk_problem(view, cause).sync_ns != 0) return step;
@@ -71,8 +75,8 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         case Kind::node_unreachable:
             return step + ": indoubtctl cluster check" + besides(view, cause);
         case Kind::external_accounts:
-            return step + "; " + cause.node.name() + " retries automatically, unless `indoubtctl participant compare " + cause.node.name() +
-                   "` shows a difference";
+            return step + "; " + cause.node.name() + " retries automatically, unless `" +
+                   base::command_text("indoubtctl participant compare {}", cause.node.name()) + "` shows a difference";
         case Kind::cut_link:
         case Kind::held_message:
             return "indoubtctl fault clear";
@@ -82,11 +86,11 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
             if (cause.rule == events::arrears_alert_rule) return "indoubtctl loan list --overdue";
             if (cause.rule == events::schedule_alert_rule)
                 return "indoubtctl scheduled list --filter state:rejected,expired, then indoubtctl alerts --acknowledge";
-            return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + shell_quoted(cause.filter));
+            return cause.filter.empty() ? "indoubtctl tx list" : base::command_text("indoubtctl tx list --filter {}", cause.filter);
         default:
             break;
     }
-    return cause.payments.empty() ? step : "indoubtctl tx advise " + cause.payments.front().short_text();
+    return cause.payments.empty() ? step : base::command_text("indoubtctl tx advise {}", cause.payments.front().short_text());
 }
 
 // The number of payments in each group of a bulk selection, as also shown on the console's cards.

@@ -66,8 +66,8 @@ void export_csv(Context& context, client::OperatorClient& client, const client::
     });
     if (!context.take(found)) return;
     print_header();
-    context.message(missing_coverage(found->coverage));
-    warn_if_incomplete(context, found->complete_until);
+    context.note_gap(missing_coverage(found->coverage));
+    context.note_gap(view::incomplete_text(found->complete_until, view::local_zone).english());
     if (found->more) context.message("The export stopped at --limit; more operator actions may match.");
 }
 

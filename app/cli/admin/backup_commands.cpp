@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "alerts/rules/book.h"
+#include "base/shell_command.h"
 #include "cli/admin/host_backups.h"
 #include "cli/admin/logs.h"
 #include "cli/common/context.h"
@@ -73,9 +74,10 @@ void make_backup(Context& context, const std::string& directory) {
     print_damaged(manifest);
     for (const auto& problem : problems) say("DAMAGED, in the cluster as well as in the backup: {}\n", problem);
     if (targets->empty() || targets->front().cluster_file.empty())
-        say("To restore it: indoubtctl restore {} --data NEW\n", directory);
+        say("To restore it: {}\n", base::command_text("indoubtctl restore {} --data NEW", directory));
     else
-        say("To restore it, run on each host: indoubtctl --cluster HOST/cluster.json restore {} --data HOST/data\n", directory);
+        say("To restore it, run on each host: {}\n",
+            base::command_text("indoubtctl --cluster HOST/cluster.json restore {} --data HOST/data", directory));
 }
 
 void restore_backup(Context& context, const std::string& directory, const std::string& data) {
@@ -90,9 +92,10 @@ void restore_backup(Context& context, const std::string& directory, const std::s
     say("{} now contains \"{}\" as of {}: {}\n", data, manifest->name, local_time(manifest->hlc), size_text(*manifest));
     print_damaged(*manifest);
     if (one_host)
-        say("When every host is restored, start this one with: indoubtd --cluster {} --data {}\n", context.cluster_file, data);
+        say("When every host is restored, start this one with: {}\n",
+            base::command_text("indoubtd --cluster {} --data {}", context.cluster_file, data));
     else
-        say("Start it with: indoubtd --data {}\n", data);
+        say("Start it with: {}\n", base::command_text("indoubtd --data {}", data));
     say("Its scheduled payments, if any, wait until you have reviewed them: indoubtctl recovery show\n"
         "Until then, a production cluster pays nothing and needs --connect.\n");
     std::error_code code;
@@ -102,9 +105,8 @@ void restore_backup(Context& context, const std::string& directory, const std::s
     if (manifest->subscriptions) say("Subscriptions are paused. To resume one: indoubtctl subscription resume NAME\n");
     for (const auto& log : manifest->logs)
         if (log.lacks_end())
-            say("{0} will stay down until you accept the data loss: indoubtctl node restart {0} --accept-loss --reason TEXT. It then "
-                "recovers what it can from the other nodes' logs.\n",
-                log.node.name());
+            say("{} will stay down until you accept the data loss: {}. It then recovers what it can from the other nodes' logs.\n",
+                log.node.name(), base::command_text("indoubtctl node restart {} --accept-loss --reason TEXT", log.node.name()));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "base/reason_code.h"
+#include "base/shell_command.h"
 #include "cli/admin/logs.h"
 #include "cli/common/render.h"
 #include "client/api/running.h"
@@ -202,7 +203,7 @@ class Doctor {
     void complete_commands() {
         std::string options;
         const auto add = [&options](const char* name, const std::string& value) {
-            if (!value.empty()) options += std::string(" ") + name + " " + backup::shell_word(value);
+            if (!value.empty()) options += base::command_text(" {} {}", name, value);
         };
         const auto named = m_context.targets();
         const auto running = client::running();

@@ -41,7 +41,7 @@ void print_one(Context& context, const events::Event& event) {
 void print_all(Context& context, const EventOptions& options, const std::vector<events::Event>& events, const client::Coverages& coverage) {
     if (options.csv) {
         print_events_csv(context, *context.client(), events);
-        return context.message(missing_coverage(coverage));
+        return context.note_gap(missing_coverage(coverage));
     }
     if (!context.json) {
         for (const auto& event : events) print_one(context, event);

@@ -2,6 +2,7 @@
 // node list|crash|restart|pause|drain|resume|start|stop|kill-host, fault add|list|clear.
 #include <fmt/format.h>
 
+#include "base/shell_command.h"
 #include "cli/common/confirm.h"
 #include "cli/common/json.h"
 #include "alerts/rules/findings.h"
@@ -104,7 +105,8 @@ void act_on_node(Context& context, client::OperatorClient& client, const std::st
     if (action == client::NodeAction::kill_host)
         return say("host {} is being killed with all its nodes; start indoubtd there to bring it back\n", status->host);
     if (action == client::NodeAction::drain)
-        return say("{0} is drained. Each new payment for it is held for up to 10 s, until you run: indoubtctl node resume {0}\n", id->name());
+        return say("{} is drained. Each new payment for it is held for up to 10 s, until you run: {}\n",
+                   id->name(), base::command_text("indoubtctl node resume {}", id->name()));
     if (ran && crashes) say("{} was running and was crashed first; its in-memory state is lost\n", status->node.name());
     say("{} is {}{}{}\n", status->node.name(), state_colour(status->state),
                status->incarnation > 0 ? fmt::format(", incarnation {}", status->incarnation) : "",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/shell_command.h"
 #include "cli/common/context.h"
 #include "cli/common/render.h"
 #include "client/api/recovery_calls.h"
@@ -17,7 +18,7 @@ struct RecoveryOptions {
 };
 
 const char* standing_word(rpcs::ReadmittedUser::Standing standing) {
-    constexpr std::array words{"unknown", "unchanged", "removed", "replaced"};
+    constexpr std::array words{"unknown", "unchanged", "removed", "replaced", "changed"};
     const auto index = static_cast<std::size_t>(standing);
     return words.at(index < words.size() ? index : 0);
 }
@@ -67,7 +68,7 @@ void print_correction_preview(const rpcs::RecoveryItem& item) {
     for (const auto& [account, change] : item.if_paid) table.row({account, money(change.minor, change.currency), ""});
     for (const auto& [account, change] : item.if_unpaid) table.row({account, "", money(change.minor, change.currency)});
     table.print();
-    say("To book it: indoubtctl recovery accept {} --settle-as paid|unpaid --reason TEXT\n", item.id);
+    say("To book it: {}\n", base::command_text("indoubtctl recovery accept {} --settle-as paid|unpaid --reason TEXT", item.id));
 }
 
 void print_uncleared_debts(const rpcs::RecoveryItem& item) {
@@ -79,7 +80,7 @@ void print_uncleared_debts(const rpcs::RecoveryItem& item) {
         say("These payments cancel out, so no bank would owe anything.\n");
     else
         table.print();
-    say("To answer: indoubtctl recovery accept {} --answer book|settled-elsewhere --reason TEXT\n", item.id);
+    say("To answer: {}\n", base::command_text("indoubtctl recovery accept {} --answer book|settled-elsewhere --reason TEXT", item.id));
 }
 
 bool is_uncleared_item(const rpcs::RecoveryItem& item) { return item.kind == rpcs::RecoveryItem::Kind::uncleared; }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // report: writes the report of a payment, an incident, a shift or a day.
 #include "base/duration_text.h"
+#include "base/shell_command.h"
 #include "base/time_zone.h"
 #include "cli/admin/day_list.h"
 #include "cli/common/render.h"
@@ -101,7 +102,7 @@ void write_report(Context& context, const ReportOptions& options, Make&& make) {
     auto report = make(*client);
     if (!context.take(report)) return;
     const std::string text = rendered_report(*report, options);
-    if (!file->wanted()) return context.json ? context.print(report_json(*report)) : say("{}", Lines{text});
+    if (!file->wanted()) return context.json ? context.print(report_json(*report)) : say("{}", Document{text});
     save_report(context, *file, text, report->figures ? &report->figures->range.complete_until : nullptr);
 }
 
@@ -119,11 +120,13 @@ void report_day(Context& context, const ReportOptions& options) {
     auto day = report::read_day(*client, options.day, reader);
     if (!context.take(day)) return;
     if (!options.list.empty()) return list_day_row(context, *client, *day, options.list);
-    const std::string text = csv ? report::day_csv(*day, context.csv_style) : rendered_report(report::day_document(*day), options);
+    const std::string text =
+        csv ? report::day_csv(*day, context.csv_style_for(file->wanted())) : rendered_report(report::day_document(*day), options);
+    if (csv && !day->complete_until.exact()) context.fail_expectation();
     if (file->wanted()) return save_report(context, *file, text, &day->complete_until);
     if (context.json) return context.print(day_json(*day));
     if (csv) warn_if_incomplete(context, day->complete_until);
-    say("{}", Lines{text});
+    say("{}", Document{text});
 }
 
 void add_form(CLI::App* command, const std::shared_ptr<ReportOptions>& options) {
@@ -176,8 +179,9 @@ void print_incidents(const summary::RangeSummary& found, const std::vector<summa
         say("Showing the newest {} of {}. Use --until for older ones.\n", count_text(found.incidents.size()),
             count_text(found.incident_count));
     const summary::Span newest = summary::span_of(found.incidents.back(), std::numeric_limits<std::int64_t>::max());
-    say("\nThe report on the newest: indoubtctl report incident --since {}{}\n", view::utc_text(newest.from_hlc),
-        found.incidents.back().until_hlc == 0 ? "" : " --until " + view::utc_text(newest.until_hlc));
+    base::ShellCommand report("indoubtctl report incident --since {}", view::utc_text(newest.from_hlc));
+    if (found.incidents.back().until_hlc != 0) report.add(" --until {}", view::utc_text(newest.until_hlc));
+    say("\nThe report on the newest: {}\n", report.text());
 }
 
 void list_past_incidents(Context& context, const ReportOptions& options) {

@@ -8,6 +8,7 @@
 #include "alerts/rules/suggested.h"
 #include "base/bounded_read.h"
 #include "base/duration_text.h"
+#include "base/shell_command.h"
 #include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -261,7 +262,7 @@ void suggest_rules(Context& context, client::OperatorClient& client) {
                    (trial->count == 0 ? "would not have fired" : "would have fired " + times_text(trial->count)) + " since " +
                        local_time(trial->from_hlc)});
         commands.push_back(
-            fmt::format("indoubtctl alert-rule add '{}' --when '{}' --within {}", rule.name, rule.when, within_literal(rule)));
+            base::command_text("indoubtctl alert-rule add {} --when {} --within {}", rule.name, rule.when, within_literal(rule)));
         Json one = rule_json(rule);
         one["count"] = trial->count;
         one["from"] = trial->from_hlc;

@@ -6,6 +6,7 @@
 #include "alerts/rules/findings.h"
 #include "alerts/rules/request_window.h"
 #include "base/duration_text.h"
+#include "base/shell_command.h"
 #include "base/wide_sum.h"
 #include "cli/admin/alerts_command.h"
 #include "cli/admin/summary_json.h"
@@ -38,7 +39,7 @@ void print_requests(const rpcs::RequestHealth& health) {
     say("Payment API: {}{}.\n", rules::failed_share_text(health), sums.empty() ? "" : ", for " + sums);
     for (const rpcs::FailureReason& reason : health.reasons) {
         say("  {} {}\n", count_text(reason.requests), reason.text);
-        if (!reason.filter.empty()) say("    indoubtctl payment list --filter {}\n", shell_quoted(reason.filter));
+        if (!reason.filter.empty()) say("    {}\n", base::command_text("indoubtctl payment list --filter {}", reason.filter));
     }
     // An alert resolves before its failures have left the window.
     std::uint64_t since_failure = 0;

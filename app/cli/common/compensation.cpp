@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/compensation.h"
 
+#include "base/shell_command.h"
 #include "cli/common/render.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
@@ -46,7 +47,8 @@ Json to_json(const std::vector<Owed>& owed) {
 
 bool print_corrections(const events::ClusterShape* shape, const view::Transaction& tx) {
     for (const base::NodeId node : view::correctable(shape, tx))
-        say("{}\nAfter such a correction: indoubtctl tx forget {} --branch {} --reason TEXT\n", view::correction_text(node), tx.xid.text(), node.name());
+        say("{}\nAfter such a correction: {}\n",
+            view::correction_text(node), base::command_text("indoubtctl tx forget {} --branch {} --reason TEXT", tx.xid.text(), node.name()));
     return std::ranges::any_of(tx.branches, [&](const view::Branch& branch) { return view::damage_open(tx, branch); });
 }
 
@@ -61,8 +63,8 @@ void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
     say("\n");
     print_owed_table(owed);
     if (!print_corrections(client, tx)) return;
-    say("To close the case and post the decided outcome: indoubtctl tx close {} --as {} --reason TEXT\n", tx.xid.text(),
-        tx.decision == events::Outcome::commit ? "paid" : "unpaid");
+    say("To close the case and post the decided outcome: {}\n",
+        base::command_text("indoubtctl tx close {} --as {} --reason TEXT", tx.xid.text(), tx.decision == events::Outcome::commit ? "paid" : "unpaid"));
 }
 
 std::string damage_word(const view::Transaction& tx) {

@@ -113,6 +113,7 @@ void Context::fail(const base::Error& error) {
     // A node that is down is the state of the cluster; a cluster that is not there is not.
     const bool node_down = error.code == ErrorCode::unavailable && m_client && m_client->info();
     exit_code = state || node_down ? exit_failed : exit_bad_input;
+    list_file.reset();
     message("indoubtctl: " + events::display_text(error.message));
     const auto chosen = targets();
     const bool invited = (chosen && !chosen->empty() && !chosen->front().ca_file.empty()) || accepts_invitation;  // The hints are for owners.
@@ -125,6 +126,11 @@ bool Context::take_node(const std::string& name, std::optional<base::NodeId>& no
     const auto parsed = node_by_name(name);
     if (take(parsed)) node = *parsed;
     return parsed.ok();
+}
+
+void Context::note_gap(const std::string& text) {
+    message(text);
+    if (!text.empty()) fail_expectation();
 }
 
 void Context::message(const std::string& text) const {

@@ -11,6 +11,7 @@
 
 #include "base/csv_writer.h"
 #include "client/api/operator_client.h"
+#include "cli/common/report_file.h"
 #include "cli/common/say.h"
 
 template <>
@@ -35,6 +36,11 @@ class Context {
     bool json = false, accepts_invitation = false;
     std::vector<std::string> words;  // the whole command line, to be repeated in advice
     base::CsvStyle csv_style;        // set by --spreadsheet
+    bool raw_csv = false;
+    std::optional<ReportFile> list_file;  // of a list's --output; fail() discards it
+
+    // A file is protected for spreadsheets, unless --raw is given. Standard output is plain, unless --spreadsheet is given.
+    base::CsvStyle csv_style_for(bool is_file) const { return {csv_style.spreadsheet || (is_file && !raw_csv), csv_style.decimal_comma}; }
 
     int exit_code = exit_ok;
     int ended_by = 0;  // a signal that was heard and obeyed: the program still ends by it, so that a script around it ends too
@@ -60,6 +66,7 @@ class Context {
     // what was asked, 2 for anything the caller has to change.
     void fail(const base::Error& error);
     void fail_expectation() { exit_code = exit_failed; }  // the answer is printed; it is not the one hoped for
+    void note_gap(const std::string& text);               // The same as message(), for what an export lacks. It fails the command.
     void message(const std::string& text) const;          // stderr; an empty text is none
 
     // Whether it holds a value; false after fail().

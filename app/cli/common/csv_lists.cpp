@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <unordered_map>
 
-#include "cli/common/completeness.h"
 #include "cli/common/render.h"
 #include "cli/common/table_options.h"
 #include "client/api/find_events.h"
@@ -26,7 +25,7 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
     request.filter = filter;
     request.actor = context.actor;
     request.limit = most == 0 ? 0 : most + 1;  // the extra row shows whether the limit cuts the export short
-    // This gives the cluster's time, and fails if the daemon is so old that it would export transactions instead.
+    // This gives the cluster's time.
     const auto first = whole ? client.page({.filter = {}, .limit = 1, .wanted = client::PageRequest::Wanted::rows, .scope = scope}, {})
                              : client::TransactionList();
     if (!context.take(first)) return;
@@ -46,16 +45,16 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
     if (!exported && received > 0) context.message("The export is incomplete: it stopped after " + counted(received, "payment") + ".");
     if (!context.take(exported)) return;
     if (received == 0) print_heads();
-    warn_if_incomplete(context, exported->complete_until);
+    context.note_gap(view::incomplete_text(exported->complete_until, view::local_zone).english());
     if (most != 0 && received > most) context.message("The export stopped at --limit; more payments match.");
 }
 
-void print_accounts_csv(const Context& context, const std::vector<view::AccountRow>& accounts) {
+void print_accounts_csv(Context& context, const std::vector<view::AccountRow>& accounts) {
     print_csv(context, view::account_heads(), true);
     for (const auto& account : accounts) print_csv(context, view::account_cells(account, local_times));
 }
 
-void print_events_csv(const Context& context, client::OperatorClient& client, const std::vector<events::Event>& events) {
+void print_events_csv(Context& context, client::OperatorClient& client, const std::vector<events::Event>& events) {
     std::unordered_map<base::Xid, view::PaymentPtr, base::IdHash> payments;  // each payment is fetched once
     print_csv(context, view::event_heads(), true);
     for (const auto& event : events) {
@@ -85,7 +84,7 @@ void print_all_events_csv(Context& context, client::OperatorClient& client, cons
             return true;
         });
     if (!context.take(missing)) return;
-    for (const std::string& sentence : *missing) context.message(sentence);
+    for (const std::string& sentence : *missing) context.note_gap(sentence);
 }
 
 }  // namespace indoubt::cli

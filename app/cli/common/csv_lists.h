@@ -11,9 +11,9 @@ namespace indoubt::cli {
 // The newest `most` matches, in bounded memory; 0: all of them.
 void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most,
                         view::Scope scope = view::Scope::attempts);
-void print_accounts_csv(const Context& context, const std::vector<view::AccountRow>& accounts);
+void print_accounts_csv(Context& context, const std::vector<view::AccountRow>& accounts);
 // Prints the events already found, and all matches in the whole history.
-void print_events_csv(const Context& context, client::OperatorClient& client, const std::vector<events::Event>& events);
+void print_events_csv(Context& context, client::OperatorClient& client, const std::vector<events::Event>& events);
 void print_all_events_csv(Context& context, client::OperatorClient& client, const std::string& filter);
 
 }  // namespace indoubt::cli

@@ -7,6 +7,7 @@
 #include <cctype>
 #include <set>
 
+#include "base/shell_command.h"
 #include "cli/common/render.h"
 #include "client/api/payment_calls.h"
 #include "view/fold/outcomes/result.h"
@@ -117,7 +118,7 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
         auto only = client.resolve_reference(reference);
         if (!only && only.error().code == base::ErrorCode::not_found)
             if (const std::string why = why_not_started(client, reference); !why.empty())
-                return base::not_found("'" + reference + "' " + why + "; see `indoubtctl scheduled show " + reference + "`");
+                return base::not_found("'" + reference + "' " + why + "; see `" + base::command_text("indoubtctl scheduled show {}", reference) + "`");
         if (only || only.error().code != base::ErrorCode::failed_precondition) return only;
         if (by_xid) {
             // A query only needs to know that a short XID fits others, and not how many among millions.

@@ -105,12 +105,6 @@ std::string counted(std::uint64_t count, std::string_view one) {
 
 std::string join(const std::vector<Text>& parts, std::string_view between) { return join(parts, between, [](const Text& part) { return part.english(); }); }
 
-std::string shell_quoted(const std::string& text) {
-    std::string word = "'";
-    for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return word + "'";
-}
-
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes) {
     std::vector<std::string> names;
     for (const auto node : nodes) names.push_back(full_name(node));

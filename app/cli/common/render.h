@@ -49,7 +49,6 @@ std::string counted(std::uint64_t count, std::string_view one);  // "1 payment",
 using base::join;
 std::string join(const std::vector<Text>& parts, std::string_view between);
 using base::capitalized;
-std::string shell_quoted(const std::string& text);  // as one word of a shell, whatever it holds
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes);
 std::string money(const events::Payment& payment);  // both sides of a trade or an exchange
 inline const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }

@@ -48,10 +48,10 @@ void warn_about_extension(const std::string& name, const std::string& option, Ou
 
 }  // namespace
 
-base::Result<ReportFile> ReportFile::open(const std::string& name, std::string option, OutputFormat format) {
+base::Result<ReportFile> ReportFile::open(const std::string& name, std::string option, OutputFormat format, bool is_public) {
     ReportFile file(name, std::move(option));
     if (name.empty()) return file;
-    auto opened = base::OutputFile::open(name, {.secret = format == OutputFormat::token});
+    auto opened = base::OutputFile::open(name, {.secret = format == OutputFormat::token, .is_public = is_public});
     if (!opened) return file.failed(opened.error());
     file.m_file = std::move(*opened);
     warn_about_extension(name, file.m_option, format);

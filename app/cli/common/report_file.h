@@ -14,7 +14,7 @@ enum class OutputFormat { text, csv, html, json, xml, token };
 class ReportFile {
   public:
     // An empty name means that no file is wanted. Warns if the name has the extension of another format.
-    static base::Result<ReportFile> open(const std::string& name, std::string option, OutputFormat format);
+    static base::Result<ReportFile> open(const std::string& name, std::string option, OutputFormat format, bool is_public = false);
 
     bool wanted() const { return !m_name.empty(); }
     const std::string& name() const { return m_name; }

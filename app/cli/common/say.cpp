@@ -17,7 +17,7 @@ bool is_terminal(std::FILE* stream) {
     return stream == stdout ? out : error;
 }
 
-std::string text_for(std::FILE* stream, std::string_view typed) { return is_terminal(stream) ? base::shown(typed) : std::string(typed); }
+std::string text_for(std::FILE*, std::string_view typed) { return base::shown(typed); }
 
 std::string text_for(std::FILE* stream, const Coloured& text) {
     static const bool colours = std::getenv("NO_COLOR") == nullptr;
@@ -36,6 +36,10 @@ std::string text_for(std::FILE* stream, const Lines& lines) {
         from = end + 1;
     }
     return out;
+}
+
+std::string text_for(std::FILE* stream, const Document& document) {
+    return is_terminal(stream) ? text_for(stream, Lines{document.text}) : document.text;
 }
 
 void say_json(std::string_view dumped) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Output for users. Names and references may contain terminal control characters, so on a terminal every format argument is escaped
-// (base/shown_text.h). Output to a file or a pipe is unchanged, for scripts.
+// Output for users. Names and references may contain terminal control characters, so every format argument is escaped
+// (base/shown_text.h), also in a pipe. Scripts that need the exact text read JSON or CSV.
 #pragma once
 #include <fmt/format.h>
 
@@ -39,13 +39,20 @@ struct Lines {
     std::string text;
 };
 
+// A file's content, such as CSV or XML, which has its own quoting. It is escaped only on a terminal.
+struct Document {
+    std::string text;
+};
+
 bool is_terminal(std::FILE* stream);  // stdout or stderr
 std::string text_for(std::FILE* stream, std::string_view typed);
 std::string text_for(std::FILE* stream, const Coloured& text);
 std::string text_for(std::FILE* stream, const Lines& lines);
+std::string text_for(std::FILE* stream, const Document& document);
 
 template <class Gap>
-concept TextGap = std::is_convertible_v<const Gap&, std::string_view> || std::is_same_v<Gap, Coloured> || std::is_same_v<Gap, Lines>;
+concept TextGap = std::is_convertible_v<const Gap&, std::string_view> || std::is_same_v<Gap, Coloured> || std::is_same_v<Gap, Lines> ||
+    std::is_same_v<Gap, Document>;
 
 template <class Gap>
 using Filled = std::conditional_t<TextGap<Gap>, std::string, Gap>;  // lets fmt check the format string

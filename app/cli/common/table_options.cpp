@@ -67,30 +67,51 @@ void print_warnings(const Context& context, const std::vector<Text>& warnings) {
 }
 
 void add_spreadsheet_options(CLI::App& command, Context& context, bool* csv) {
-    const auto choose = [&context, csv] {
-        context.csv_style.spreadsheet = true;
+    const auto select_csv = [csv] {
         if (csv) *csv = true;
     };
-    auto* flag = command.add_flag_callback("--spreadsheet", choose, "write CSV in which a spreadsheet cannot change texts such as 0001");
+    const auto protect = [&context, select_csv] {
+        context.csv_style.spreadsheet = true;
+        select_csv();
+    };
+    const auto set_decimal = [&context, select_csv](const std::string& word) {
+        context.csv_style.decimal_comma = word == "comma";
+        select_csv();
+    };
+    const auto open_file = [&context, select_csv](const std::string& name) {
+        select_csv();
+        if (name == "-") return;
+        auto file = name.empty() ? base::invalid_argument("--output: a file name is required")
+                                 : ReportFile::open(name, "--output", OutputFormat::csv);
+        if (!file) throw CLI::ValidationError(file.error().message.english());
+        context.list_file = std::move(*file);
+    };
+    std::vector<CLI::Option*> added;
+    if (!command.get_option_no_throw("--output"))
+        added.push_back(
+            command.add_option_function<std::string>("--output", open_file, "write the list to this CSV file")->type_name("FILE"));
+    added.push_back(command.add_flag_callback("--spreadsheet", protect,
+                                              "write CSV in which a spreadsheet cannot change texts such as 0001 (default for a file)"));
+    command.add_flag("--raw", context.raw_csv, "write a CSV file for a program, without that protection")
+        ->excludes(added.back())
+        ->needs("--output");
+    added.push_back(
+        command
+            .add_option_function<std::string>("--decimal", set_decimal,
+                                              "the decimal separator of your spreadsheet; with comma, semicolons separate the cells")
+            ->type_name("SIGN")
+            ->default_str("point")
+            ->check(CLI::IsMember({"point", "comma"})));
     if (const CLI::Option* plain = command.get_option_no_throw("--csv"))
-        for (CLI::Option* other : plain->get_excludes()) flag->excludes(other);
-    add_decimal_option(command, context)->needs(flag);
+        for (CLI::Option* option : added)
+            for (CLI::Option* other : plain->get_excludes()) option->excludes(other);
 }
 
-CLI::Option* add_decimal_option(CLI::App& command, Context& context) {
-    return command
-        .add_option_function<std::string>(
-            "--decimal", [&context](const std::string& word) { context.csv_style.decimal_comma = word == "comma"; },
-            "the decimal separator of your spreadsheet; with comma, semicolons separate the cells")
-        ->type_name("SIGN")
-        ->default_str("point")
-        ->check(CLI::IsMember({"point", "comma"}));
-}
-
-void print_csv(const Context& context, const base::CsvCells& cells, bool is_header) {
-    const base::CsvStyle& style = context.csv_style;
-    if (is_terminal(stdout)) return say("{}\n", style.row(cells));
-    say("{}", is_header ? style.header(cells) : style.line(cells));
+void print_csv(Context& context, const base::CsvCells& cells, bool is_header) {
+    const base::CsvStyle style = context.csv_style_for(context.list_file.has_value());
+    if (!context.list_file && is_terminal(stdout)) return say("{}\n", style.row(cells));
+    const std::string line = is_header ? style.header(cells) : style.line(cells);
+    context.list_file ? context.list_file->append(line) : say("{}", Document{line});
 }
 
 }  // namespace indoubt::cli

@@ -14,9 +14,9 @@ void add_reading_options(CLI::App& command, workload::Readings::Decimal& decimal
 void fail_table(Context& context, base::Error error, std::initializer_list<const workload::TableFile*> files);
 void print_warnings(const Context& context, const std::vector<Text>& warnings);  // JSON documents list them instead.
 
-// Adds --spreadsheet and --decimal. The former also sets `csv`, and excludes the options that --csv excludes by now.
+// Adds --spreadsheet, --raw and --decimal, and --output for print_csv() unless the command has its own. They also set `csv`, and exclude
+// the options that --csv excludes by now.
 void add_spreadsheet_options(CLI::App& command, Context& context, bool* csv);
-CLI::Option* add_decimal_option(CLI::App& command, Context& context);
-void print_csv(const Context& context, const base::CsvCells& cells, bool is_header = false);
+void print_csv(Context& context, const base::CsvCells& cells, bool is_header = false);
 
 }  // namespace indoubt::cli

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "base/shell_command.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"
@@ -77,7 +78,8 @@ void list_subscriptions(Context& context, client::OperatorClient& client) {
         if (one.blocking_event.id.empty()) continue;
         say("Subscription {} waits for {}.\n", one.name, outbox::blocking_text(one.blocking_event).english());
         if (one.state == outbox::SubscriptionState::failing)
-            say("To continue without it: indoubtctl subscription skip {} {} --reason TEXT\n", one.name, one.blocking_event.id);
+            say("To continue without it: {}\n",
+                base::command_text("indoubtctl subscription skip {} {} --reason TEXT", one.name, one.blocking_event.id));
     }
 }
 
@@ -117,7 +119,7 @@ void change_subscription(Context& context, client::OperatorClient& client, const
     say("{} subscription {}.\n", verb, changed->name);
     if (adds && changed->full) say("Its events contain names and full account numbers. This is recorded in the audit log.\n");
     if (change.action == SubscriptionAction::rewind && changed->state == outbox::SubscriptionState::paused)
-        say("It is still paused. To resume it: indoubtctl subscription resume {}\n", changed->name);
+        say("It is still paused. To resume it: {}\n", base::command_text("indoubtctl subscription resume {}", changed->name));
 }
 
 }  // namespace

@@ -59,7 +59,7 @@ void print_help(const CLI::App& program, Context& context, const std::vector<std
     }
     const std::string text = command->get_formatter()->make_help(command, path, CLI::AppFormatMode::Normal);
     if (context.json) return context.print({{"command", path}, {"text", text}});
-    say("{}", Lines{text});
+    say("{}", Document{text});
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ void add_manual_commands(CLI::App& program, Context& context) {
     help->callback([&program, &context, options] { print_help(program, context, options->command); });
     program.add_subcommand("version", "print the version")->callback([&context] {
         if (context.json) return context.print({{"version", base::version_text()}});
-        say("indoubtctl {}\n", base::version_text());
+        say("{} {}\n", "indoubtctl", base::version_text());
     });
 
     auto* manual = program.add_subcommand("manual", "print a man page in roff format");
@@ -87,7 +87,7 @@ void add_manual_commands(CLI::App& program, Context& context) {
         const std::string text =
             options->page == "indoubt-filter" ? filter_man_page() : man_page(options->page, *helps, others_of(options->page));
         if (context.json) return context.print({{"page", options->page}, {"text", text}});
-        say("{}", Lines{text});
+        say("{}", Document{text});
     });
 
     auto* complete = program.add_subcommand("completion", "print a shell completion script");
@@ -105,7 +105,7 @@ void add_manual_commands(CLI::App& program, Context& context) {
         if (!context.take(helps)) return;
         const std::string text = completion(options->shell, options->program, *helps);
         if (context.json) return context.print({{"shell", options->shell}, {"text", text}});
-        say("{}", Lines{text});
+        say("{}", Document{text});
     });
 }
 

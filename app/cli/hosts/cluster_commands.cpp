@@ -2,6 +2,7 @@
 #include "cli/hosts/cluster_commands.h"
 
 #include "accounts/factory/factory.h"
+#include "base/shell_command.h"
 #include "cli/common/render.h"
 #include "client/maintenance/move.h"
 #include "net/hosts/etcd_config.h"
@@ -41,9 +42,9 @@ void print_new_cluster(const hosts::ClusterFile& cluster, const std::filesystem:
     table.print();
     const auto& first = cluster.hosts.front();
     say("\nCopy each host's folder to that host, and start it there. For example, on {}:\n", first.name);
-    if (hosts::runs_etcd(cluster, first)) say("  etcd --config-file {}/etcd.yaml &\n", first.name);
-    say("  indoubtd --cluster {}/cluster.json\nThen check the cluster from here:\n", first.name);
-    say("  indoubtctl --cluster {} cluster check\n", path_argument(directory / hosts::file_names::cluster));
+    if (hosts::runs_etcd(cluster, first)) say("  {} &\n", base::command_text("etcd --config-file {}/etcd.yaml", first.name));
+    say("  {}\nThen check the cluster from here:\n", base::command_text("indoubtd --cluster {}/cluster.json", first.name));
+    say("  {}\n", base::command_text("indoubtctl --cluster {} cluster check", directory / hosts::file_names::cluster));
     say("Keep ca.key and owner.token secret. The hosts do not need them.\n");
 }
 
@@ -64,7 +65,7 @@ void init_cluster(Context& context, const ClusterInitOptions& options) {
     const auto usable =
         factory::check_cluster(*accounts, setup.participants.value_or(hosts::participants_for(*banks)), setup.protocol.value_or("2pc-pa"));
     if (!context.take(usable)) return;
-    setup.accounts = *accounts;
+    setup.accounts = factory::with_verified_tls(*accounts);
     const bool moves = !options.from.empty();
     const auto cluster = moves ? maintenance::move_to_hosts(options.from, setup, now_ns()) : hosts::create_cluster(setup, now_ns());
     if (!context.take(cluster)) return;
@@ -161,11 +162,6 @@ void add_cluster_renew(CLI::App& group, Context& context) {
 }
 
 }  // namespace
-
-std::string path_argument(const std::string& path) {
-    const auto plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '/' || c == '.' || c == '-' || c == '_'; };
-    return std::ranges::all_of(path, plain) ? path : shell_quoted(path);
-}
 
 void add_cluster_commands(CLI::App& app, Context& context) {
     auto* group = add_group(app, "cluster", "Change or share a cluster, or set up, check or try one on several hosts");

@@ -11,7 +11,4 @@ void add_cluster_check(CLI::App& group, Context& context);
 void add_cluster_share(CLI::App& group, Context& context);
 void add_cluster_demo(CLI::App& group, Context& context);
 
-// A path for a command that the user will copy. It is quoted only if a shell requires that.
-std::string path_argument(const std::string& path);
-
 }  // namespace indoubt::cli

@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "base/child_process.h"
+#include "base/shell_command.h"
 #include "base/strings.h"
 #include "cli/common/render.h"
 #include "cli/hosts/cluster_commands.h"
@@ -176,12 +177,15 @@ class Demo {
             say_json(ready.dump(-1, ' ', false, Json::error_handler_t::replace));
         } else {
             table.print();
-            say("\nThe demo cluster is ready. Connect from another terminal:\n"
-                "  indoubt --cluster {0}\n"
-                "  indoubtctl --cluster {0} cluster check\n"
-                "Kill a host in the console's Lab, or with `kill -9 PID`. It restarts after {1} s.\n"
-                "Press Ctrl+C to stop the cluster{2}.\n",
-                path_argument(cluster_file()), m_options.restart_seconds, m_temporary.empty() ? "" : " and delete its data");
+            say("\n"
+                "The demo cluster is ready. Connect from another terminal:\n"
+                "  {}\n"
+                "  {}\n"
+                "Kill a host in the console's Lab, or with `kill -9 PID`. It restarts after {} s.\n"
+                "Press Ctrl+C to stop the cluster{}.\n",
+                base::command_text("indoubt --cluster {}", cluster_file()),
+                base::command_text("indoubtctl --cluster {} cluster check", cluster_file()), m_options.restart_seconds,
+                m_temporary.empty() ? "" : " and delete its data");
         }
         std::fflush(stdout);
     }

@@ -92,6 +92,9 @@ class HostFindings {
 
     void nodes() {
         const auto before = m_findings.size();
+        for (const base::NodeId node : m_host.nodes)
+            if (!std::ranges::contains(m_seen.nodes, node, &view::NodeFacts::node))
+                add("nodes", Status::failed, node.name() + " is in this cluster file, but the cluster does not run with it yet");
         for (const view::NodeFacts& node : m_seen.nodes)
             if (node.host == m_host.name && node.state != "up")
                 add("nodes", Status::failed,

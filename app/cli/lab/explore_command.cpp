@@ -81,7 +81,7 @@ void run(Context& context, ExploreFlags options) {
     options.explore.saga = simulation::named_in<simulation::SagaVariant>(simulation::saga_variant_names, options.saga);
     options.explore.setup.accurate_detector = options.detector == "perfect";
     options.explore.walks.memory_bytes_max = options.explore.bounds.memory_bytes_max = static_cast<std::uint64_t>(options.memory_gib * 1024 * 1024 * 1024);
-    auto file = ReportFile::open(options.out, "--output", OutputFormat::text);
+    auto file = ReportFile::open(options.out, "--output", OutputFormat::text, true);
     if (!context.take(file)) return;
     auto asked = options.explore;
     asked.ways = context.json;  // the text has no room for them

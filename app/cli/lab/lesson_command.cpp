@@ -142,7 +142,7 @@ void export_lesson(Context& context, const LessonOptions& options) {
     const base::Catalog* catalog = lessons::built_in_catalog(options.language);
     const auto html = options.all ? lessons::course_html(chosen, catalog) : lessons::lesson_html(chosen.front(), catalog);
     if (!context.take(html)) return;
-    auto file = ReportFile::open(options.output, "--output", OutputFormat::html);
+    auto file = ReportFile::open(options.output, "--output", OutputFormat::html, true);
     if (!context.take(file) || !context.take(file->write(*html))) return;
     std::size_t pages = 0;
     for (const lessons::Lesson& lesson : chosen) pages += lesson.pages.size();

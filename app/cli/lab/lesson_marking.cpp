@@ -59,8 +59,8 @@ void mark_solutions(Context& context, const std::string& folder, const std::stri
     if (!context.take(report)) return;
     Json list = Json::array();
     Table table({{"FILE", Align::left, 0}, {"CHALLENGE"}, {"RESULT"}, {"REASON", Align::left, 0}});
-    const base::CsvStyle& style = context.csv_style;
-    std::string csv = (style.spreadsheet ? "" : "\xEF\xBB\xBF") + style.header({"file", "challenge", "result", "reason"});  // as released
+    const base::CsvStyle style = context.csv_style_for(true);
+    std::string csv = style.header({"file", "challenge", "result", "reason"});
     std::size_t solved = 0;
     for (const std::filesystem::path& file : *files) {
         SolutionMark mark = mark_of(file, challenge);

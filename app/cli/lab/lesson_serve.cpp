@@ -225,7 +225,7 @@ void serve_class(Context& context, const ClassroomOptions& options) {
         if (options.from_console) read_reveals(room, unread);
         if (results) results->update(room.results({.spreadsheet = true}));
     }
-    if (!context.json && signal != SIGHUP) say("\n{}", Lines{room.results()});
+    if (!context.json && signal != SIGHUP) say("\n{}", Document{room.results()});
 }
 
 }  // namespace

@@ -39,7 +39,7 @@ void print_invariants(const std::vector<checks::CheckResult>& invariants) {
 bool write_trace(Context& context, const std::string& path, const std::vector<events::Event>& trace) {
     if (path.empty()) return true;
     const bool json = path.ends_with(".json");
-    auto file = ReportFile::open(path, "--output", json ? OutputFormat::json : OutputFormat::text);
+    auto file = ReportFile::open(path, "--output", json ? OutputFormat::json : OutputFormat::text, true);
     if (!context.take(file)) return false;
     if (!json) return context.take(file->write(simulation::transcript(trace)));
     for (const auto& event : trace) file->append(cli::to_json(event).dump(-1, ' ', false, Json::error_handler_t::replace) + '\n');

@@ -4,6 +4,7 @@
 #include <array>
 #include <limits>
 
+#include "base/shell_command.h"
 #include "cli/common/confirm.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -100,12 +101,15 @@ void compare_with_store(Context& context, client::OperatorClient& client, const 
     if (state == StoreState::behind)
         say("If a server with the newer data still exists, switch back to it instead of repairing this one.\n"
             "Otherwise check a balance first, because a journal that was pruned too early looks the same.\n"
-            "If the payments are missing: indoubtctl participant rebook {0} --reason TEXT [--skip PAYMENT]\n"
-            "If the balances include them: indoubtctl participant accept {0} --reason TEXT\n",
-            options.node);
+            "If the payments are missing: {}\n"
+            "If the balances include them: {}\n",
+            base::command_text("indoubtctl participant rebook {} --reason TEXT [--skip PAYMENT]", options.node),
+            base::command_text("indoubtctl participant accept {} --reason TEXT", options.node));
     if (state == StoreState::foreign)
-        say("Only if it is the right store after all: indoubtctl participant accept {} --reason TEXT\n", options.node);
-    if (state == StoreState::ahead) say("After you have reconciled them: indoubtctl participant accept {} --reason TEXT\n", options.node);
+        say("Only if it is the right store after all: {}\n",
+            base::command_text("indoubtctl participant accept {} --reason TEXT", options.node));
+    if (state == StoreState::ahead)
+        say("After you have reconciled them: {}\n", base::command_text("indoubtctl participant accept {} --reason TEXT", options.node));
 }
 
 // A name that fits nothing, or several payments, could let a corrected payment be booked again.
@@ -144,19 +148,20 @@ void rebook_confirmed(Context& context, client::OperatorClient& client, const cl
     std::set<std::string> missing;
     for (const events::StoreEntry& entry : left->entries) missing.insert(entry.id);
     std::size_t booked = 0, skipped = 0;
-    std::string skips;
+    base::ShellCommand skips;
     for (const events::StoreEntry& entry : repair.preview.entries) {
         if (!missing.contains(entry.id))
             ++(repair.skipped.contains(entry.id) ? skipped : booked);
         else if (repair.skipped.contains(entry.id))
-            skips += " --skip " + entry.id;
+            skips.add(" --skip {}", entry.id);
         else if (entry.may_be_included)
-            skips += " --book " + entry.id;
+            skips.add(" --book {}", entry.id);
     }
     say("Booked {}, and skipped {}.\n", counted(booked, "payment"), count_text(skipped));
     if (!missing.empty())
-        say("Still missing: {}, beginning with {}. To continue: indoubtctl participant rebook {} --reason TEXT{}\n",
-            count_text(missing.size()), events::best_reference(*left->entries.front().payment), repair.node.name(), skips);
+        say("Still missing: {}, beginning with {}. To continue: {}\n", count_text(missing.size()),
+            events::best_reference(*left->entries.front().payment),
+            base::command_text("indoubtctl participant rebook {} --reason TEXT{}", repair.node.name(), skips));
 }
 
 void rebook_payments(Context& context, client::OperatorClient& client, const StoreOptions& options) {

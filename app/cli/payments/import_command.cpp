@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // import FILE: a pain.001 or CSV file of payments, a result line each, and a pain.002 status report.
+#include "base/shell_command.h"
 #include "cli/common/confirm.h"
 #include "cli/payments/import_command.h"
 
@@ -48,14 +49,6 @@ std::string optional_columns() {
     return (text + line).substr(indent.size());
 }
 
-// A word as a shell takes it.
-std::string as_shell_word(const std::string& word) {
-    const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view("_@%+=:,./-").find(c) != std::string_view::npos;
-    });
-    return plain ? word : shell_quoted(word);
-}
-
 // What settles the question, each as the words to add and what the file then says.
 struct Remedy {
     std::string words, reading;
@@ -65,7 +58,7 @@ std::vector<Remedy> remedies_of(const workload::Question& question) {
     if (question.about == About::payer) return {{"--from ACCOUNT", "the debtor account"}};
     if (question.about == About::sheet) {
         std::vector<Remedy> sheets;
-        for (const std::string& sheet : question.sheets) sheets.push_back({"--sheet " + as_shell_word(sheet), sheet});
+        for (const std::string& sheet : question.sheets) sheets.push_back({base::command_text("--sheet {}", sheet), sheet});
         return sheets;
     }
     if (question.about == About::dates) {
@@ -84,7 +77,7 @@ void tell_remedies(const Context& context, const workload::Question& question) {
         if (replaces_sheet && word == "--sheet")
             ++i;
         else if (!replaces_sheet || !word.starts_with("--sheet="))
-            command += as_shell_word(word) + " ";
+            command += base::command_text("{} ", word);
     }
     context.message(remedies.size() > 1 ? "Choose one of these commands:" : "Use this command:");
     for (const Remedy& remedy : remedies) context.message(fmt::format("  {}{}   # {}", command, remedy.words, remedy.reading));
@@ -152,7 +145,7 @@ base::Result<> write_map(const std::string& path, const Readings& readings) {
     std::error_code unreadable;
     if (std::filesystem::is_regular_file(path, unreadable) && !std::filesystem::is_empty(path, unreadable) && !workload::load_map(path))
         return base::invalid_argument("--save-map: " + path + " exists and is not a column mapping; choose another name");
-    auto file = ReportFile::open(path, "--save-map", OutputFormat::text);
+    auto file = ReportFile::open(path, "--save-map", OutputFormat::text, true);
     if (!file) return file.error();
     return file->write(workload::map_text(readings));
 }
@@ -342,7 +335,7 @@ std::optional<workload::PaymentFile> read_file(Context& context, const ImportWor
         for (const std::string& remark : file->remarks) context.message(file->name + ": " + remark);
         if (!words.save_map.empty()) {
             if (auto saved = write_map(words.save_map, *readings); !context.take(saved)) return std::nullopt;
-            context.message("The mapping was saved. Reuse it with --map-file " + as_shell_word(words.save_map));
+            context.message("The mapping was saved. Reuse it with " + base::command_text("--map-file {}", words.save_map));
         }
         return std::move(*file);
     }

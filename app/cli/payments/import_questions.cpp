@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "base/bounded_read.h"
+#include "base/shell_command.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "client/import/saved_answers.h"
@@ -87,15 +88,15 @@ base::Result<workload::PaymentFile> read_and_ask(const Context& context, const s
 void print_uncovered(const Context& context, const std::vector<IgnoredPart>& parts) {
     using enum IgnoredPart::Doubt;
     for (const IgnoredPart& part : parts) {
-        std::string options = "--ignore " + shell_quoted(part.name);
+        std::string options = base::command_text("--ignore {}", part.name);
         if (part.doubt == amount)
-            options = fmt::format("--map {}, or {}", shell_quoted(part.name + "=amount"), options);
+            options = base::command_text("--map {}", part.name + "=amount") + ", or " + options;
         else if (part.doubt == minor_unit)
             options = "--minor-units, or " + options;
         else if (part.doubt == unit)
             options += " if the amounts are to be paid as written; otherwise convert them";
         else if (part.decides)
-            options = fmt::format("--pay-if {0} or --skip-if {0} for each value", shell_quoted(part.name + "=VALUE"));
+            options = fmt::format("--pay-if {0} or --skip-if {0} for each value", base::command_text("{}", part.name + "=VALUE"));
         context.message(part_text(part));
         context.message("  Add " + options);
     }

@@ -7,6 +7,7 @@
 #include <optional>
 #include <thread>
 
+#include "base/shell_command.h"
 #include "cli/common/json.h"
 #include "base/account_number.h"
 #include "base/demo_accounts.h"
@@ -45,8 +46,8 @@ base::Result<> all_are_up(client::OperatorClient& client, const std::string& acc
     for (const auto& node : info->nodes)
         if (!node.coordinator && node.state == "down")
             return base::unavailable("no running node has the account " + account + "; it may be at node " + node.node.name() +
-                                     ", which is down. See `indoubtctl node list` for the cause, and start the node with `indoubtctl "
-                                     "node restart " + node.node.name() + "`");
+                                     ", which is down. See `indoubtctl node list` for the cause, and start the node with `" +
+                                     base::command_text("indoubtctl node restart {}", node.node.name()) + "`");
     for (const auto& node : info->nodes)
         if (!node.coordinator && node.state == "unreachable")
             return base::unavailable("no reachable node has the account " + account + "; it may be at node " + node.node.name() +
@@ -262,7 +263,8 @@ void submit(Context& context, SubmitOptions options) {
         if (reply->duplicate) say("This idempotency key was already used; no second payment was added.\n");
         if (reply->held) say("It is paid only if another user releases it; see `indoubtctl review list`.\n");
         if (!options.every.empty()) say("{} repeats every {}{}.\n", reply->held ? "Once released, it" : "It", options.every, options.count == 0 ? " until you cancel it" : ", " + counted(options.count, "payment") + " in all");
-        say("To cancel it: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
+        say("To cancel it: {}\n",
+            base::command_text("indoubtctl scheduled cancel {} --reason TEXT", options.payment.idempotency_key));
         return;
     }
     events::Amount amount = options.payment.amount;
@@ -278,7 +280,8 @@ void submit(Context& context, SubmitOptions options) {
     if (!reply->text.empty()) say("{}\n", reply->text);
     if (reply->duplicate) say("This idempotency key was already used; {}.\n", reply->outcome == events::Outcome::commit ? "nothing was paid again" : "no new attempt was made");
     if (reply->outcome == events::Outcome::none)
-        say("Not decided yet. To check its state: indoubtctl tx show {}\n", reply->xid.text());
+        say("Not decided yet. To check its state: {}\n",
+            base::command_text("indoubtctl tx show {}", reply->xid.text()));
     if (reply->decided_us > 0)
         say("decided after {:.1f} ms{}\n", static_cast<double>(reply->decided_us) / 1000.0,
                    reply->applied_us > 0
@@ -411,7 +414,10 @@ void traffic(Context& context, client::OperatorClient& client, workload::Traffic
         }
         counts = run.counts();
     }
-    if (counts.sent == 0 && !counts.problem.empty()) return context.fail({base::ErrorCode::unavailable, counts.problem});
+    if (counts.sent == 0 && !counts.problem.empty()) {
+        const auto info = client.info();  // Its error has the cause as a code.
+        return context.fail(info ? base::unavailable(counts.problem) : info.error());
+    }
     if (counts.failed > 0) context.fail_expectation();
     const std::uint64_t unanswered = counts.failed + counts.in_flight;
     g_stopped = 0;  // once more: do not wait for the indexes
@@ -436,7 +442,8 @@ void traffic(Context& context, client::OperatorClient& client, workload::Traffic
     say("Current state: {} committed, {} aborted, {} open{}{}\n", now.committed, now.aborted, now.open,
         now.open > 0 ? " (including payments whose decision is not yet delivered)" : "",
         now.all() < counts.sent ? fmt::format(", {} {}", counts.sent - now.all(), rest) : "");
-    say("To list them: indoubtctl tx list --filter 'ref:{}'\n", run_reference);
+    say("To list them: {}\n",
+        base::command_text("indoubtctl tx list --filter {}", "ref:" + run_reference));
 }
 
 }  // namespace

@@ -60,7 +60,7 @@ void print_risk_rules(Context& context, const client::RiskRules& loaded, bool wh
     if (set->rules.empty())
         return context.message(!loaded.warnings.empty() ? "No risk rules are loaded."
                                                         : "No risk rules are loaded, so payments are not assessed.");
-    if (whole_file) return say("{}", Lines{risk::with_thresholds(loaded.text, set->thresholds)});
+    if (whole_file) return say("{}", Document{risk::with_thresholds(loaded.text, set->thresholds)});
     const auto shadow = std::ranges::count_if(set->rules, [](const risk::Rule& rule) { return rule.hit.shadow; });
     say("Loaded {}{}. Payments are reviewed from {} points and rejected from {}.\n", counted(set->rules.size(), "rule"),
         shadow == 0 ? "" : fmt::format(" ({} in shadow mode)", shadow), set->thresholds.review, set->thresholds.reject);

@@ -2,6 +2,7 @@
 // settle agent|fund|credit|cap|stop|guarantee|repay|positions|close|run|adjust: what banks owe each other, and paying it.
 #include <algorithm>
 
+#include "base/shell_command.h"
 #include "base/written_amount.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -112,17 +113,22 @@ void show_positions(Context& context, client::OperatorClient& client, const std:
 // Suggests remedies for a shortfall, in the order in which a treasurer would try them.
 void tell_lacking(const client::SettlementPayment& payment) {
     const base::Currency currency = payment.amount.currency;
-    const std::string in = currency == base::Currency::of("EUR") ? "" : " --currency " + currency.code();
-    const auto typed = [&](std::int64_t minor) { return base::decimal_text(minor, currency.minor_digits()) + in; };
+    const auto in = currency == base::Currency::of("EUR") ? base::ShellCommand() : base::ShellCommand(" --currency {}", currency.code());
+    const auto typed = [&](std::int64_t minor) {
+        return base::ShellCommand("{}{}", base::decimal_text(minor, currency.minor_digits()), in);
+    };
     for (const auto& bank : payment.lacking) {
         const std::string name = bank.bank.name();
         say("{} must pay {} and has a shortfall of {}. Fund its account, or grant it an overdraft against collateral:\n"
-            "  indoubtctl settle fund {} {}\n"
-            "  indoubtctl settle credit {} {} --reason COLLATERAL\n"
+            "  {}\n"
+            "  {}\n"
             "To keep its debt from growing meanwhile:\n"
-            "  indoubtctl settle stop {}{}\n",
-            who(bank), money(bank.due_minor, currency), money(bank.lacks_minor, currency), name, typed(bank.lacks_minor), name,
-            typed(bank.due_minor - bank.money_minor.value_or(0)), name, in);
+            "  {}\n",
+            who(bank), money(bank.due_minor, currency), money(bank.lacks_minor, currency),
+            base::command_text("indoubtctl settle fund {} {}", name, typed(bank.lacks_minor)),
+            base::command_text("indoubtctl settle credit {} {} --reason COLLATERAL", name,
+                               typed(bank.due_minor - bank.money_minor.value_or(0))),
+            base::command_text("indoubtctl settle stop {}{}", name, in));
     }
     if (payment.lacking.empty()) return;
     say("Settlement is retried every 5 minutes; `indoubtctl settle run` retries it now. With --cover, the guarantee fund pays the "
@@ -131,7 +137,8 @@ void tell_lacking(const client::SettlementPayment& payment) {
 
 void tell_payment(SettleAction action, const client::SettlementPayment& payment) {
     const std::string sum = money(payment.amount.minor, payment.amount.currency), name = payment.xid.short_text();
-    if (payment.outcome == events::Outcome::none) return say("{} is not decided yet: `indoubtctl tx show {}`.\n", sum, name);
+    if (payment.outcome == events::Outcome::none)
+        return say("{} is not decided yet: `{}`.\n", sum, base::command_text("indoubtctl tx show {}", name));
     if (payment.outcome == events::Outcome::abort) {
         say("{}: {}.\n", payment.covers ? "The guarantee fund did not pay, and no money was transferred" : "No money was transferred",
             payment.text);
@@ -145,7 +152,7 @@ void tell_payment(SettleAction action, const client::SettlementPayment& payment)
     }
     if (action == SettleAction::close_window) say("Window {} is closed; {} is due.\n", payment.window, sum);
     if (action == SettleAction::settle)
-        say("Paid {}; all windows up to {} are settled: `indoubtctl tx show {}`.\n", sum, payment.window, name);
+        say("Paid {}; all windows up to {} are settled: `{}`.\n", sum, payment.window, base::command_text("indoubtctl tx show {}", name));
     if (action == SettleAction::fund || action == SettleAction::guarantee) say("Deposited {}.\n", sum);
     if (action == SettleAction::repay) say("Repaid {} to the guarantee fund.\n", sum);
 }

@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "base/shell_command.h"
 #include "base/shown_text.h"
 #include "cli/common/completeness.h"
 #include "cli/common/csv_lists.h"
@@ -157,10 +158,13 @@ void list_whole(Context& context, client::OperatorClient& client, const StoryOpt
 // The commands that apply to the payment now.
 std::vector<std::string> next_commands(const view::PaymentStory& story) {
     const view::PaymentStatus status = view::status_of(*story.payment, story.now_hlc);
-    const std::string key = shell_quoted(content_of(*story.payment).idempotency_key);
-    if (status == view::PaymentStatus::held) return {"review release " + key + " --reason TEXT", "review reject " + key + " --reason TEXT"};
-    if (status == view::PaymentStatus::scheduled) return {"scheduled cancel " + key + " --reason TEXT"};
-    if (story.payment->open() || story.payment->forced_open()) return {"tx advise " + story.payment->xid.text()};
+    const std::string key = content_of(*story.payment).idempotency_key;
+    if (status == view::PaymentStatus::held)
+        return {base::command_text("indoubtctl review release {} --reason TEXT", key),
+                base::command_text("indoubtctl review reject {} --reason TEXT", key)};
+    if (status == view::PaymentStatus::scheduled) return {base::command_text("indoubtctl scheduled cancel {} --reason TEXT", key)};
+    if (story.payment->open() || story.payment->forced_open())
+        return {base::command_text("indoubtctl tx advise {}", story.payment->xid.text())};
     return {};
 }
 
@@ -208,7 +212,7 @@ void show_story(Context& context, client::OperatorClient& client, const StoryOpt
     table.print_section();
     say("\n");
     if (!story->advice.empty()) say("Advice: {}\n", story->advice);
-    for (const std::string& command : next_commands(*story)) say("  indoubtctl {}\n", command);
+    for (const std::string& command : next_commands(*story)) say("  {}\n", command);
     say("For the customer: {}\n", customer);
     warn_if_incomplete(context, story->complete_until);
 }

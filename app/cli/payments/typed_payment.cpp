@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/account_number.h"
+#include "base/shell_command.h"
 #include "base/strings.h"
 #include "base/written_amount.h"
 #include "cli/common/find_payment.h"
@@ -75,8 +76,8 @@ base::Result<client::ChainedPayment> continued_by(const Context& context, client
     if (targets.size() == 1) return targets.front();
     if (targets.empty())
         return base::failed_precondition("no " + type->name + " is possible for " + of +
-                                         ": no amount remains, or the payment's type does not allow it; see `indoubtctl tx show " + of +
-                                         "`");
+                                         ": no amount remains, or the payment's type does not allow it; see `" +
+                                         base::command_text("indoubtctl tx show {}", of) + "`");
     const std::string all = base::join(targets, ", ", [](const auto& one) {
         return one.xid.short_text() + " (" + base::text({one.left_minor, one.payment->amount.currency}, true) + " left)";
     });

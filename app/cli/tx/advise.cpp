@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/shell_command.h"
 #include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
 #include "client/api/payment_calls.h"
@@ -37,9 +38,9 @@ std::string forced_next(const commit::Advice& advice, const view::Transaction& t
     const std::string payment = transaction.xid.text();  // short ones may be alike
     switch (advice.ground) {
         case Ground::forced_for_good:
-            return transaction.forced_open() ? "indoubtctl tx close " + payment + (transaction.state == view::PaymentState::committed ? " --as paid" : " --as unpaid") + " --reason TEXT" : "";
-        case Ground::forced_apart: return "indoubtctl tx close " + payment + " --as paid --reason TEXT, or --as unpaid";
-        case Ground::records_lost: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; "
+            return transaction.forced_open() ? base::command_text("indoubtctl tx close {} --as {} --reason TEXT", payment, transaction.state == view::PaymentState::committed ? "paid" : "unpaid") : "";
+        case Ground::forced_apart: return base::command_text("indoubtctl tx close {} --as paid --reason TEXT", payment) + ", or --as unpaid";
+        case Ground::records_lost: return base::command_text("indoubtctl tx resolve {} --commit --branch NODE --reason TEXT", payment) + ", or --rollback; "
                                                                                "once for each branch, with the same outcome";
         default: return {};
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tx/advise_xa.h"
 
+#include "base/shell_command.h"
 #include "base/strings.h"
 #include "cli/common/render.h"
 #include "cli/common/say.h"
@@ -22,7 +23,7 @@ std::string together(const std::vector<Text>& sentences) {
 }
 
 std::string next(Ending ending, const view::Transaction& t, const commit::Advice& advice) {
-    const std::string xid = t.xid.text(), resolve = "indoubtctl branches resolve " + xid;
+    const std::string xid = t.xid.text(), resolve = base::command_text("indoubtctl branches resolve {}", xid);
     switch (ending) {
         case Ending::not_known:
             return resolve + " --commit --reason TEXT, or --rollback";
@@ -30,13 +31,13 @@ std::string next(Ending ending, const view::Transaction& t, const commit::Advice
             return resolve + " --rollback --reason TEXT";
         case Ending::commit:
         case Ending::roll_back:
-            return "indoubtctl tx deliver " + xid;
+            return base::command_text("indoubtctl tx deliver {}", xid);
         case Ending::apart:
-            if (!advice.to_tell.empty()) return "indoubtctl tx deliver " + xid;
+            if (!advice.to_tell.empty()) return base::command_text("indoubtctl tx deliver {}", xid);
             for (const auto& branch : t.branches)
                 if (view::damage_open(t, branch))
-                    return "indoubtctl tx forget " + xid + " --branch " + full_name(branch.node) +
-                           " --reason TEXT, after correcting its data";
+                    return base::command_text("indoubtctl tx forget {} --branch {} --reason TEXT", xid, full_name(branch.node)) +
+                           ", after correcting its data";
             return {};
         case Ending::leave_alone:
         case Ending::over:

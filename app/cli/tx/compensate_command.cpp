@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "base/shell_command.h"
 #include "cli/common/compensation.h"
 #include "cli/common/context.h"
 #include "cli/common/find_payment.h"
@@ -38,8 +39,8 @@ void preview(Context& context, client::OperatorClient& client, const CompensateO
                                          : "no heuristic damage; there is nothing to compensate");
     print_owed_table(owed);
     if (!print_corrections(client, tx)) return;
-    say("Nothing has been posted yet. To post it: indoubtctl tx compensate {} --reason TEXT [--ticket TICKET]\n{}\n", tx.xid.text(),
-        overdraft_hint);
+    say("Nothing has been posted yet. To post it: {}\n{}\n",
+        base::command_text("indoubtctl tx compensate {} --reason TEXT [--ticket TICKET]", tx.xid.text()), overdraft_hint);
 }
 
 // Books the decided outcome at every damaged branch, or at the named one, with one operator action for each.

@@ -2,6 +2,7 @@
 #include "cli/tx/force_request.h"
 
 #include "base/reason_code.h"
+#include "base/shell_command.h"
 #include "cli/common/render.h"
 #include "events/notes.h"
 #include "view/fold/outcomes/force_request.h"
@@ -35,7 +36,7 @@ bool tell_asked(Context& context, const base::Xid& xid, const base::Error& error
 }
 
 std::string how_to_approve(const base::Xid& xid) {
-    return "To approve it: indoubtctl tx approve " + xid.short_text() +
+    return "To approve it: " + base::command_text("indoubtctl tx approve {}", xid.short_text()) +
            ". To add an approver: `indoubtctl user add NAME --permissions approve`.";
 }
 

@@ -6,6 +6,7 @@
 
 #include <array>
 
+#include "base/shell_command.h"
 #include "cli/common/completeness.h"
 #include "cli/common/confirm.h"
 #include "cli/common/json.h"
@@ -73,9 +74,9 @@ std::string what_becomes(const batch::Group& group) {
 // The suggested next command for the payments that this action skips; empty if nothing is left to do.
 std::string next_command(const batch::Group& group, const std::string& filter) {
     if (group.order || group.left == batch::Left::over) return {};
-    if (group.instead) return fmt::format("indoubtctl tx {} --filter {}", events::word(group.instead->order), shell_quoted(filter));
+    if (group.instead) return base::command_text("indoubtctl tx {} --filter {}", events::word(group.instead->order), filter);
     const std::string_view command = group.left == batch::Left::claimed ? "claim" : "advise";
-    return fmt::format("indoubtctl tx {} {}", command, group.payments.front().xid.short_text());
+    return base::command_text("indoubtctl tx {} {}", command, group.payments.front().xid.short_text());
 }
 
 void print(const batch::Summary& summary, const std::string& filter) {
@@ -261,7 +262,8 @@ void order_many(Context& context, Action action, const ForMany& options) {
     print_skipped(*summary);
     if (!summary->complete_until.exact()) say("The selection was incomplete: more payments may match the filter.\n");
     if (results.of(End::not_tried) + results.of(End::not_known) > 0)
-        context.message("To continue, repeat the command with --key " + intent.key + "; no action is carried out twice.");
+        context.message("To continue, repeat the command with " + base::command_text("--key {}", intent.key) +
+                        "; no action is carried out twice.");
 }
 
 }  // namespace indoubt::cli

@@ -2,6 +2,7 @@
 #include "cli/tx/show_xa.h"
 
 #include "base/duration_text.h"
+#include "base/shell_command.h"
 #include "cli/common/render.h"
 #include "cli/common/say.h"
 #include "cli/common/server_names.h"
@@ -33,7 +34,8 @@ void print_xa_transaction(const view::Transaction& transaction, std::int64_t now
         say("{}\n", transaction.reason);
     if (!transaction.claimed_by.empty()) say("claimed by {}\n", transaction.claimed_by);
     if (transaction.look_again_ns != 0) say("reminder: {}\n", local_time(transaction.look_again_ns));
-    if (transaction.open() || transaction.damage_open()) say("For the next step: indoubtctl tx advise {}\n", transaction.xid.text());
+    if (transaction.open() || transaction.damage_open())
+        say("For the next step: {}\n", base::command_text("indoubtctl tx advise {}", transaction.xid.text()));
     Table branches({{"SERVER"}, {"STATE"}, {"SINCE"}});
     for (const view::Branch& branch : transaction.branches)
         branches.row(

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "base/duration_text.h"
+#include "base/shell_command.h"
 #include "base/shown_text.h"
 #include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
@@ -146,9 +147,11 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     if (const std::string cause = view::why(tx, broken); !cause.empty()) say("{}\n", cause);
     const bool waits = std::any_of(tx.branches.begin(), tx.branches.end(), [](const auto& branch) { return branch.phase == view::BranchPhase::prepared && branch.booking == events::Outcome::none; });
     if (const Proof proof = proof_of(tx); waits && proof.outcome != events::Outcome::none)
-        say("{}. To deliver the decision to the branches in doubt (forces nothing): indoubtctl tx deliver {}\n", capitalized(proof.text), tx.xid.text());
+        say("{}. To deliver the decision to the branches in doubt (forces nothing): {}\n",
+            capitalized(proof.text), base::command_text("indoubtctl tx deliver {}", tx.xid.text()));
     if (!payment.remark.empty()) say("{}\n", payment.remark);
-    if (tx.to_tell()) say("reminder: inform the customer of the result, then run indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.informed_hlc == 0 ? ", or tx release" : "");
+    if (tx.to_tell()) say("reminder: inform the customer of the result, then run {}{}\n",
+                          base::command_text("indoubtctl tx note {} --customer-informed", tx.xid.short_text()), tx.informed_hlc == 0 ? ", or tx release" : "");
     else if (tx.look_again_ns != 0) say("reminder: {}\n", local_time(tx.look_again_ns));
     const auto line = [](std::string_view name, const std::string& value) {
         if (!value.empty()) say("  {:<22} {}\n", name, value);
@@ -282,10 +285,8 @@ std::string forget_warning(const view::Transaction& tx, base::NodeId node) {
     const view::Branch* branch = tx.branch(node);
     if (!branch || view::is_xa(tx.xid) || !view::damage_known(tx, *branch)) return {};
     const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, node) : events::Sums();
-    return fmt::format("Warning: {} contradicts the decision{}. Forgetting posts nothing, and makes compensation impossible. "
-                       "`indoubtctl tx close {} --as {}` corrects the accounts instead.",
-                       node.name(), stake.empty() ? "" : " by " + amounts(stake), tx.xid.short_text(),
-                       branch->heuristic == events::Heuristic::rollback ? "paid" : "unpaid");
+    return fmt::format("Warning: {} contradicts the decision{}. Forgetting posts nothing, and makes compensation impossible. `{}` corrects the accounts instead.",
+                       node.name(), stake.empty() ? "" : " by " + amounts(stake), base::command_text("indoubtctl tx close {} --as {}", tx.xid.short_text(), branch->heuristic == events::Heuristic::rollback ? "paid" : "unpaid"));
 }
 
 void order(Context& context, const PaymentOptions& options, client::Action action) {

@@ -155,7 +155,7 @@ void check_branches(Context& context, const BranchOptions& options) {
     for (const Text& warning : all.warnings) context.message(warning);
     const std::size_t unfiltered = check_findings(all, *limits).prepared;
     inspection->snapshot = selected;
-    if (options.prometheus) return say("{}", Lines{recovery::prometheus_text(*selected)});
+    if (options.prometheus) return say("{}", Document{recovery::prometheus_text(*selected)});
     report_check(context, *inspection, *limits, unfiltered);
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/encoding.h"
 #include "base/reason_code.h"
+#include "base/shell_command.h"
 #include "cli/common/find_payment.h"
 #include "client/api/running.h"
 #include "view/fold/xa.h"
@@ -113,8 +114,8 @@ base::Result<> DaemonLink::check_decisions(recovery::Recovery& recovery, const s
         };
         if (std::ranges::none_of(*history, is_that_decision))
             return base::failed_precondition("no branch was resolved: the daemon has its own decision record, which says " +
-                                             std::string(word(decided)) + " for " + ours->first +
-                                             ". To finish it, use `indoubtctl tx deliver " + theirs->xid.text() + "`");
+                                             std::string(word(decided)) + " for " + ours->first + ". To finish it, use `" +
+                                             base::command_text("indoubtctl tx deliver {}", theirs->xid.text()) + "`");
     }
     return base::Ok{};
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/duration_text.h"
+#include "base/shell_command.h"
 #include "cli/common/render.h"
 #include "cli/xa/inspection.h"
 
@@ -83,9 +84,10 @@ void say_mixed_outcome(const recovery::Transaction& transaction) {
     say("\n"
         "Mixed outcome: {}  {}\n"
         "  The decision is {}, but {} {} {}. The server cannot undo this; correct the data there manually.\n"
-        "  Then remove it from this list: indoubtctl branches dismiss {} --reason TEXT\n",
+        "  Then remove it from this list: {}\n",
         transaction.id, transaction.maker.global, word(decided), join(against, " and "), against.size() == 1 ? "has" : "have",
-        decided == databases::Resolution::commit ? "rolled back" : "committed", transaction.id);
+        decided == databases::Resolution::commit ? "rolled back" : "committed",
+        base::command_text("indoubtctl branches dismiss {} --reason TEXT", transaction.id));
 }
 
 void say_unconfirmed(const recovery::Transaction& transaction) {
@@ -99,8 +101,10 @@ void say_unconfirmed(const recovery::Transaction& transaction) {
             say("\n"
                 "Unknown outcome: {}  {}\n"
                 "  {} no longer lists its branch and cannot tell how it ended. Check the data there.\n"
-                "  Then record the outcome: indoubtctl branches resolve {} --server {} --commit|--rollback --reason TEXT --yes\n",
-                transaction.id, transaction.maker.global, branch.server, transaction.id, branch.server);
+                "  Then record the outcome: {}\n",
+                transaction.id, transaction.maker.global, branch.server,
+                base::command_text("indoubtctl branches resolve {} --server {} --commit|--rollback --reason TEXT --yes", transaction.id,
+                                   branch.server));
     }
 }
 

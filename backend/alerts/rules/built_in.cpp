@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "base/shell_command.h"
 #include "events/clock_gap.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/causes/majority.h"
@@ -49,6 +50,7 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::history_unwritable, warning, 5s, none, translatable("a file of the history cannot be written")},
         {checks::risk_history, warning, 0s, none, translatable("payments are held because the risk rules lack history")},
         {checks::recovery, critical, 0s, none, translatable("something is unproved after a loss or a restore")},
+        {checks::unverified_tls, warning, 0s, none, translatable("an address reaches another machine without verified TLS")},
         {checks::accepted_loss, critical, 0s, none, translatable("the daemon's option --accept-loss has accepted a loss of records")},
         {checks::settlement, critical, 10s, none, translatable("settlement in a currency is stopped or keeps failing")},
         {checks::notifications, warning, 10s, none, translatable("a notification cannot be delivered")},
@@ -119,7 +121,8 @@ Text next_step_of(std::string_view alert) {
     const std::string_view rule = name.rule->word;
     if (rule == checks::disk_full || rule == checks::disk_space) return msg("free some space, or enlarge the disk");
     if (rule == checks::drain || rule == checks::drain_overdue)
-        return msg("after a drain, resume the bank on the cluster map or with `indoubtctl node resume %1`", name.subject);
+        return msg("after a drain, resume the bank on the cluster map or with `%1`",
+                   base::command_text("indoubtctl node resume {}", name.subject));
     if (rule == checks::disk_stall) return msg("check the disk");
     if (rule == checks::recovery) return msg("open the review, or run `indoubtctl recovery show`");
     if (rule == checks::settlement) return msg("open the positions, or run `indoubtctl settle positions`");
@@ -130,8 +133,8 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
     if (rule == checks::history_unwritable) return msg("check the file, its permissions and the free space");
     if (rule == checks::accepted_loss)
-        return msg("remove the option, run `indoubtctl log verify`, and then `indoubtctl alerts --acknowledge %1 --reason TEXT`",
-                   std::string(alert));
+        return msg("remove the option, run `indoubtctl log verify`, and then `%1`",
+                   base::command_text("indoubtctl alerts --acknowledge {} --reason TEXT", std::string(alert)));
     if (rule == checks::risk_history) return msg("restore the missing host or log, or review the held payments");
     if (rule == checks::failing_commits) return msg("look at the payments of its most frequent reason");
     if (rule == checks::insufficient_funds) return msg("check the balances of the payers");

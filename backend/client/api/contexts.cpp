@@ -9,6 +9,7 @@
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 
+#include "base/shell_command.h"
 #include "base/utf8.h"
 #include "client/api/running.h"
 #include "net/security/files.h"
@@ -193,8 +194,8 @@ Result<Connection> connection_of(const SavedContext& context) {
     if (context.data_directory.empty()) return context.connection;
     auto running = running_on(context.data_directory);
     if (!running)
-        return base::unavailable(
-            msg("the cluster %1 is not running; open it in the console, or run indoubtd --data %2", context.name, context.data_directory));
+        return base::unavailable(msg("the cluster %1 is not running; open it in the console, or run %2", context.name,
+                                     base::command_text("indoubtd --data {}", context.data_directory)));
     if (!context.connection.token_file.empty()) running->token_file = context.connection.token_file;
     return *running;
 }

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "base/reason_code.h"
+#include "base/shell_command.h"
 #include "base/written_amount.h"
 #include "client/import/account_places.h"
 #include "client/import/payee_names.h"
@@ -358,7 +359,9 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
                 result.reason = reply->text;
                 break;
             }
-            result.reason = reply->text.empty() ? msg("not decided yet; see `indoubtctl tx show %1`", reply->xid.text()) : reply->text;
+            result.reason = reply->text.empty()
+                                ? msg("not decided yet; see `%1`", base::command_text("indoubtctl tx show {}", reply->xid.text()))
+                                : reply->text;
             break;
     }
     return result;

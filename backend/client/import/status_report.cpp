@@ -151,11 +151,12 @@ struct Summary {
     }
 };
 
+// The sender is an outsider, and a reason may name the balance or the holder of another customer's account. So only the code is explained.
 std::string in_words(const OrderResult& result) {
-    if (result.outcome == OrderOutcome::committed && !result.booked) return "committed; not yet posted at every participant";
+    if (result.outcome == OrderOutcome::committed) return !result.booked ? "committed; not yet posted at every participant" : result.duplicate ? "paid before" : "";
     if (result.held) return "pending further checks";
     if (!result.parked_until.empty()) return "accepted, scheduled for " + result.parked_until;
-    return (result.reason.empty() ? result.remark : result.reason).english();
+    return result.outcome == OrderOutcome::rejected ? std::string(events::iso_reason_meaning(result.code)) : "the result is not known yet";
 }
 
 class Report {

@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "base/shell_command.h"
 #include "base/spawn.h"
 #include "base/strings.h"
 #include "client/api/call.h"
@@ -49,15 +50,17 @@ base::Result<backup::DirectoryExamination> examine_directory(const std::string& 
 
 void add_unreachable(const backup::Site& site, const base::Error& error, rpcs::Findings& findings) {
     using backup::operator+;
-    const std::string doctor = " doctor " + backup::shell_word(site.data);
     std::vector<rpcs::Remedy> remedies;
     if (site.is_host()) {
-        remedies.push_back({"connect", msg("If your token is in another file, name it."), {"indoubtctl --token-file TOKEN" + doctor}});
+        remedies.push_back({"connect",
+                            msg("If your token is in another file, name it."),
+                            {base::command_text("indoubtctl --token-file TOKEN doctor {}", site.data)}});
         remedies.push_back({"check", msg("Otherwise, check the hosts."), {"indoubtctl cluster check"}});
     } else {
-        remedies.push_back({"connect",
-                            msg("If the daemon was started with --hidden or --listen, name its address."),
-                            {"indoubtctl --connect ADDRESS --token-file " + backup::shell_word(site.data / "token") + doctor}});
+        remedies.push_back(
+            {"connect",
+             msg("If the daemon was started with --hidden or --listen, name its address."),
+             {base::command_text("indoubtctl --connect ADDRESS --token-file {} doctor {}", site.data / "token", site.data)}});
         remedies.push_back(
             {"start", msg("Otherwise, restart it, which creates its socket and its token again."), site.stop() + site.start()});
     }
@@ -71,7 +74,8 @@ void add_verdict(const backup::Site& site, const backup::Verdict& verdict, rpcs:
         if (node.problems.empty()) continue;
         std::vector remedies{backup::put_back_log(site, node.node)};
         if (site.running && !site.is_host())
-            remedies.front().commands.insert(remedies.front().commands.begin(), "indoubtctl node stop " + node.node.name());
+            remedies.front().commands.insert(remedies.front().commands.begin(),
+                                             base::command_text("indoubtctl node stop {}", node.node.name()));
         if (!node.readable && node.last_lsn < node.snapshot_lsn) {
             remedies.push_back({"none",
                                 msg("Otherwise, nothing can be done. The node's snapshot covers the damage, so it keeps working."),

@@ -7,6 +7,7 @@
 #include <unistd.h>
 #include <algorithm>
 
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "engine/commit/declared.h"
 #include "net/security/files.h"
@@ -32,8 +33,8 @@ base::Result<backup::Source> source_in(const fs::path& data, const hosts::Config
     if (source.logs.empty()) return base::failed_precondition(msg("%1 has no logs; start the cluster there once", data.string()));
     const backup::Verdict verdict = backup::verify(source.logs, {});
     if (!verdict.whole())
-        return base::failed_precondition(
-            msg("the logs in %1 are not intact; see `indoubtctl log verify --data %1`, and repair them first", data.string()));
+        return base::failed_precondition(msg("the logs in %1 are not intact; see `%2`, and repair them first", data.string(),
+                                             base::command_text("indoubtctl log verify --data {}", data.string())));
     for (const backup::NodeVerdict& node : verdict.nodes) source.hlc = std::max(source.hlc, node.last_hlc);
     auto reader = storage::LogReader::open(source.logs.front().path, storage::LogReader::Beside::nobody);
     const auto first = reader ? reader->read(1, 1) : reader.error();

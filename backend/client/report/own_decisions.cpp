@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/shell_command.h"
 #include "client/api/running.h"
 
 namespace indoubt::report {
@@ -19,7 +20,7 @@ bool may_be_a_copy(const client::ClusterInfo& info, const view::Transaction& pay
 
 Judgement judgement_of(const view::Transaction& payment, const client::ClusterInfo& info) {
     const std::string& cluster = info.shape.name;
-    const Text advise = msg("see indoubtctl tx advise %1", payment.xid.text());
+    const Text advise = msg("see %1", base::command_text("indoubtctl tx advise {}", payment.xid.text()));
     if (payment.heuristic != events::Heuristic::none || payment.damage)
         return {Judgement::Sure::unknown, {}, msg("its cluster has recorded a heuristic outcome; %1", advise), true};
     const bool commits = payment.decision == events::Outcome::commit && payment.decision_durable;

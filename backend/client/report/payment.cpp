@@ -269,7 +269,7 @@ Report of_payment(const KnownPayment& known, const Transaction& t, const Reader&
     report.facts = facts_of(known, t, reader);
     report.tables = {steps_table(steps_of(known, t, reader), known.view, begun, reader), evidence_table(known.view, t, reader),
                      money_table(known.view, t, reader), orders_table(all_actions(known), begun, reader)};
-    add_reader(report, known.view, reader);
+    add_reader(report, known.view, reader, true, t.payment.get());
     return report;
 }
 
@@ -292,7 +292,7 @@ Report of_request(const view::PaymentStory& story, const View& view, const Reade
     for (const advice::StoryStep& step : advice::steps_of(story))
         steps.rows.push_back({verbatim(time_beside(step.hlc, row.begun_hlc, reader.zone)), step.what, step.detail});
     report.tables = {std::move(steps)};
-    add_reader(report, view, reader);
+    add_reader(report, view, reader, true, row.payment.get());
     return report;
 }
 

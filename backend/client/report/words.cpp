@@ -6,6 +6,7 @@
 
 #include "base/strings.h"
 #include "base/wide_sum.h"
+#include "events/masked_text.h"
 #include "events/notes.h"
 #include "view/audit/order_result.h"
 #include "view/summary/action_lines.h"
@@ -56,11 +57,18 @@ Text state_text(const view::Transaction& t, const Reader& reader) {
     return reader.statuses ? summary::status_text(t, damage, reader.now_hlc) : summary::state_text(t, damage);
 }
 
-void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts) {
+void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts, const events::Payment* payment) {
     report.facts.push_back({msg("cluster"), view.shape() ? events::stored_name(view.shape()->name) : Text()});
     report.facts.push_back({msg("as of"), time_text(reader.now_hlc, reader.zone)});
     report.facts.push_back({msg("generated for"), reader.name});
-    if (has_accounts && !reader.unmasked) report.summary.push_back(msg("Account numbers are masked."));
+    if (!has_accounts || reader.unmasked) return;
+    const auto mask = [payment](Text& text) { text = events::mask_accounts_in(text, payment); };
+    report.subject = events::mask_accounts_in(verbatim(report.subject), payment).english();
+    std::ranges::for_each(report.summary, mask);
+    std::ranges::for_each(report.facts, mask, &Fact::text);
+    for (Table& table : report.tables)
+        for (auto& row : table.rows) std::ranges::for_each(row, mask);
+    report.summary.push_back(msg("Account numbers are masked."));
 }
 
 void add_sentences(std::vector<Fact>& facts, Text name, const std::vector<Text>& sentences) {

@@ -39,7 +39,9 @@ std::string party_text(const events::Party& party, const Reader& reader);     //
 std::string party_name(const events::Party& party, const Reader& reader);     // "Mara Lindholm"
 Text state_text(const view::Transaction& transaction, const Reader& reader);  // see summary::state_text()
 // Adds the cluster, the creation time and the user to the report.
-void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts = true);
+// Call it last, because it also masks the numbers that reasons, references and notes quote.
+void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts = true,
+                const events::Payment* payment = nullptr);
 // only the first sentence is labelled with `name`
 void add_sentences(std::vector<Fact>& facts, Text name, const std::vector<Text>& sentences);
 Report report_of(const Text& title, Span span, const Reader& reader);  // with its subject, begin and end

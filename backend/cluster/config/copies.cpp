@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/config/copies.h"
 
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "base/time_text.h"
 #include "net/security/files.h"
@@ -11,8 +12,8 @@ namespace indoubt::cluster {
 base::Result<> check_no_backup(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory / storage::manifest_file, code))
-        return base::failed_precondition(msg("%1 is a backup, not a data directory; restore it with: indoubtctl restore %2 --data NEW",
-                                             directory.string(), directory.string()));
+        return base::failed_precondition(msg("%1 is a backup, not a data directory; restore it with: %2", directory.string(),
+                                             base::command_text("indoubtctl restore {} --data NEW", directory.string())));
     if (const auto target = storage::moved_to(directory); !target.empty())
         return base::failed_precondition(
             msg("the cluster in %1 has moved to several hosts (%2), and would pay its scheduled payments a second time; if those hosts "

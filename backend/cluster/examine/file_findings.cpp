@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "alerts/rules/findings.h"
+#include "base/shell_command.h"
 #include "cluster/config/copies.h"
 #include "cluster/config/known_clusters.h"
 #include "cluster/node/disk_gauge.h"
@@ -22,7 +23,6 @@ namespace indoubt::cluster {
 namespace {
 
 using backup::add_finding;
-using backup::shell_word;
 
 bool file_is_present(const std::filesystem::path& path) {
     std::error_code code;
@@ -34,35 +34,36 @@ rpcs::Remedy mount_volume() {
 }
 
 rpcs::Remedy restore_backup_here(const Site& site) {
-    const std::string cluster = site.is_host() ? " --cluster " + shell_word(site.cluster_file) : "";
     return {"restore",
             site.is_host() ? msg("If all hosts have lost their files, restore the same backup on each of them.")
                            : msg("If the files are gone, restore the newest backup."),
-            {"indoubtctl" + cluster + " restore BACKUP --data " + shell_word(site.data)},
+            {base::command_text("indoubtctl{} restore BACKUP --data {}", site.cluster_option(), site.data)},
             msg("all payments and changes since the backup")};
 }
 
 rpcs::Remedy remedy_for_copy(const Site& site) {
-    const std::string data = shell_word(site.data);
     if (file_is_present(site.data / storage::manifest_file))
-        return {"restore", msg("Restore the backup to a new directory."), {"indoubtctl restore " + data + " --data NEW"}};
+        return {
+            "restore", msg("Restore the backup to a new directory."), {base::command_text("indoubtctl restore {} --data NEW", site.data)}};
     if (const auto target = storage::moved_to(site.data); !target.empty())
-        return {"examine", msg("Examine the hosts instead."), {"indoubtctl --cluster " + shell_word(target / "cluster.json") + " doctor"}};
+        return {
+            "examine", msg("Examine the hosts instead."), {base::command_text("indoubtctl --cluster {} doctor", target / "cluster.json")}};
     rpcs::Remedy again = restore_backup_here(site);
-    again.commands.insert(again.commands.begin(), "find " + data + " -mindepth 1 -delete");
+    again.commands.insert(again.commands.begin(), base::command_text("find {} -mindepth 1 -delete", site.data));
     return again;
 }
 
 rpcs::Remedy remedy_for_access(const Site& site) {
-    const std::string data = shell_word(site.data);
     struct stat status {};
     if (::stat(site.data.c_str(), &status) != 0 || status.st_uid == ::geteuid())
-        return {"permit", msg("If only this cluster uses the directory, give it the right mode."), {"chmod 700 " + data}};
+        return {"permit",
+                msg("If only this cluster uses the directory, give it the right mode."),
+                {base::command_text("chmod 700 {}", site.data)}};
     const passwd* owner = ::getpwuid(status.st_uid);
     const std::string user = owner ? owner->pw_name : "#" + std::to_string(status.st_uid);
     return {"examine",
             msg("Run this command, and the cluster, as the directory's owner."),
-            {"sudo -u " + shell_word(user) + " indoubtctl doctor " + data}};
+            {base::command_text("sudo -u {} indoubtctl doctor {}", user, site.data)}};
 }
 
 }  // namespace
@@ -83,8 +84,9 @@ bool examine_place(const Site& site, rpcs::Findings& findings) {
         return refuse(FindingKind::directory, usable.error().message, {remedy_for_copy(site)});
     if (site.is_host()) return true;
     if (const auto single = check_no_host(site.data); !single)
-        return refuse(FindingKind::directory, single.error().message,
-                      {{"examine", msg("Name the host's cluster file."), {"indoubtctl --cluster FILE doctor " + shell_word(site.data)}}});
+        return refuse(
+            FindingKind::directory, single.error().message,
+            {{"examine", msg("Name the host's cluster file."), {base::command_text("indoubtctl --cluster FILE doctor {}", site.data)}}});
     if (const auto known = check_no_known_cluster_is_missing(site.data); !known)
         return refuse(FindingKind::directory, known.error().message, {mount_volume(), restore_backup_here(site)});
     return true;
@@ -101,11 +103,10 @@ std::optional<std::map<base::NodeId, Text>> examine_note(const Site& site, rpcs:
     if (comparison.verdict == NoteComparison::Verdict::another_cluster) {
         remedies.push_back({"accept",
                             msg("If this cluster is meant to replace the other, delete the machine's note."),
-                            {"rm " + shell_word(comparison.note)}});
+                            {base::command_text("rm {}", comparison.note)}});
     } else {
         backup::Commands& restore = remedies.emplace_back(restore_backup_here(site)).commands;  // It needs an empty directory.
-        restore.insert(restore.begin(),
-                       "mv -T --backup=numbered " + shell_word(site.data) + " " + shell_word(site.data.string() + ".set-aside"));
+        restore.insert(restore.begin(), base::command_text("mv -T --backup=numbered {} {}.set-aside", site.data, site.data));
         remedies.push_back({"accept",
                             msg("If the current files are gone and you have no newer backup, accept the loss. Keep your applications "
                                 "stopped until you have repeated any lost freezes, closures and limits."),
@@ -128,9 +129,9 @@ void examine_permissions(const Site& site, rpcs::Findings& findings) {
 }
 
 rpcs::Remedy permit_file(const std::string& path) {
-    backup::Commands commands{"chmod 600 " + shell_word(path)};
+    backup::Commands commands{base::command_text("chmod 600 {}", path)};
     if (struct stat status{}; ::stat(path.c_str(), &status) == 0 && status.st_uid != ::geteuid())
-        commands.insert(commands.begin(), "sudo chown " + std::to_string(::geteuid()) + " " + shell_word(path));
+        commands.insert(commands.begin(), base::command_text("sudo chown {} {}", ::geteuid(), path));
     return {"permit", msg("If no other user has changed the file, give it the right owner and mode."), commands};
 }
 
@@ -147,7 +148,7 @@ void add_disk_findings(const std::vector<view::NodeFacts>& nodes, rpcs::Findings
         add_finding(findings, FindingKind::disk, disk.subject, disk.text,
                     {{"free-space",
                       msg("Delete other files from this file system, or enlarge it. Do not delete files in the data directory."),
-                      {"df -h " + shell_word(database.parent_path())}}});
+                      {base::command_text("df -h {}", database.parent_path())}}});
     }
 }
 
@@ -161,11 +162,14 @@ void examine_open_log(const Site& site, base::NodeId node, bool is_up, rpcs::Fin
         std::filesystem::file_size(database, code) == 0 || code || (has_started && place != storage::FileLock::place_of(database));
     std::vector others{storage::FileLock::path_for(database)};
     if (is_up) others.push_back(database + "-wal");
-    const auto gone = std::ranges::find_if_not(others, file_is_present);
+    constexpr std::uintmax_t wal_header_bytes = 32;  // A node writes a record at each start.
+    const auto gone = std::ranges::find_if(others, [&code](const std::string& path) {
+        return !file_is_present(path) || (path.ends_with("-wal") && std::filesystem::file_size(path, code) <= wal_header_bytes);
+    });
     if (!is_replaced && gone == others.end()) return;
     add_finding(findings, FindingKind::log_removed, node.name(), msg("%1 was deleted, emptied or replaced", is_replaced ? database : *gone),
                 {{"stop", msg("Stop the node, so that it acknowledges nothing more, and its remaining files can be examined."),
-                  site.is_host() ? site.stop() : backup::Commands{"indoubtctl node stop " + node.name()}}});
+                  site.is_host() ? site.stop() : backup::Commands{base::command_text("indoubtctl node stop {}", node.name())}}});
 }
 
 }  // namespace indoubt::cluster

@@ -5,14 +5,30 @@
 
 #include "base/demo_accounts.h"
 #include "base/reason_code.h"
+#include "base/shell_command.h"
+#include "base/strings.h"
 #include "cluster/config/options.h"
 #include "engine/runtime/core.h"
+#include "net/hosts/cluster_file.h"
 #include "service/actions/recovery_items.h"
 #include "storage/backup/demo_accounts_finding.h"
 #include "storage/backup/log_remedies.h"
 #include "storage/log/log_check.h"
 
 namespace indoubt::cluster {
+
+static backup::Commands commands_to_empty_etcd(const backup::Site& site) {
+    const auto file = hosts::ClusterFile::read(site.cluster_file);
+    if (!file) return {"etcdctl del --prefix /indoubt/IDENTITY/"};
+    if (file->etcd_endpoints.empty()) return {};
+    const auto tls = file->etcd_tls();
+    base::ShellCommand command("etcdctl --endpoints {}", base::join(file->etcd_endpoints, ",", [&](const std::string& endpoint) {
+                                   return (tls ? "https://" : "http://") + endpoint;
+                               }));
+    if (tls) command.add(" --cacert {}", tls->files.ca_file);
+    if (tls && !tls->files.identity_file.empty()) command.add(" --cert {} --key {}", tls->files.identity_file, tls->files.identity_file);
+    return {command.add(" del --prefix /indoubt/{}/", file->identity_text()).text()};
+}
 
 base::Result<std::unique_ptr<InspectedLog>> InspectedLog::read(base::NodeId node, std::string database) {
     auto files = storage::inspect_log(database);
@@ -86,10 +102,11 @@ void LogProblems::report(const Site& site, const events::ClusterShape& shape, rp
             remedies.push_back(backup::start_outdated_log(site, node, keeps_schedule));
         else if (kind == FindingKind::node_down)
             remedies = {{"start", msg("Correct the cause, and start the node."),
-                         site.running ? backup::Commands{"indoubtctl node start " + node.name()} : site.start()}};
+                         site.running ? backup::Commands{base::command_text("indoubtctl node start {}", node.name())} : site.start()}};
         else
             remedies.push_back(backup::discard_log(site, node, keeps_schedule, accepted));
-        if (is_restored_host && kind == FindingKind::log_lost) remedies.insert(remedies.begin(), backup::restore_host_again(site));
+        if (is_restored_host && kind == FindingKind::log_lost)
+            remedies.insert(remedies.begin(), backup::restore_host_again(site, commands_to_empty_etcd(site)));
         if (kind == FindingKind::log_newer) {
             if (newer > 1) remedies.clear();  // Only a single log can look newer because its header is damaged.
             remedies.insert(

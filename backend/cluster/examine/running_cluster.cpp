@@ -8,6 +8,7 @@
 #include "alerts/rules/book.h"
 #include "alerts/rules/built_in.h"
 #include "alerts/rules/findings.h"
+#include "base/shell_command.h"
 #include "cluster/examine/inspected_log.h"
 #include "cluster/examine/setting_findings.h"
 #include "cluster/examine/stopped_cluster.h"
@@ -60,7 +61,7 @@ void add_review_findings(operators::Host& host, const Site& site, rpcs::Findings
             accept.advice = msg("%1 Cancel each listed payment that must not be paid by its KEY.", accept.advice);
             accept.commands = {"indoubtctl recovery show", "indoubtctl scheduled cancel KEY --reason TEXT"};
         }
-        accept.commands.push_back("indoubtctl recovery accept " + backup::shell_word(item.id) + " --reason TEXT");
+        accept.commands.push_back(base::command_text("indoubtctl recovery accept {} --reason TEXT", item.id));
         backup::add_finding(findings, FindingKind::review, item.id, msg("%1. Waiting: %2", item.evidence, item.waits), {accept});
     }
 }
@@ -73,8 +74,7 @@ void add_lost_openings(const view::View& view, base::NodeId node, rpcs::Findings
                           "bank's own accounts. Only a payment can correct a wrong amount.")};
     view.visit_accounts(node, {}, [&](const view::AccountRow& row) {
         if (row.node == node && row.unopened && ++count <= commands_max)
-            open.commands.push_back("indoubtctl account open " + backup::shell_word(row.account) + " --node " + node.name() +
-                                    " --balance AMOUNT");
+            open.commands.push_back(base::command_text("indoubtctl account open {} --node {} --balance AMOUNT", row.account, node.name()));
         return row.node == node;
     });
     if (count > 0)

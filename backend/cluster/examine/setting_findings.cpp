@@ -3,6 +3,7 @@
 
 #include "alerts/rules/book.h"
 #include "base/reason_code.h"
+#include "base/shell_command.h"
 #include "messaging/subscriptions/file.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
@@ -35,7 +36,7 @@ base::Result<> check_setting_loads(const std::filesystem::path& path) {
 rpcs::Remedy put_back_setting(const std::filesystem::path& path) {
     return {"put-back",
             msg("If you have the latest version in the directory COPY, which may be a backup, put it back."),
-            {"install -m 600 COPY/" + path.filename().string() + " " + backup::shell_word(path) + " --backup=numbered"}};
+            {base::command_text("install -m 600 COPY/{} {} --backup=numbered", path.filename(), path)}};
 }
 
 Text loss_of_setting(const std::string& name) {
@@ -54,7 +55,7 @@ std::vector<rpcs::Remedy> remedies_for_difference(const Site& site, const std::f
     if (is_in_review)
         remedies.push_back({"accept",
                             msg("Otherwise, accept the setting as it is."),
-                            {"indoubtctl recovery accept " + name + " --reason TEXT"},
+                            {base::command_text("indoubtctl recovery accept {} --reason TEXT", name)},
                             loss_of_setting(name)});
     else
         remedies.push_back({"start",
@@ -97,7 +98,7 @@ void add_value_finding(const Site& site, const events::Safeguard& logged, const 
     backup::add_finding(
         findings, FindingKind::setting, logged.name, problem,
         {{"start", msg("Start the cluster with its earlier value. To change the value on purpose, give the new one instead."),
-          site.stop() + site.start(" --" + logged.name + " " + backup::shell_word(logged.value))}});
+          site.stop() + site.start(base::ShellCommand(" --{} {}", logged.name, logged.value))}});
 }
 
 void add_configuration_finding(const Site& site, FindingKind kind, const Text& problem, rpcs::Findings& findings) {
@@ -109,7 +110,8 @@ void add_configuration_finding(const Site& site, FindingKind kind, const Text& p
                             site.set_aside({storage::configuration_file}),
                             msg("the other stored options, such as the protocol and the timeouts, until you give them again")});
     else
-        remedies.push_back({"start", msg("Otherwise, start the cluster with the options that the message names."), site.start(" OPTIONS")});
+        remedies.push_back({"start", msg("Otherwise, start the cluster with the options that the message names."),
+                            site.start(base::ShellCommand(" OPTIONS"))});
     backup::add_finding(findings, kind, storage::configuration_file, problem, std::move(remedies));
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "alerts/rules/built_in.h"
+#include "base/shell_command.h"
 #include "base/time_zone.h"
 #include "cluster/config/plan.h"
 #include "cluster/examine/inspected_log.h"
@@ -202,7 +203,7 @@ void add_clock_findings(const Site& site, const events::ClockCheck& check, rpcs:
         remedies.push_back(
             {"accept",
              msg("If the date is right, acknowledge the alert. Payments are unaffected."),
-             {"indoubtctl alerts --acknowledge " + std::string(rules::checks::logs_ahead) + "." + rules::whole_cluster + " --reason TEXT"},
+             {base::command_text("indoubtctl alerts --acknowledge {}.{} --reason TEXT", rules::checks::logs_ahead, rules::whole_cluster)},
              msg("the true dates in the history and in statements, until the machine's clock reaches the logs")});
     backup::add_finding(findings, FindingKind::clock, backup::logs_ahead_subject, check.lead_problem(), std::move(remedies));
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "cluster/history/open_orders.h"
 
@@ -116,8 +117,8 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
         const auto stats = log.stats();
         if (!stats.index_problem.empty()) return unknown(stats.index_problem);
         if (stats.index_broken)
-            return unknown(msg("node %1 cannot read its record %2 (indoubtctl node restart %1 --accept-loss skips it)", payer.name(),
-                               stats.indexed_lsn + 1));
+            return unknown(msg("node %1 cannot read its record %2 (%3 skips it)", payer.name(), stats.indexed_lsn + 1,
+                               base::command_text("indoubtctl node restart {} --accept-loss", payer.name())));
         return unknown(msg("node %1 has read %2 of its %3 records", payer.name(), stats.indexed_lsn, stats.synced_lsn));
     }
     // Rows with the same `money` stay in one batch, because each earlier payment matches only one of them.

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "accounts/factory/factory.h"
+#include "base/shell_command.h"
 
 namespace indoubt::cluster {
 
@@ -219,7 +220,7 @@ ports::AccountsAnswer GuardedAccounts::list_branches(ports::AccountsCall call) {
     if (matches()) return answer;
     answer.behind = usable && m_access == Access::full;
     answer.failed = answer.mismatch = true;
-    answer.text = msg("%1; see indoubtctl participant compare %2", m_check.text(), m_settings.ids.node.name());
+    answer.text = msg("%1; see %2", m_check.text(), base::command_text("indoubtctl participant compare {}", m_settings.ids.node.name()));
     return answer;
 }
 

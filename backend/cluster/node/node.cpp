@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "alerts/rules/built_in.h"
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "net/security/files.h"
 #include "storage/disk/directory_files.h"
@@ -46,8 +47,8 @@ base::Result<> Node::open(bool accept_loss, std::optional<std::int64_t> foreign_
     if (!life) {
         const base::Error error = failed(life.error());
         std::lock_guard lock(m_mutex);
-        if (error.code == base::ErrorCode::data_loss) m_problem = msg("%1. To continue without the lost records: indoubtctl node "
-                                                                      "restart %2 --accept-loss --reason TEXT", m_problem, id().name());
+        if (error.code == base::ErrorCode::data_loss) m_problem = msg("%1. To continue without the lost records: %2",
+                                                                      m_problem, base::command_text("indoubtctl node restart {} --accept-loss --reason TEXT", id().name()));
         return error;
     }
     m_opening = std::move(life).value();

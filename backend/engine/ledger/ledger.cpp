@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "events/clearing_leg.h"
 #include "events/closing_transfer.h"
@@ -73,8 +74,8 @@ Text funds_for_compensation(const std::string& name, const Account& account, std
     const std::string lacking = base::text({debit_minor - account.available_minor(), account.currency});
     if (account.kind != events::AccountKind::current) return msg("account %1 is short by %2; fund it, then compensate again", wording::tail(name), lacking);
     const std::int64_t overdraft = std::max<std::int64_t>(debit_minor - (account.posted_minor - account.held_minor), 0);
-    return msg("account %1 is short by %2; grant an overdraft, then compensate again: indoubtctl account set %3 --overdraft %4 --reason "
-               "TEXT", wording::tail(name), lacking, name, base::decimal_text(overdraft, account.currency.minor_digits()));
+    return msg("account %1 is short by %2; grant an overdraft, then compensate again: %3",
+               wording::tail(name), lacking, base::command_text("indoubtctl account set {} --overdraft {} --reason TEXT", name, base::decimal_text(overdraft, account.currency.minor_digits())));
 }
 
 }  // namespace

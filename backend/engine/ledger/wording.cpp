@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/ledger/wording.h"
 
+#include <algorithm>
 #include <cctype>
 
 #include "base/account_number.h"
+#include "base/shell_command.h"
 #include "base/text.h"
+#include "events/event.h"
 
 namespace indoubt::ledger::wording {
 
@@ -33,7 +36,8 @@ std::string tail(const std::string& account) {
     std::string plain;
     for (char c : account)
         if (c != ' ') plain += c;
-    if (!looks_like_iban(plain)) return account;
+    const auto digits = std::ranges::count_if(plain, [](char c) { return c >= '0' && c <= '9'; });
+    if (!looks_like_iban(plain)) return digits > 8 || digits == std::ssize(plain) ? events::mask_account(account) : account;
     const std::size_t last = (plain.size() - 1) / 4 * 4;  // start of the last group of four
     return plain.substr(last - 4, 4) + " " + plain.substr(last);
 }
@@ -50,7 +54,7 @@ Verdict bank_unclear(const std::string& number, const std::string& banks) {
     Text all = base::verbatim(first);
     for (std::size_t at = banks.find(' '); at != std::string::npos; at = banks.find(' ', at + 1))
         all = msg("%1 and %2", all, banks.substr(at + 1, banks.find(' ', at + 1) - at - 1));
-    return no(Refusal::bank_unclear, msg("earlier payments named %1 as the bank of account %2; set its bank: %3", all, number, "indoubtctl account set " + number + " --bank " + first));
+    return no(Refusal::bank_unclear, msg("earlier payments named %1 as the bank of account %2; set its bank: %3", all, number, base::command_text("indoubtctl account set {} --bank {}", number, first)));
 }
 
 Verdict wrong_currency(const std::string& account, Currency kept, Currency asked) {

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "base/shell_command.h"
+
 namespace indoubt::etcd {
 
 static bool has_forgotten(const Reply& found, const Positions& known, const std::string& host) {
@@ -95,9 +97,9 @@ base::Result<> Keyspace::enter_later_epoch(const Positions& known, const Reply& 
 
 base::Error Keyspace::restored_error() const {
     return base::data_loss(
-        msg("etcd was restored from a snapshot or has lost data, so it may lack commit decisions and is not used; "
-            "start an empty etcd, or run: etcdctl del --prefix %1",
-            m_client.prefix()));
+        msg("etcd was restored from a snapshot or has lost data, so it may lack commit decisions and is not used; start an empty etcd, or "
+            "run: %1",
+            base::command_text("etcdctl del --prefix {}", m_client.prefix())));
 }
 
 }  // namespace indoubt::etcd

@@ -2,6 +2,7 @@
 #include "net/etcd/seed.h"
 
 #include "base/hash.h"
+#include "base/shell_command.h"
 #include "net/etcd/decision_keys.h"
 #include "net/etcd/keyspace.h"
 
@@ -45,8 +46,8 @@ base::Result<> seed_restored(const Settings& settings, const Incarnations& close
         if (!stored) return stored.error();
         if (!stored->succeeded)
             return base::failed_precondition(
-                msg("etcd already holds data of this cluster; use an empty etcd, or stop all hosts and run: etcdctl del --prefix %1",
-                    client.prefix()));
+                msg("etcd already holds data of this cluster; use an empty etcd, or stop all hosts and run: %1",
+                    base::command_text("etcdctl del --prefix {}", client.prefix())));
     }
     return base::Ok{};
 }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "base/bounded_read.h"
+#include "base/shell_command.h"
 #include "engine/commit/declared.h"
 #include "net/hosts/cluster_json.h"
 #include "net/hosts/etcd_config.h"
@@ -109,8 +110,8 @@ base::Result<> compare_hosts(const ClusterFile& before, const ClusterFile& after
             if (runs_etcd(after, *old) && !runs_etcd(after, host))
                 return base::invalid_argument(msg("etcd: the endpoint of %1 must move too, to %2", host.name, host.etcd_client_address()));
             if (runs_etcd(after, host))
-                steps.push_back(msg("move the etcd member %1; before you stop it, run: etcdctl member update ID --peer-urls=https://%2",
-                                    host.name, host.etcd_peer_address()));
+                steps.push_back(msg("move the etcd member %1; before you stop it, run: %2", host.name,
+                                    base::command_text("etcdctl member update ID --peer-urls=https://{}", host.etcd_peer_address())));
         }
         for (const base::NodeId node : host.nodes) {
             const HostEntry* from = before.host_of(node);

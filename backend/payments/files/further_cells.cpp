@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/shell_command.h"
 #include "payments/files/csv_evidence.h"
 #include "payments/files/csv_layout.h"
 #include "payments/files/csv_marks.h"
@@ -40,7 +41,7 @@ bool has_status_or_unit(const FurtherCell& cell) {
 bool FurtherCells::is_ignored(const std::string& name) const { return std::ranges::contains(m_file.answers.ignored, folded(name), folded); }
 
 base::Error FurtherCells::refuse(const std::string& name, const Text& label, const Text& problem) {
-    m_file.offer(label, "--ignore \"" + name + "\"").ignored.push_back(name);
+    m_file.offer(label, base::command_text("--ignore {}", name)).ignored.push_back(name);
     return base::invalid_argument(problem);
 }
 

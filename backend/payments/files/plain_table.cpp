@@ -6,6 +6,7 @@
 #include "base/bounded_read.h"
 #include "base/decimal.h"
 #include "base/plain_text.h"
+#include "base/shell_command.h"
 #include "base/spelling.h"
 #include "payments/files/csv_footers.h"
 #include "payments/files/execution_time.h"
@@ -348,7 +349,8 @@ Result<> read_table_in_workbook(std::string_view bytes, TableFile& file, const T
     SheetChoice choice{file.answers.sheets,
                        [&](const workbook::Sheet& sheet) { return search_format(sheet, format).known + 1 >= required; }};
     const auto sheet = choose_sheet(book, choice);
-    for (const std::string& name : choice.candidates) file.offer(msg("Read \"%1\"", name), "--sheet \"" + name + "\"").sheets = {name};
+    for (const std::string& name : choice.candidates)
+        file.offer(msg("Read \"%1\"", name), base::command_text("--sheet {}", name)).sheets = {name};
     if (!sheet) return sheet.error();
     if (!choice.others.empty())
         file.warnings.push_back(msg("read the sheet \"%1\"; not imported: %2", sheet->name, sheet_list(choice.others)));

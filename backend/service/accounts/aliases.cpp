@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/account_number.h"
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "service/accounts/client_legs.h"
@@ -83,9 +84,8 @@ base::Result<base::NodeId> node_of_name(const view::View& view, const events::Pa
         if (row.state == events::AccountState::closing || !payment.follows.empty()) return leg.node;
         const std::string meant = view::full_name(*holder);
         return base::invalid_argument(
-            msg("%1 is both an account at %2 and an alias of account %3; remove the alias, or close the other account: indoubtctl account "
-                "close %4 --to %3 --reason TEXT",
-                leg.account, row.node.name(), meant, row.account));
+            msg("%1 is both an account at %2 and an alias of account %3; remove the alias, or close the other account: %4", leg.account,
+                row.node.name(), meant, base::command_text("indoubtctl account close {} --to {} --reason TEXT", row.account, meant)));
     }
     return node;
 }

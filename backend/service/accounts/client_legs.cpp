@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/accounts/client_legs.h"
 
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "events/loan.h"
 #include "events/series.h"
@@ -13,8 +14,8 @@ static Result<> check_loan_leg(Host& host, const std::string& name, const events
     const std::string key = events::loan_key(name);
     for (const view::ScheduledRow& row : host.hub().snapshot().scheduled())
         if (!row.over && events::is_of_loan(*row.payment()) && events::series_key(row.key()) == key)
-            return base::invalid_argument(
-                msg("%1 is repaid by instalments; to repay it early, use `indoubtctl loan payoff %2`", leg.account, name));
+            return base::invalid_argument(msg("%1 is repaid by instalments; to repay it early, use `%2`", leg.account,
+                                              base::command_text("indoubtctl loan payoff {}", name)));
     return base::Ok{};
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/account_number.h"
 #include "base/instrument.h"
+#include "base/shell_command.h"
 #include "base/strings.h"
 #include "base/text.h"
 #include "events/clearing_leg.h"
@@ -86,7 +87,7 @@ Result<> store_bank(Host& host, const view::AccountRow& account, const std::stri
     if (named->empty() && bank != view::bic_of(host.facts().shape, account.node))
         return base::failed_precondition(msg("bank: %1 already has the account %2, which has no bank; set its bank first: %3",
                                              account.node.name(), account.account,
-                                             "indoubtctl account set " + account.account + " --bank BIC"));
+                                             base::command_text("indoubtctl account set {} --bank BIC", account.account)));
     events::AccountSettings settings;
     settings.bank = named->empty() ? bank : base::join(*named, " ");
     const auto note = daemon_note(msg("set account"),

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "base/shell_command.h"
 #include "base/utf8.h"
 #include "events/application_key.h"
 #include "messaging/delivery/webhook_sink.h"
@@ -33,8 +34,8 @@ base::Error subscription_missing(const std::string& name) {
 }
 
 base::Error subscription_paused(const std::string& name) {
-    return base::failed_precondition(
-        msg("subscription \"%1\" was paused by an operator or by a restore; `indoubtctl subscription resume %1` resumes it", name));
+    return base::failed_precondition(msg("subscription \"%1\" was paused by an operator or by a restore; `%2` resumes it", name,
+                                         base::command_text("indoubtctl subscription resume {}", name)));
 }
 
 base::Error reader_replaced(const std::string& name) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/shell_command.h"
 #include "base/strings.h"
 #include "base/text.h"
 #include "engine/ledger/wording.h"
@@ -82,9 +83,10 @@ std::optional<Progress> AccountBanks::refusal_of(const std::vector<ForeignBank>&
             const ledger::Verdict unclear = ledger::wording::bank_unclear(account.account, base::join(earlier, " "));
             return aborted_with(unclear.refusal, unclear.text);
         }
-        return aborted_with(earlier.empty() ? events::Refusal::bank_unclear : events::Refusal::unknown_account,
-                            msg("account %1 at %2 is not known to belong to the bank %3; if it does, set its bank: %4", account.account,
-                                account.node.name(), bank, "indoubtctl account set " + account.account + " --bank " + bank));
+        return aborted_with(
+            earlier.empty() ? events::Refusal::bank_unclear : events::Refusal::unknown_account,
+            msg("account %1 at %2 is not known to belong to the bank %3; if it does, set its bank: %4", account.account,
+                account.node.name(), bank, base::command_text("indoubtctl account set {} --bank {}", account.account, bank)));
     }
     return std::nullopt;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/nearest.h"
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "service/accounts/client_legs.h"
@@ -39,7 +40,8 @@ base::Result<> check_place(const types::Place& place, const std::vector<base::No
     if (std::find(purposes.begin(), purposes.end(), place.own) != purposes.end()) return base::Ok{};
     const std::string owner = named ? place.node.name() : place.of == types::Place::Of::payer_bank ? "payer.bank" : "payee.bank";
     const std::string near = base::nearest(types::type_name(place.own), purposes), example = named ? owner : "BANK";
-    const Text advice = msg("To use a new account, open it first: indoubtctl account open %1/%2 --at %1 --kind own", example, place.own);
+    const Text advice = msg("To use a new account, open it first: %1",
+                            base::command_text("indoubtctl account open {}/{} --at {} --kind own", example, place.own, example));
     return base::invalid_argument(near.empty() ? msg("there is no account %1/%2. %3", owner, place.own, advice)
                                                : msg("there is no account %1/%2; did you mean %1/%3? %4", owner, place.own, near, advice));
 }

@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "base/reason_code.h"
+#include "base/shell_command.h"
 #include "events/alert_names.h"
 #include "events/clearing_leg.h"
 #include "events/notes.h"
@@ -177,12 +178,12 @@ Result<> SettlementScheduler::adjust(const SettlementOrder& order, SettlementPay
             events::Assessment{.verdict = events::RiskVerdict::review, .hits = {{"approval-threshold"}}, .at_ns = m_host.now_ns()});
     const Progress booked = pay(std::move(payment), order.actor);
     if (booked.held)
-        return base::Error{.code = base::ErrorCode::failed_precondition,
-                           .message = msg("the adjustment exceeds the approval threshold and is held for review; another user must "
-                                          "release it with `indoubtctl review release %1`",
-                                          *key),
-                           .reason = base::ReasonCode::approval_pending,
-                           .provisional = true};
+        return base::Error{
+            .code = base::ErrorCode::failed_precondition,
+            .message = msg("the adjustment exceeds the approval threshold and is held for review; another user must release it with `%1`",
+                           base::command_text("indoubtctl review release {}", *key)),
+            .reason = base::ReasonCode::approval_pending,
+            .provisional = true};
     if (booked.refusal == events::Refusal::risk_control)
         return base::failed_precondition(msg("the adjustment with this key was rejected in review; use a new key to submit it again"));
     if (booked.xid.empty()) return booked.stage == Progress::Stage::failed ? booked.error() : base::failed_precondition(booked.text);

@@ -2,10 +2,11 @@
 #include "storage/backup/findings.h"
 
 #include <algorithm>
-#include <cctype>
+#include <span>
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/shell_command.h"
 #include "base/shown_text.h"
 #include "base/utf8.h"
 #include "storage/backup/demo_accounts_finding.h"
@@ -61,16 +62,6 @@ Commands operator+(Commands first, const Commands& second) {
     return first;
 }
 
-std::string shell_word(const std::string& text) {
-    const auto is_plain = [](unsigned char c) {
-        return (c < 128 && std::isalnum(c) != 0) || std::string_view("/._-+:@").find(static_cast<char>(c)) != std::string_view::npos;
-    };
-    if (!text.empty() && std::ranges::all_of(text, is_plain)) return text;
-    std::string word = "'";
-    for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return word + "'";
-}
-
 Site Site::of_host(const std::filesystem::path& data, bool running) {
     return {data, data.filename() == "data" ? (data.parent_path() / "cluster.json").string() : "FILE", running};
 }
@@ -78,28 +69,33 @@ Site Site::of_host(const std::filesystem::path& data, bool running) {
 // The second command returns once the daemon has released its lock.
 Commands Site::stop() const {
     if (!running) return {};
-    const std::string lock = shell_word(data / storage::cluster_lock_file);
-    return {"kill " + (process != 0 ? std::to_string(process) : "\"$(cat " + lock + ")\""), "flock " + lock + " true"};
+    const std::filesystem::path lock = data / storage::cluster_lock_file;
+    return {process != 0 ? base::command_text("kill {}", process) : base::command_text("kill \"$(cat {})\"", lock),
+            base::command_text("flock {} true", lock)};
 }
 
-Commands Site::start(const std::string& options) const {
-    return {"indoubtd" + (is_host() ? " --cluster " + shell_word(cluster_file) : "") + " --data " + shell_word(data) + options};
+base::ShellCommand Site::cluster_option() const {
+    return is_host() ? base::ShellCommand(" --cluster {}", cluster_file) : base::ShellCommand();
+}
+
+Commands Site::start(const base::ShellCommand& options) const {
+    return {base::command_text("indoubtd{} --data {}{}", cluster_option(), data, options)};
 }
 
 Commands Site::start_accepting(const std::vector<base::NodeId>& nodes) const {
-    std::string options;
-    for (const base::NodeId node : nodes) options += " --accept-loss " + node.name();
-    return start(options + " --reason TEXT");
+    base::ShellCommand options;
+    for (const base::NodeId node : nodes) options.add(" --accept-loss {}", node.name());
+    return start(options.add(" --reason TEXT"));
 }
 
 // A pattern that matches nothing is no error to `find`.
 Commands Site::set_aside(const std::vector<std::string>& names) const {
-    const std::string folder = shell_word(data / "set-aside");
-    std::string tests;
-    for (const std::string& name : names) tests += (tests.empty() ? "-name " : " -o -name ") + shell_word(name);
-    if (names.size() > 1) tests = "\\( " + tests + " \\)";
-    return {"mkdir -p " + folder,
-            "find " + shell_word(data / "") + " -maxdepth 1 " + tests + " -exec mv --backup=numbered -t " + folder + " {} +"};
+    base::ShellCommand tests("-name {}", names.front());
+    for (const std::string& name : std::span(names).subspan(1)) tests.add(" -o -name {}", name);
+    if (names.size() > 1) tests = base::ShellCommand("\\( {} \\)", tests);
+    const std::filesystem::path folder = data / "set-aside";
+    return {base::command_text("mkdir -p {}", folder),
+            base::command_text("find {} -maxdepth 1 {} -exec mv --backup=numbered -t {} {} +", data / "", tests, folder)};
 }
 
 std::string examination_line(const DirectoryExamination& examination) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/shell_command.h"
 #include "rpcs/examination.h"
 
 namespace indoubt::backup {
@@ -48,7 +49,6 @@ FindingKind kind_of(const rpcs::Finding& finding);  // A kind of a newer version
 
 using Commands = std::vector<std::string>;
 Commands operator+(Commands first, const Commands& second);
-std::string shell_word(const std::string& text);  // quoted only if it must be
 
 // A data directory, and how its daemon is started and stopped.
 struct Site {
@@ -60,9 +60,10 @@ struct Site {
     // The file is expected beside a directory named `data`. Otherwise, the commands have the word FILE in its place.
     static Site of_host(const std::filesystem::path& data, bool running);
     bool is_host() const { return !cluster_file.empty(); }
+    base::ShellCommand cluster_option() const;  // empty unless it is a host
 
-    Commands stop() const;                                  // none unless it runs
-    Commands start(const std::string& options = {}) const;  // `options` begins with a space
+    Commands stop() const;                                         // none unless it runs
+    Commands start(const base::ShellCommand& options = {}) const;  // `options` begins with a space
     Commands start_accepting(const std::vector<base::NodeId>& nodes) const;
     Commands set_aside(const std::vector<std::string>& names) const;  // moves the files that match to the folder `set-aside`
 };

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "storage/backup/log_remedies.h"
 
+#include "base/shell_command.h"
+
 namespace indoubt::backup {
 namespace {
 
 Commands replace_log_files(const Site& site, const std::vector<base::NodeId>& nodes, const std::string& source) {
     std::vector<std::string> patterns;
-    std::string copy = "cp -p";
-    for (const base::NodeId node : nodes) copy += " " + source + "/" + patterns.emplace_back(node.name() + ".db*");
-    return site.set_aside(patterns) + Commands{copy + " " + shell_word(site.data / "")};
+    base::ShellCommand copy("cp -p");
+    for (const base::NodeId node : nodes) {
+        patterns.push_back(node.name() + ".db*");
+        copy.add(" {}/{}.db*", source, node.name());
+    }
+    return site.set_aside(patterns) + Commands{copy.add(" {}", site.data / "").text()};
 }
 
 Text loss_of_log(bool keeps_schedule) {
@@ -41,7 +46,8 @@ rpcs::Remedy accept_lost_log(const Site& site, base::NodeId node, bool keeps_sch
     if (lost.size() > 1)
         advice = msg("%1 Keep your applications stopped until you have repeated any lost freezes, closures and limits.", advice);
     return {"accept", advice,
-            site.running ? Commands{"indoubtctl node restart " + node.name() + " --accept-loss --reason TEXT"} : site.start_accepting(lost),
+            site.running ? Commands{base::command_text("indoubtctl node restart {} --accept-loss --reason TEXT", node.name())}
+                         : site.start_accepting(lost),
             loss_of_log(keeps_schedule)};
 }
 
@@ -52,18 +58,19 @@ rpcs::Remedy discard_log(const Site& site, base::NodeId node, bool keeps_schedul
     return remedy;
 }
 
-rpcs::Remedy restore_host_again(const Site& site) {
-    const std::string data = shell_word(site.data);
+rpcs::Remedy restore_host_again(const Site& site, const Commands& empty_etcd) {
     return {"restore",
-            msg("If the hosts were restored from different backups, stop them all, empty etcd, and restore the same backup on each."),
-            site.stop() + Commands{"mv -T --backup=numbered " + data + " " + shell_word(site.data.string() + ".set-aside"),
-                                   "indoubtctl --cluster " + shell_word(site.cluster_file) + " restore BACKUP --data " + data},
+            msg("If the hosts were restored from different backups, stop them all, empty etcd once, and restore the same backup on each."),
+            site.stop() + empty_etcd +
+                Commands{base::command_text("mv -T --backup=numbered {} {}.set-aside", site.data, site.data),
+                         base::command_text("indoubtctl --cluster {} restore BACKUP --data {}", site.cluster_file, site.data)},
             msg("all payments and changes since the backup")};
 }
 
 rpcs::Remedy start_outdated_log(const Site& site, base::NodeId node, bool keeps_schedule) {
     return {"accept", msg("Otherwise, start the node as it is. It then rebuilds what the other logs prove."),
-            site.running ? Commands{"indoubtctl node start " + node.name()} : site.start(), loss_of_log(keeps_schedule)};
+            site.running ? Commands{base::command_text("indoubtctl node start {}", node.name())} : site.start(),
+            loss_of_log(keeps_schedule)};
 }
 
 }  // namespace indoubt::backup

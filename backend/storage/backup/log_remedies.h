@@ -14,7 +14,7 @@ rpcs::Remedy accept_lost_log(const Site& site, base::NodeId node, bool keeps_sch
 // The same for a file that is not this node's log, and must be moved away first.
 rpcs::Remedy discard_log(const Site& site, base::NodeId node, bool keeps_schedule, const std::vector<base::NodeId>& lost);
 // For a host that was restored from another backup than the others.
-rpcs::Remedy restore_host_again(const Site& site);
+rpcs::Remedy restore_host_again(const Site& site, const Commands& empty_etcd);
 // For a log that starts although it is older than the others.
 rpcs::Remedy start_outdated_log(const Site& site, base::NodeId node, bool keeps_schedule);
 

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "base/shell_command.h"
+
 namespace indoubt::backup {
 
 void RestoredOpenings::hear(const events::Event& event) {
@@ -39,8 +41,8 @@ void RestoredOpenings::review(const events::Safeguard& safeguard) {
 
 std::string RestoredOpenings::problem() const {
     if (m_open.empty()) return {};
-    return m_first.english() + ". Correct the balance with a payment, and then run: indoubtctl recovery accept " +
-           ledger::openings_item_id(m_bank) + " --reason TEXT";
+    return m_first.english() + ". Correct the balance with a payment, and then run: " +
+           base::command_text("indoubtctl recovery accept {} --reason TEXT", ledger::openings_item_id(m_bank));
 }
 
 }  // namespace indoubt::backup

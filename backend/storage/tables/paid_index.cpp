@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <limits>
 
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "storage/tables/examine.h"
 #include "storage/tables/schema.h"
@@ -215,10 +216,10 @@ base::Result<> PaidIndex::read_old() {
     const std::uint64_t until = m_unread;
     const bool may_skip = m_settings.accept_loss || m_only_checks;
     const auto unread = [this](const Text& what) {
-        return base::data_loss(
-            msg("%1, so duplicate payments cannot be detected; %2. To continue without the lost data: indoubtctl node restart %3 "
-                "--accept-loss --reason TEXT",
-                what, put_back(m_settings.path), std::filesystem::path(m_settings.path).stem().string()));
+        return base::data_loss(msg("%1, so duplicate payments cannot be detected; %2. To continue without the lost data: %3", what,
+                                   put_back(m_settings.path),
+                                   base::command_text("indoubtctl node restart {} --accept-loss --reason TEXT",
+                                                      std::filesystem::path(m_settings.path).stem().string())));
     };
     const auto report_skip = [this] {
         if (!m_only_checks && m_settings.skipped) m_settings.skipped();

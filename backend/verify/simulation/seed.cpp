@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/shell_command.h"
 #include "verify/simulation/fault_plan.h"
 #include "verify/simulation/feed_check.h"
 #include "verify/simulation/labels.h"
@@ -188,7 +189,7 @@ std::string SeedReport::failure() const {
         if (check.event) text += " (event " + check.event->node.name() + "." + std::to_string(check.event->incarnation) + "." + std::to_string(check.event->seq) + ")";
         text += "\n";
     }
-    return text + "replay: indoubtctl simulate --protocol " + protocol + " --seed " + std::to_string(seed) + (external_accounts ? " --external-accounts\n" : "\n");
+    return text + "replay: " + base::command_text("indoubtctl simulate --protocol {} --seed {}", protocol, seed) + (external_accounts ? " --external-accounts\n" : "\n");
 }
 
 }  // namespace indoubt::simulation

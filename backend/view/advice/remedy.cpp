@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/fold/accounts/external.h"
@@ -171,18 +172,19 @@ base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
 std::string next_command(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice) {
     const std::string payment = transaction.xid.text();  // short XIDs may be ambiguous
     if (transaction.damage_open() || (transaction.forced_open() && !transaction.open() && transaction.decision != events::Outcome::none))
-        return "indoubtctl tx close " + payment + (transaction.decision == events::Outcome::commit ? " --as paid" : " --as unpaid") +
-               " --reason TEXT";
+        return base::command_text("indoubtctl tx close {} --as {} --reason TEXT", payment,
+                                  transaction.decision == events::Outcome::commit ? "paid" : "unpaid");
     if (!forced_at_risk(transaction, advice).empty()) return {};
     if (const auto node = start_first(view, advice); !node.empty()) {
         if (!view.node(node)->why_not_started.empty()) return "indoubtctl doctor";
-        return (view.node(node)->state == view::NodeState::suspended ? "indoubtctl node resume " : "indoubtctl node restart ") +
-               node.name();
+        return base::command_text("indoubtctl node {} {}", view.node(node)->state == view::NodeState::suspended ? "resume" : "restart",
+                                  node.name());
     }
     const auto remedy = remedy_of(advice);
     if (!remedy || view::only_awaits_booking(view, transaction)) return {};
-    return "indoubtctl tx " + std::string(events::word(remedy->order)) + " " + payment +
-           (remedy->branch.empty() ? "" : " --branch " + remedy->branch.name());
+    base::ShellCommand command("indoubtctl tx {} {}", events::word(remedy->order), payment);
+    if (!remedy->branch.empty()) command.add(" --branch {}", remedy->branch.name());
+    return command.text();
 }
 
 }  // namespace indoubt::advice

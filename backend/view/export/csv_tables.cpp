@@ -7,10 +7,12 @@
 #include "base/money.h"
 #include "base/strings.h"
 #include "base/time_text.h"
+#include "events/masked_text.h"
 #include "events/references.h"
 #include "payments/types/type.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::view {
@@ -36,7 +38,7 @@ std::string iso_time(std::int64_t utc_ns, Zone zone) {
     return base::local_text(utc_ns, (shown_ns(utc_ns, zone) - utc_ns) / 1'000'000'000, "%Y-%m-%dT%H:%M:%E3S%Ez");
 }
 
-CsvCells payment_heads() {
+static CsvCells shared_heads() {
     CsvCells heads{"date",          "started",          "ended",   "state", "amount", "currency", "xid",   "debtor_name", "debtor_account",
                    "creditor_name", "creditor_account", "on_hold", "due",   "damage", "forced",   "reason"};
     for (const auto& kind : events::reference_kinds) heads.emplace_back(std::string(kind.id));
@@ -44,11 +46,12 @@ CsvCells payment_heads() {
     return heads;
 }
 
-CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
+static CsvCells shared_cells(const Transaction& payment, const CsvLook& look) {
     static const events::Payment none;
     const events::Payment& ordered = payment.payment ? *payment.payment : none;
     const auto amount = [&](std::int64_t minor) { return payment.payment ? decimal(minor, ordered.amount.currency) : std::string(); };
     const std::string started = iso_time(payment.begun_hlc, look.zone);
+    const Text reason = payment.reason.empty() ? Text() : why_aborted(payment);
     CsvCells cells{day_of(started),
                    csv_time(started),
                    csv_time(iso_time(payment.ended_hlc, look.zone)),
@@ -64,7 +67,7 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
                    csv_time(iso_time(ordered.due_at_ns, look.zone)),
                    payment.damage ? amount(payment.damage_minor) : std::string(),
                    payment.heuristic == Heuristic::none ? std::string() : std::string(events::word(payment.heuristic)),
-                   spoken(look, payment.reason.empty() ? Text() : why_aborted(payment))};
+                   spoken(look, look.masked ? events::mask_accounts_in(reason, &ordered) : reason)};
     for (const auto& kind : events::reference_kinds) cells.emplace_back(ordered.refs.*kind.text);
     for (const std::string* text :
          {&ordered.idempotency_key, &ordered.remark.english(), &payment.protocol.name, &payment.claimed_by, &ordered.by})
@@ -72,19 +75,32 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
     return cells;
 }
 
+CsvCells payment_heads() {
+    CsvCells heads = shared_heads();
+    heads.emplace_back("result");
+    return heads;
+}
+
+CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
+    CsvCells cells = shared_cells(payment, look);
+    cells.emplace_back(std::string(word(result_of(payment))));
+    return cells;
+}
+
 CsvCells whole_payment_heads() {
-    CsvCells heads = payment_heads();
-    heads.insert(heads.end(), {"payment_state", "attempts", "execution_date", "type", "other_amounts"});
+    CsvCells heads = shared_heads();
+    heads.insert(heads.end(), {"payment_state", "attempts", "execution_date", "type", "other_amounts", "result"});
     return heads;
 }
 
 CsvCells whole_payment_cells(const Transaction& row, std::int64_t now_hlc, const CsvLook& look) {
-    CsvCells cells = payment_cells(row, look);
+    CsvCells cells = shared_cells(row, look);
     cells.insert(cells.end(), {std::string(word(status_of(row, now_hlc))), csv_count(attempts_of(row)),
                                csv_time(row.payment ? row.payment->execution_date : std::string())});
     cells.emplace_back(std::string(row.payment ? types::type_of(*row.payment) : std::string_view()));
     std::string& others = cells.emplace_back().text;
     if (row.payment) others = base::join(events::other_amounts(*row.payment), " / ", [](const auto& one) { return base::text(one); });
+    cells.emplace_back(std::string(word(result_of(row))));
     return cells;
 }
 

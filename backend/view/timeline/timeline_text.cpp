@@ -67,7 +67,7 @@ class Sheet {
         return line;
     }
 
-    void put(const std::string& line) { m_text.append(base::trimmed_end(line, " ")) += '\n'; }
+    void put(const std::string& line) { m_text.append(base::shown(base::trimmed_end(line, " "))) += '\n'; }
 
     static void write(std::string& line, std::size_t x, const std::string& text) {
         for (std::size_t i = 0; i < text.size() && x + i < line.size(); ++i) line[x + i] = text[i];

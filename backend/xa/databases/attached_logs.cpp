@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "base/shell_command.h"
+
 namespace indoubt::databases {
 
 AttachedLogs read_logs(const Attached& attached, const std::vector<std::string>& extra, std::int64_t extra_copied_ms) {
@@ -16,7 +18,8 @@ AttachedLogs read_logs(const Attached& attached, const std::vector<std::string>&
         }
         all.logs.push_back(Decisions::unreadable(directory));
         const Text& why = read.error().message;
-        all.warnings.push_back(is_attached ? msg("%1. `indoubtctl database decisions --forget %2` silences this warning", why, directory)
+        all.warnings.push_back(is_attached ? msg("%1. `%2` silences this warning", why,
+                                                 base::command_text("indoubtctl database decisions --forget {}", directory))
                                            : why);
     };
     for (const std::string& directory : extra)

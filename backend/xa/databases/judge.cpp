@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 
+#include "base/shell_command.h"
 #include "base/text.h"
 #include "base/time_text.h"
 
@@ -91,7 +92,7 @@ Keeping keeping(const Maker& maker) {
                     msg("a missing record proves nothing, because other shards may have committed; check their data"),
                     msg("PgDog retries while it runs; after a crash, it can resolve the transaction only from its write-ahead log")};
         case Manager::indoubt:
-            return {msg("in the log of the payment's coordinator; run indoubtctl tx show %1", maker.global),
+            return {msg("in the log of the payment's coordinator; run %1", base::command_text("indoubtctl tx show {}", maker.global)),
                     msg("a missing record proves nothing"),
                     msg("the participant resolves it as soon as it learns the decision, and records a manual resolution as a heuristic "
                         "outcome")};

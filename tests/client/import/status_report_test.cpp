@@ -171,7 +171,7 @@ class StatusReportTest : public QObject {
         const auto payment = body.child("OrgnlPmtInfAndSts").child("TxInfAndSts");
         QCOMPARE(std::string(body.child("OrgnlGrpInfAndSts").child_value("OrgnlMsgId")), file.message_id);
         QCOMPARE(std::string(payment.child_value("OrgnlEndToEndId")), file.orders[0].end_to_end_written);
-        QCOMPARE(std::string(payment.child("StsRsnInf").child_value("AddtlInf")), report.results[0].reason);
+        QCOMPARE(std::string(payment.child("StsRsnInf").child_value("AddtlInf")), std::string("an account is unknown"));
     }
 
     void the_report_of_a_rejected_file_is_valid() {
@@ -239,19 +239,13 @@ class StatusReportTest : public QObject {
     }
 
     void a_long_reason_is_written_in_full_in_several_lines() {
-        ImportReport report;
-        report.results = {kinds()[4].result};
+        std::string reason, all;
+        for (int i = 0; i < 60; ++i) reason += "line 3 has no amount ";
         pugi::xml_document document;
-        document.load_string(status_report(file_like(1, ""), report, kReportNow).c_str(), pugi::parse_default | pugi::parse_ws_pcdata);
-        std::string all;
-        for (const auto& line : document.child("Document")
-                                    .child("CstmrPmtStsRpt")
-                                    .child("OrgnlPmtInfAndSts")
-                                    .child("TxInfAndSts")
-                                    .child("StsRsnInf")
-                                    .children("AddtlInf"))
-            all += line.child_value();
-        QCOMPARE(all, report.results[0].reason);
+        document.load_string(status_report(FileRefusal{"FF01", "M", ""}, reason, kReportNow).c_str(),
+                             pugi::parse_default | pugi::parse_ws_pcdata);
+        for (const auto& line : document.select_nodes("//AddtlInf")) all += line.node().child_value();
+        QCOMPARE(all, reason);
     }
 };
 

@@ -301,7 +301,7 @@ void MappingEditor::save() {
                                              {{tr("Column mapping"), QStringLiteral("map")}}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &widgets::ExportDialog::chosen, this, [this, text = workload::map_text(*readings)](const QString& path) {
-        if (const auto saved = base::write_output(path.toStdString(), text, {.interactive = true}))
+        if (const auto saved = base::write_output(path.toStdString(), text, {.interactive = true, .is_public = true}))
             m_context.navigator->say(tr("The mapping was saved to %1.").arg(path));
         else
             showProblem(tr("The mapping could not be saved: %1").arg(feed::errorText(saved.error())));

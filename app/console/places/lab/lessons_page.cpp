@@ -145,7 +145,7 @@ void LessonsPage::exportCourse() {
         const auto write = [file = path.toStdString(), language = lessonLanguage(),
                             catalog = std::shared_ptr(feed::messageCatalog())]() -> base::Result<> {
             const auto html = lessons::course_html(lessons::course(language), catalog.get());
-            return html ? base::write_output(file, *html, {.interactive = true}) : html.error();
+            return html ? base::write_output(file, *html, {.interactive = true, .is_public = true}) : html.error();
         };
         m_context.executor->background(this, {}, write, [this, name = QDir::toNativeSeparators(path)](const base::Result<>& saved) {
             showMessage(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, feed::localized(saved.error().message)));

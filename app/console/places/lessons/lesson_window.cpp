@@ -418,7 +418,7 @@ void LessonWindow::askToSave(const QString& title, const QString& kind, const QS
     auto* dialog = new widgets::ExportDialog(title, feed::exact(m_player.lesson().name), {{kind, ending}}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &widgets::ExportDialog::chosen, this, [this, contents, moves](const QString& path) {
-        const auto saved = base::write_output(path.toStdString(), contents, {.interactive = true});
+        const auto saved = base::write_output(path.toStdString(), contents, {.interactive = true, .is_public = true});
         if (saved) m_savedMoves = moves;
         const QString name = QDir::toNativeSeparators(path);
         m_notice->announce(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, feed::localized(saved.error().message)),

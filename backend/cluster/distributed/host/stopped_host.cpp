@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/distributed/host/stopped_host.h"
 
+#include "base/shell_command.h"
 #include "base/time_zone.h"
 #include "cluster/config/data_directory.h"
 #include "cluster/config/options.h"
@@ -52,7 +53,7 @@ base::Result<> examine_hosted_log(const Site& site, const runtime::CoreConfig& c
         backup::add_finding(findings, FindingKind::configuration, "cluster.json", fits.error().message,
                             {{"put-back",
                               msg("Copy the cluster file of another host, from the directory COPY."),
-                              {"cp COPY/cluster.json " + backup::shell_word(site.cluster_file)}}});
+                              {base::command_text("cp COPY/cluster.json {}", site.cluster_file)}}});
         return base::Ok{};
     }
     auto gate = StartGate::of(found, config, false);

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/shell_command.h"
 #include "base/text.h"
 
 namespace indoubt::simulation::explore {
@@ -187,7 +188,7 @@ std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t
 
 std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what, bool play_on) {
     const ClusterSetup& setup = model.setup();
-    std::string text = "# Written by: indoubtctl explore --protocol " + setup.protocol.name + "\n";
+    std::string text = "# Written by: " + base::command_text("indoubtctl explore --protocol {}", setup.protocol.name) + "\n";
     text += "name: " + in_quotes(setup.protocol.name + ": " + what) + "\n";
     text += "story: " + in_quotes("The explorer found this trace of " + std::to_string(way.size()) + " steps, after which " + what +
                                   (play_on ? ". The run then continues to its end." : ". Only the listed moves are executed.")) + "\n";
