@@ -90,7 +90,7 @@ class Run:
         return self.exact(f"tx list --limit 1000 --filter {shlex.quote(text)}")["transactions"]
 
     def saved(self, day, name):
-        self.exact(f"report day --day {day} --output {name}")
+        self.exact(f"report day --day {day} --raw --output {name}")
         return (self.cluster.directory / name).read_text()
 
     def compare(self, day, zone_name, in_depth=False):

@@ -222,7 +222,7 @@ def workbooks_hide_nothing(bank):
     def copy(sheet):
         sheet.parent.copy_worksheet(sheet)["E2"] = 9
 
-    for edit, cause in (hide, "line 3: the row is hidden"), (strike, "A3 is struck"), (lambda sheet: sheet.merge_cells("E2:E3"), "E3: is merged"), (copy, '--sheet "Sheet Copy"'):
+    for edit, cause in (hide, "line 3: the row is hidden"), (strike, "A3 is struck"), (lambda sheet: sheet.merge_cells("E2:E3"), "E3: is merged"), (copy, "--sheet 'Sheet Copy'"):
         matches(cause, accounts_of(bank, by_openpyxl(rows, edit=edit)))
     equal(accounts_of(bank, by_openpyxl(rows, edit=copy), "--sheet", "Sheet Copy"), [900, 600])
     equal(accounts_of(bank, by_openpyxl(rows, edit=lambda sheet: sheet.merge_cells("C2:C3"))), [500, 600])

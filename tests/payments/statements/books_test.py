@@ -99,7 +99,7 @@ def a_protected_export_pays_nothing_twice(bank):
     bank("import", "list.csv")
     eventually(lambda: matches('=""0001""', bank.ctl("tx", "list", "--spreadsheet")))
     (bank.directory / "export.csv").write_text(bank.ctl("tx", "list", "--spreadsheet"))
-    equal([(row["id"], row["fate"]) for row in bank("import", "export.csv", "--ignore", "on_hold", "--dry-run")["rows"]], [("0001", "paid_before")])
+    equal([(row["id"], row["fate"]) for row in bank("import", "export.csv", "--ignore", "on_hold", "--pay-if", "result=paid", "--dry-run")["rows"]], [("0001", "paid_before")])
 
 
 def funding_is_not_value_paid(bank):

@@ -174,7 +174,7 @@ class MoneyHistoryTest : public QObject {
                 return cells.join(QStringLiteral(" | "));
             };
             QTRY_VERIFY_WITH_TIMEOUT(column("reference").startsWith(QStringLiteral("OLD-3 | OLD-2 | OLD-1")), 15'000);
-            QCOMPARE(column("with"), QStringLiteral("Velo Atelier | Velo Atelier | Velo Atelier | at opening"));
+            QTRY_COMPARE(column("with"), QStringLiteral("Velo Atelier | Velo Atelier | Velo Atelier | at opening"));
             QCOMPARE(column("balance"), QStringLiteral("2,450.00 EUR | 2,460.00 EUR | 2,470.00 EUR | 2,480.00 EUR"));
 
             // New bookings appear above them.
