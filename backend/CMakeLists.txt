@@ -95,7 +95,7 @@ indoubt_library(verify/checks     ARROWS events commit base)
 indoubt_library(verify/simulation ARROWS outbox clearing types runtime wire view checks advice)
 
 # Lessons on commit protocols, which run on the simulator.
-indoubt_library(lessons/course COMPILE_SOON ARROWS simulation files view wire PRIVATE_LIBRARIES lesson_messages lesson_files)
+indoubt_library(lessons/course COMPILE_SOON ARROWS simulation view wire PRIVATE_LIBRARIES lesson_messages lesson_files)
 # The built-in course is one small generated file, so that editing a lesson compiles nothing else.
 file(GLOB lesson_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*.lesson.textproto)
 set(embed_lessons ${PROJECT_SOURCE_DIR}/packaging/cmake/embed_lessons.cmake)

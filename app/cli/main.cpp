@@ -22,6 +22,7 @@
 #include "cli/admin/doctor_command.h"
 #include "cli/admin/silence_commands.h"
 #include "cli/common/context.h"
+#include "cli/common/table_options.h"
 #include "cli/payments/business_commands.h"
 #include "client/api/running.h"
 #include "cli/help/examples.h"
@@ -103,6 +104,7 @@ int main(int argc, char** argv) {
     add_job("Commands to teach and test", {add_traffic, add_lesson_commands, add_simulate_command, add_explore_command, add_cost_command, add_ready_command, add_bench_commands});
     app.get_subcommand("fault")->group("Commands to teach and test");
     add_job("Commands for help", {add_manual_commands});
+    add_list_outputs(app, context);
     add_examples(app);
     indoubt::arguments::read_integers_as_decimal(app);
 

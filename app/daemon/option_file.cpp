@@ -7,8 +7,8 @@
 #include <sstream>
 
 #include "base/bounded_read.h"
+#include "base/charset.h"
 #include "base/nearest.h"
-#include "base/utf8.h"
 
 namespace indoubt {
 namespace {
@@ -62,11 +62,10 @@ base::Result<std::string> argument_of(const std::string& line, const std::filesy
 
 base::Result<std::vector<std::string>> read_option_file(const std::string& path, const CLI::App& app) {
     constexpr std::size_t bytes_max = 1 << 20;
-    auto content = base::read_file(path, bytes_max);
-    if (!content) return content.error();
-    if (!base::valid_utf8(*content) || content->find('\0') != std::string::npos)
-        return line_error(path + ": the file must be saved as UTF-8");
-    if (constexpr std::string_view mark = "\xEF\xBB\xBF"; content->starts_with(mark)) content->erase(0, mark.size());
+    const auto bytes = base::read_file(path, bytes_max);
+    if (!bytes) return bytes.error();
+    auto content = base::decode_unicode(*bytes);
+    if (!content) return line_error(path + ", " + content.error().message.english());
     if (content->find('\n') == std::string::npos) std::ranges::replace(*content, '\r', '\n');
     std::vector<std::string> arguments;
     std::set<std::string> seen;

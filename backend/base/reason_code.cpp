@@ -31,6 +31,7 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::key_reserved, "KEY_RESERVED"},
     {ReasonCode::adoption_required, "ADOPTION_REQUIRED"},
     {ReasonCode::api_level_differs, "API_LEVEL_DIFFERS"},
+    {ReasonCode::weaker_rules, "WEAKER_RULES"},
 };
 constexpr std::pair<ReasonCode, std::string_view> cause_names[] = {
     {ReasonCode::key_reused, "KEY_REUSED"},

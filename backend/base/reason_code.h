@@ -50,6 +50,8 @@ enum class ReasonCode : unsigned char {
     bank_unavailable,  // a cause, like key_reused: the payment needs a bank that is absent or draining, and was not started
 
     api_level_differs,  // the client and the daemon cannot work together, so the client has not sent the call
+
+    weaker_rules,  // the risk rules would lift a control, and the request does not allow that
 };
 
 // gRPC's name for a status code, such as "NOT_FOUND".

@@ -95,6 +95,14 @@ Result<Amount> typed_amount(std::string_view written, Currency currency) {
     return invalid_argument(msg("%1 is ambiguous: write %2 or %3", text, whole, decimal));
 }
 
+Result<Amount> typed_limit(std::string_view written, Currency currency) {
+    if (lower(plain_text(written)) == "none") return Amount{0, currency};
+    auto amount = typed_amount(written, currency);
+    if (amount && amount->minor == 0)
+        return invalid_argument(msg("a limit of 0 is ambiguous; enter \"none\" for no limit, or an amount above 0"));
+    return amount;
+}
+
 Result<Amount> typed_change(std::string_view written, Currency currency) {
     const std::string plain = plain_text(written);
     for (const std::string_view minus : {"-", "\u2212"}) {

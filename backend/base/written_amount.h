@@ -20,5 +20,7 @@ DecimalReadings decimal_readings(std::string_view number);
 Result<Amount> typed_amount(std::string_view written, Currency currency);
 // The same, but it may begin with a minus sign.
 Result<Amount> typed_change(std::string_view written, Currency currency);
+// For a limit that is stored as zero if there is none. It takes "none" for that, and refuses 0, which could also mean "nothing".
+Result<Amount> typed_limit(std::string_view written, Currency currency);
 
 }  // namespace indoubt::base

@@ -369,7 +369,7 @@ constexpr void visit_fields(V& v, In<V, StatementEntry>& x) {
 template <class V>
 constexpr void visit_fields(V& v, In<V, Difference>& x) {
     v.name(1, "id", x.id);
-    v.word(2, "kind", x.kind, 3);
+    v.word(2, "kind", x.kind, 4);
     v.part(3, "entry", x.entry);
     v.zigzag(4, "statement_minor", x.statement_minor);
     v.zigzag(5, "ledger_minor", x.ledger_minor);

@@ -2,6 +2,7 @@
 #include "events/likeness.h"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <chrono>
 
@@ -104,7 +105,30 @@ Likeness likeness_of(const Payment& payment) {
     like.key = payment.idempotency_key;
     like.date = day_of(payment.execution_date);
     like.source = payment.source_row;
+    if (constexpr std::size_t uuid_size = 36; payment.refs.uetr.size() == uuid_size) like.uetr = base::lower(payment.refs.uetr);
     return like;
+}
+
+bool identifies_payment(std::string_view id) {
+    constexpr std::string_view placeholders = " notprovided notavailable nonref none null nil na nan unknown noid noref tbd ";
+    constexpr std::size_t row_digits_max = 3;
+    std::string letters = base::lower(id);
+    std::erase_if(letters, [](unsigned char c) { return c < 0x80 && std::isalnum(c) == 0; });
+    letters.erase(0, letters.find_first_not_of('0'));
+    const bool is_row_number = letters.size() <= row_digits_max && letters.find_first_not_of("0123456789") == std::string::npos;
+    return !is_row_number && !placeholders.contains(' ' + letters + ' ');
+}
+
+// Only rows of files have a message id. The keys of other payments are fewer, because each one is a term of the index.
+CorrectionKeys correction_keys(const Likeness& like) {
+    if (like.money.empty()) return {};
+    const std::string payer = like.money.substr(0, like.money.find(' ') + 1);
+    const bool is_row = !like.message_id.empty();
+    CorrectionKeys keys;
+    if (!like.uetr.empty()) keys.uetr = 'u' + payer + like.uetr;
+    if (is_row && identifies_payment(like.end_to_end_id)) keys.id = 'i' + payer + like.end_to_end_id;
+    if (is_row || !like.reference.empty()) keys.purpose = 'p' + like.money.substr(0, like.money.rfind(' ') + 1) + like.reference;
+    return keys;
 }
 
 bool comes_from_file(const Payment& payment) { return payment.follows.empty() && !payment.refs.file.empty(); }

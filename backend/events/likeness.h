@@ -2,6 +2,7 @@
 // The attributes that are compared to detect a duplicate payment. The rule is in service/payments/duplicates.h. The index of paid payments
 // (storage/tables/duplicate_index.h) and the service both derive them with these functions.
 #pragma once
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -33,10 +34,22 @@ struct Likeness {
     std::string reference, message_id, key;
     std::optional<Day> date;  // the execution date, if one was given
     SourceRow source = {};
+    std::string uetr = {};  // in lower case; empty unless it has the length of a UUID
 
     bool has_ids() const { return !end_to_end_id.empty() || !instruction_id.empty(); }
 };
 Likeness likeness_of(const Payment& payment);
+
+// Whether an end-to-end id names a payment, unlike a placeholder such as "N/A" or a short number, which counts the rows of a file.
+bool identifies_payment(std::string_view id);
+
+// What a payment shares with its correction, which has another amount or account. A key is empty if the payment lacks that part.
+struct CorrectionKeys {
+    std::string uetr, id;  // each with the payer
+    std::string purpose;   // the payer, the payee and the reference
+    std::array<const std::string*, 3> all() const { return {&uetr, &id, &purpose}; }
+};
+CorrectionKeys correction_keys(const Likeness& like);
 
 struct Record;
 

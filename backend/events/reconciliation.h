@@ -25,7 +25,7 @@ struct StatementEntry {
     friend bool operator==(const StatementEntry&, const StatementEntry&) = default;
 };
 
-enum class DifferenceKind : std::uint8_t { only_in_statement = 0, only_in_ledger = 1, amount = 2, balance = 3 };
+enum class DifferenceKind : std::uint8_t { only_in_statement = 0, only_in_ledger = 1, amount = 2, balance = 3, other_account = 4 };
 enum class DifferenceState : std::uint8_t { open = 0, resolved = 1, matched = 2, offset = 3 };
 
 struct Difference {

@@ -742,6 +742,17 @@
     </message>
 </context>
 <context>
+    <name>ChoiceBar</name>
+    <message>
+        <source>Answer</source>
+        <translation>回答</translation>
+    </message>
+    <message>
+        <source>Choose an answer...</source>
+        <translation>请选择一个回答…</translation>
+    </message>
+</context>
+<context>
     <name>CountRow</name>
     <message>
         <source>%1:</source>
@@ -815,6 +826,13 @@
     <message>
         <source>FAULT</source>
         <translation>故障</translation>
+    </message>
+</context>
+<context>
+    <name>Doubts</name>
+    <message>
+        <source>Nothing was done yet</source>
+        <translation>尚未执行任何操作</translation>
     </message>
 </context>
 <context>
@@ -7780,18 +7798,6 @@
         <translation>另有 %1 个账户资金不足。</translation>
     </message>
     <message>
-        <source>%1 more warnings are not shown.</source>
-        <translation>另有 %1 条警告未显示。</translation>
-    </message>
-    <message>
-        <source>Also pay the suspected duplicate</source>
-        <translation>同时支付疑似重复项</translation>
-    </message>
-    <message>
-        <source>Also pay all %1 suspected duplicates</source>
-        <translation>同时支付全部 %1 笔疑似重复项</translation>
-    </message>
-    <message>
         <source>Finished. Every row has a result.</source>
         <translation>已完成，每一行均有结果。</translation>
     </message>
@@ -7841,14 +7847,6 @@
         <translation>重新询问</translation>
     </message>
     <message>
-        <source>Discards your answers about the ignored columns and titles.</source>
-        <translation>清除你对被忽略的列和标题所作的回答。</translation>
-    </message>
-    <message>
-        <source>Also pay rows that name another holder</source>
-        <translation>同时支付户名属于其他账户的行</translation>
-    </message>
-    <message>
         <source>Rows whose payee differs from the holder of the account: %1</source>
         <translation>收款方与账户户名不一致的行：%1</translation>
     </message>
@@ -7883,6 +7881,18 @@
     <message>
         <source>Import file...</source>
         <translation>导入文件…</translation>
+    </message>
+    <message>
+        <source>Discards your answers for this layout, and asks about every unused column and title.</source>
+        <translation>丢弃你对此版式的回答，并逐一询问未使用的列和标题。</translation>
+    </message>
+    <message>
+        <source>Rows that this file marks as not to be paid, but that are still scheduled: %1. Open each one to cancel it.</source>
+        <translation>此文件标记为不支付、但仍处于预约状态的行：%1。请逐一打开并取消。</translation>
+    </message>
+    <message>
+        <source>%1 more notes are not shown.</source>
+        <translation>另有 %1 条说明未显示。</translation>
     </message>
 </context>
 <context>
@@ -7922,6 +7932,26 @@
     <message>
         <source>The number format is ambiguous in every row of the file. Your answer applies to all rows.</source>
         <translation>无法根据文件内容确定数字格式。您的选择将应用于所有行。</translation>
+    </message>
+    <message>
+        <source>Encoding</source>
+        <translation>编码</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>请选择…</translation>
+    </message>
+    <message>
+        <source>Use this encoding</source>
+        <translation>使用此编码</translation>
+    </message>
+    <message>
+        <source>Which text is correct?</source>
+        <translation>哪段文字是正确的？</translation>
+    </message>
+    <message>
+        <source>The file is not in Unicode. Choose the encoding that shows its text correctly. Your answer is kept for files with the same columns.</source>
+        <translation>该文件不是 Unicode 编码。请选择能正确显示其文字的编码。列相同的文件将沿用你的回答。</translation>
     </message>
 </context>
 <context>
@@ -8015,10 +8045,6 @@
     <message>
         <source>Choose...</source>
         <translation>请选择…</translation>
-    </message>
-    <message>
-        <source>Ignore</source>
-        <translation>忽略</translation>
     </message>
     <message>
         <source>Pay only the ticked values</source>
@@ -11747,14 +11773,6 @@
     <message>
         <source>Record the result</source>
         <translation>记录结果</translation>
-    </message>
-    <message>
-        <source>other account</source>
-        <translation>账户不符</translation>
-    </message>
-    <message>
-        <source>Entries with another account: %1.</source>
-        <translation>账户不符的条目：%1。</translation>
     </message>
 </context>
 <context>
@@ -20893,10 +20911,6 @@
     <message>
         <source>remark</source>
         <translation>说明</translation>
-    </message>
-    <message>
-        <source>Allow opposite outcomes for transactions with the same name. I have checked that they are unrelated.</source>
-        <translation>允许同名事务的结果相反。我已确认它们互不相关。</translation>
     </message>
     <message>
         <source>Outcome of each transaction</source>

@@ -1328,6 +1328,18 @@
         <translation>%1 中有一行超过了 %2 的长度上限</translation>
     </message>
     <message>
+        <source>unknown encoding "%1"</source>
+        <translation>未知的编码“%1”</translation>
+    </message>
+    <message>
+        <source>the text is not valid %1</source>
+        <translation>文本不是有效的 %1</translation>
+    </message>
+    <message>
+        <source>%1; save the file as UTF-8</source>
+        <translation>%1；请将文件另存为 UTF-8</translation>
+    </message>
+    <message>
         <source>the amount is too large</source>
         <translation>金额太大</translation>
     </message>
@@ -1354,6 +1366,70 @@
     <message>
         <source>the file size limit of this process is exceeded; raise it (ulimit -f, or LimitFSIZE= for a service)</source>
         <translation>已超出本进程的文件大小限制；请提高该限制（ulimit -f，或服务的 LimitFSIZE=）</translation>
+    </message>
+    <message>
+        <source>Pay although the name differs</source>
+        <translation>姓名不符，仍然支付</translation>
+    </message>
+    <message>
+        <source>Also pay suspected duplicates</source>
+        <translation>同时支付疑似重复的行</translation>
+    </message>
+    <message>
+        <source>Also pay rows that are listed twice</source>
+        <translation>同时支付重复列出的行</translation>
+    </message>
+    <message>
+        <source>Also pay rows that look like totals</source>
+        <translation>同时支付疑似合计的行</translation>
+    </message>
+    <message>
+        <source>Read the cells as they stand</source>
+        <translation>按单元格现有位置读取</translation>
+    </message>
+    <message>
+        <source>Accept the zeros</source>
+        <translation>接受这些零值</translation>
+    </message>
+    <message>
+        <source>Read the numbers as major units</source>
+        <translation>将数字按主单位读取</translation>
+    </message>
+    <message>
+        <source>Ignore the column</source>
+        <translation>忽略此列</translation>
+    </message>
+    <message>
+        <source>Ignore the title</source>
+        <translation>忽略此标题</translation>
+    </message>
+    <message>
+        <source>Accept a price of zero</source>
+        <translation>接受零价格</translation>
+    </message>
+    <message>
+        <source>Accept the unusual price</source>
+        <translation>接受异常价格</translation>
+    </message>
+    <message>
+        <source>Pay the same amounts again</source>
+        <translation>再次支付相同金额</translation>
+    </message>
+    <message>
+        <source>Settle although the holders differ</source>
+        <translation>持有人不同，仍然交收</translation>
+    </message>
+    <message>
+        <source>Load the weaker rules</source>
+        <translation>加载更宽松的规则</translation>
+    </message>
+    <message>
+        <source>Make another payment</source>
+        <translation>再支付一笔</translation>
+    </message>
+    <message>
+        <source>Allow opposite outcomes for unrelated transactions with the same name</source>
+        <translation>允许同名但无关的事务得到相反的结果</translation>
     </message>
     <message>
         <source>%1 ns</source>
@@ -1484,6 +1560,10 @@
         <translation>%1；若指千位，请写 %2</translation>
     </message>
     <message>
+        <source>a limit of 0 is ambiguous; enter "none" for no limit, or an amount above 0</source>
+        <translation>限额为 0 有歧义；不设限额请输入“none”，否则请输入大于 0 的金额</translation>
+    </message>
+    <message>
         <source>the request was interrupted and may have taken effect; its retry failed: %1</source>
         <translation>请求被中断，可能已生效；重试失败：%1</translation>
     </message>
@@ -1564,8 +1644,8 @@
         <translation>无法连接 %1 处的集群；请确认它正在运行（%2）</translation>
     </message>
     <message>
-        <source>the connection to the cluster at %1 was lost; repeat the request to get its result</source>
-        <translation>与 %1 处集群的连接已断开；请重新请求以获取结果</translation>
+        <source>the connection to the cluster at %1 was lost, so it is unknown whether the request took effect</source>
+        <translation>与 %1 处集群的连接已中断，因此不知道请求是否已生效</translation>
     </message>
     <message>
         <source>the call to %1 failed, or its response could not be decoded; a text field may not be valid UTF-8</source>
@@ -1650,6 +1730,10 @@
     <message>
         <source>%1 is already registered as "%2"</source>
         <translation>%1 已登记为“%2”</translation>
+    </message>
+    <message>
+        <source>the same request was sent before with the key %1, and its outcome was never shown, so it may be paid</source>
+        <translation>相同的请求此前已用幂等键 %1 发送过，且其结果从未显示，因此可能已经支付</translation>
     </message>
     <message>
         <source>this needs the built-in ledger, but %1 is an external account</source>
@@ -2264,10 +2348,6 @@
         <translation>日期：该账户直到 %1 才开立</translation>
     </message>
     <message>
-        <source>On %1, the bank paid %2 to %3, which cannot be tied to the account in the ledger. Confirm that account with the payee.</source>
-        <translation>银行于 %1 向 %3 支付了 %2，无法确认该账户就是账本中的账户。请向收款方核实该账户。</translation>
-    </message>
-    <message>
         <source>"%1" is not the letter, name or BIC of exactly one bank of this cluster</source>
         <translation>“%1”不能唯一对应此集群中某家银行的字母、名称或 BIC</translation>
     </message>
@@ -2412,8 +2492,8 @@
         <translation>疑似重复：%1</translation>
     </message>
     <message>
-        <source>an identical payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2</source>
-        <translation>已有一笔相同的预约支付，除非取消，否则将于 %1 支付；本行被拒绝：%2</translation>
+        <source>still scheduled for %1, although this file says not to pay it; to cancel it: %2</source>
+        <translation>此文件表示不支付，但它仍预约于 %1 执行；取消命令：%2</translation>
     </message>
     <message>
         <source>cannot check whether the file was already paid, so nothing was paid: %1</source>
@@ -2430,10 +2510,6 @@
     <message>
         <source>not decided yet; see `%1`</source>
         <translation>尚未决定；请查看 `%1`</translation>
-    </message>
-    <message>
-        <source>also paid, although its end-to-end id, parties and amount match %1</source>
-        <translation>同样支付，尽管端到端标识、收付款方和金额与%1相同</translation>
     </message>
     <message>
         <source>cannot open accounts at %1: %2</source>
@@ -2526,6 +2602,10 @@
     <message>
         <source>an amount that is not negative</source>
         <translation>非负的金额</translation>
+    </message>
+    <message>
+        <source>it repeats the payment on %1</source>
+        <translation>它与%1的支付重复</translation>
     </message>
     <message>
         <source>no mapping covers the title "%1"</source>
@@ -4016,6 +4096,10 @@
         <translation>锁已释放。</translation>
     </message>
     <message>
+        <source>the trade_price is zero; leave it empty for a position from the previous day</source>
+        <translation>trade_price 为零；前一日的持仓应将其留空</translation>
+    </message>
+    <message>
         <source>%1: only one of the prices %2 and %3 is a percentage</source>
         <translation>%1：价格 %2 和 %3 中只有一个是百分比</translation>
     </message>
@@ -4030,14 +4114,6 @@
     <message>
         <source>%1 is listed twice</source>
         <translation>%1 出现了两次</translation>
-    </message>
-    <message>
-        <source>The price was zero</source>
-        <translation>成交价确实为零</translation>
-    </message>
-    <message>
-        <source>the trade_price is zero; leave it empty for a position from the previous day</source>
-        <translation>trade_price 为零；前一日的持仓应将其留空</translation>
     </message>
     <message>
         <source>the contract %1 has no price</source>
@@ -4078,6 +4154,10 @@
     <message>
         <source>%1: further prices move by more than %2 percent</source>
         <translation>%1：还有价格的涨跌幅超过 %2％</translation>
+    </message>
+    <message>
+        <source>%1: a settlement price is zero</source>
+        <translation>%1：结算价为零</translation>
     </message>
     <message>
         <source>%1: the settlement price differs from the trade_price by more than %2 percent</source>
@@ -4132,10 +4212,6 @@
         <translation>已暂扣</translation>
     </message>
     <message>
-        <source>every amount equals that of %1; check that the prices are not an old file with a new date</source>
-        <translation>所有金额都与 %1 相同；请确认这不是只改了日期的旧价格文件</translation>
-    </message>
-    <message>
         <source>%1 The clearing house keeps %2 from rounding.</source>
         <translation>%1舍入差额 %2 归清算所。</translation>
     </message>
@@ -4170,6 +4246,10 @@
     <message>
         <source>%1 This day was run with other figures, so this is a correction that pays only the differences.</source>
         <translation>%1该日已按其他数据结算过，因此本次为更正，只收付差额。</translation>
+    </message>
+    <message>
+        <source>every amount equals that of %1; check that the prices are not an old file with a new date</source>
+        <translation>所有金额都与 %1 相同；请确认这不是只改了日期的旧价格文件</translation>
     </message>
     <message>
         <source>%1 was already run with other figures; to pay the differences, confirm it as a correction (--correct)</source>
@@ -4212,12 +4292,12 @@
         <translation>无法确定此编号是否已被使用：%1</translation>
     </message>
     <message>
-        <source>only some prices of %1 are percentages</source>
-        <translation>%1 的价格只有一部分是百分比</translation>
-    </message>
-    <message>
         <source>%1: the price is far from 100 percent of the face value</source>
         <translation>%1：价格与面值的 100％ 相差很大</translation>
+    </message>
+    <message>
+        <source>only some prices of %1 are percentages</source>
+        <translation>%1 的价格只有一部分是百分比</translation>
     </message>
     <message>
         <source>the seller lacks %1</source>
@@ -5380,12 +5460,12 @@
         <translation>%1。请在该服务器上核对数据，然后记录实际结果</translation>
     </message>
     <message>
-        <source>warning: %1</source>
-        <translation>警告：%1</translation>
-    </message>
-    <message>
         <source>transaction %1 is not in the decision record</source>
         <translation>事务 %1 不在决定记录中</translation>
+    </message>
+    <message>
+        <source>%1. If they are unrelated, use `indoubtctl branches resolve` with %2</source>
+        <translation>%1。如果它们互不相关，请使用 `indoubtctl branches resolve` 并加上 %2</translation>
     </message>
     <message>
         <source>this action does not apply to an XA transaction. After a mixed outcome, correct the data and use `tx forget`</source>
@@ -9756,6 +9836,10 @@
         <translation>发布已恢复</translation>
     </message>
     <message>
+        <source>warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
         <source>the destination has not confirmed the last events</source>
         <translation>接收方尚未确认最近的事件</translation>
     </message>
@@ -10728,42 +10812,6 @@
         <translation>%1 未清算支付的总额过大</translation>
     </message>
     <message>
-        <source>not valid %1</source>
-        <translation>不是有效的 %1</translation>
-    </message>
-    <message>
-        <source>not valid %1 (declared %2)</source>
-        <translation>不是有效的 %1（声明为 %2）</translation>
-    </message>
-    <message>
-        <source>the file is invalid or truncated %1 text; save it as UTF-8</source>
-        <translation>文件的 %1 文本无效或被截断；请另存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>by its byte order mark</source>
-        <translation>通过字节顺序标记</translation>
-    </message>
-    <message>
-        <source>the file is not text: it contains NUL bytes; save it as UTF-8 text</source>
-        <translation>文件不是文本：含有 NUL 字节；请另存为 UTF-8 文本</translation>
-    </message>
-    <message>
-        <source>unknown encoding "%1"; save the file as UTF-8</source>
-        <translation>未知编码“%1”；请将文件另存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>not valid %1 (declared %2); save the file as UTF-8</source>
-        <translation>不是有效的 %1（声明为 %2）；请将文件保存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>%1, although other lines are; save the whole file as UTF-8</source>
-        <translation>%1，但其他行有效；请将整个文件另存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>%1, and no other encoding could be detected; save the file as UTF-8</source>
-        <translation>%1，且未能识别出其他编码；请将文件另存为 UTF-8</translation>
-    </message>
-    <message>
         <source>unknown field "%1"; the fields are %2</source>
         <translation>未知字段“%1”；可用字段：%2</translation>
     </message>
@@ -10776,8 +10824,8 @@
         <translation>%1 不能为“%2”（允许的值：%3）</translation>
     </message>
     <message>
-        <source>unknown setting "%1"; the settings are units, header-line, sheet, currency, dates and decimal, and columns follow a line [columns]</source>
-        <translation>未知设置“%1”；可用设置为 units、header-line、sheet、currency、dates 和 decimal，各列应写在 [columns] 行之后</translation>
+        <source>unknown setting "%1"; the settings are units, header-line, sheet, encoding, currency, dates and decimal, and columns follow a line [columns]</source>
+        <translation>未知的设置“%1”；可用的设置有 units、header-line、sheet、encoding、currency、dates 和 decimal，各列写在 [columns] 行之后</translation>
     </message>
     <message>
         <source>expected NAME = VALUE, found "%1"</source>
@@ -10812,6 +10860,10 @@
         <translation>文件的表头下没有支付</translation>
     </message>
     <message>
+        <source>its amount is the sum of the rows above it, so it may be a total</source>
+        <translation>其金额等于上方各行之和，因此可能是合计</translation>
+    </message>
+    <message>
         <source>a file can contain at most %1 payments; split it</source>
         <translation>单个文件最多包含 %1 笔支付；请拆分文件</translation>
     </message>
@@ -10820,12 +10872,8 @@
         <translation>文件中没有映射所指定的列“%1”</translation>
     </message>
     <message>
-        <source>its amount is the sum of the rows above it; check that it is not a total</source>
-        <translation>其金额等于上方各行之和；请确认它不是合计行</translation>
-    </message>
-    <message>
-        <source>these lines are read as payments, although each is the sum of the rows above it: %1</source>
-        <translation>以下各行虽等于其上方各行之和，仍按付款读取：%1</translation>
+        <source>its date is 0, while other rows have a date</source>
+        <translation>其日期为 0，而其他行都有日期</translation>
     </message>
     <message>
         <source>the amount %1 contains a comma and must be quoted</source>
@@ -10876,6 +10924,10 @@
         <translation>为 %1，而“%2”为 %3；请删除不应支付的列</translation>
     </message>
     <message>
+        <source>an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it</source>
+        <translation>有一个账号从第 16 位起全是零；可能被电子表格舍入了</translation>
+    </message>
+    <message>
         <source>column "%1" contains "%2"; clear the cell to import this payment</source>
         <translation>“%1”列的值为“%2”；如需导入该支付，请清空该单元格</translation>
     </message>
@@ -10912,12 +10964,12 @@
         <translation>已忽略的列：%1</translation>
     </message>
     <message>
-        <source>%1: the date 0 is read as an empty cell</source>
-        <translation>%1：日期 0 按空单元格处理</translation>
+        <source>skipped the title on line %1: "%2"</source>
+        <translation>已跳过第 %1 行的标题：“%2”</translation>
     </message>
     <message>
-        <source>an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it</source>
-        <translation>有一个账号从第 16 位起全是零；可能被电子表格舍入了</translation>
+        <source>%1; save the file as UTF-8, or specify its encoding with --encoding, such as windows-1252 or gb18030</source>
+        <translation>%1；请将文件另存为 UTF-8，或用 --encoding 指定其编码，例如 windows-1252 或 gb18030</translation>
     </message>
     <message>
         <source>"%1" is a spreadsheet placeholder for an error or a column that is too narrow; correct the cell and export the file again</source>
@@ -10970,6 +11022,10 @@
     <message>
         <source>"%1" is not a valid date: %2</source>
         <translation>“%1”不是有效日期：%2</translation>
+    </message>
+    <message>
+        <source>"%1" may mean another unit, such as cents or pence</source>
+        <translation>“%1”可能表示另一种单位，例如分或便士</translation>
     </message>
     <message>
         <source>the debtor's account</source>
@@ -11212,12 +11268,8 @@
         <translation>“%1”与上方的 %2 笔支付不符</translation>
     </message>
     <message>
-        <source>skipped the title on line %1: "%2"</source>
-        <translation>已跳过第 %1 行的标题：“%2”</translation>
-    </message>
-    <message>
-        <source>Ignore the title</source>
-        <translation>忽略此标题</translation>
+        <source>Use "%1" as %2</source>
+        <translation>将“%1”用作 %2</translation>
     </message>
     <message>
         <source>"%1" looks like a row of the table, but is above the header</source>
@@ -11228,20 +11280,8 @@
         <translation>标题“%1”可能改变各行的含义</translation>
     </message>
     <message>
-        <source>the column "%1" is not read, but its value "%2" may change the meaning of the row</source>
-        <translation>列“%1”不会被读取，但其值“%2”可能改变该行的含义</translation>
-    </message>
-    <message>
         <source>%1; if it belongs to the number before it, quote that number</source>
         <translation>%1；如果它属于前一个数字，请给该数字加引号</translation>
-    </message>
-    <message>
-        <source>%1; if this is the column %2, rename it</source>
-        <translation>%1；如果这就是 %2 列，请将其改名</translation>
-    </message>
-    <message>
-        <source>Ignore the column</source>
-        <translation>忽略此列</translation>
     </message>
     <message>
         <source>the row is in %1, but the title "%2" names %3</source>
@@ -11372,6 +11412,10 @@
         <translation>表头必须恰有一列“%1”；必需的列为 %2</translation>
     </message>
     <message>
+        <source>the table has no header; add a line that names its columns, and map them by name</source>
+        <translation>表格没有表头；请添加一行列名，并按名称映射</translation>
+    </message>
+    <message>
         <source>the row is hidden or filtered out; show it or delete it</source>
         <translation>该行已隐藏或被筛选掉；请显示或删除该行</translation>
     </message>
@@ -11444,20 +11488,28 @@
         <translation>有 %1 个字段，表头有 %2 个</translation>
     </message>
     <message>
+        <source>two cells look like the one number %1; quote it, or quote both cells</source>
+        <translation>两个单元格看起来是同一个数字 %1；请为它加上引号，或为两个单元格都加上引号</translation>
+    </message>
+    <message>
+        <source>%1, and its date is in the wrong column</source>
+        <translation>%1，且其日期位于错误的列</translation>
+    </message>
+    <message>
         <source>the number %1 contains a comma and must be quoted</source>
         <translation>数字 %1 包含逗号，必须加引号</translation>
     </message>
     <message>
-        <source>%1: the number of fields is %2, but other rows have %3; check that no cell is shifted</source>
-        <translation>%1：有 %2 个字段，而其他行有 %3 个；请确认单元格没有错位</translation>
+        <source>it has %1 fields, but other rows have %2</source>
+        <translation>它有 %1 个字段，而其他行有 %2 个</translation>
+    </message>
+    <message>
+        <source>%1: the number of fields is %2, but other rows have %3</source>
+        <translation>%1：字段数为 %2，而其他行为 %3</translation>
     </message>
     <message>
         <source>%1: there are fewer fields than in the header, so the last columns are read as empty</source>
         <translation>%1：字段少于表头，最后几列按空值读取</translation>
-    </message>
-    <message>
-        <source>%1: two cells look like one number with a thousands separator; if they are, quote it</source>
-        <translation>%1：两个单元格像是一个带千位分隔符的数字；如果是，请加引号</translation>
     </message>
     <message>
         <source>cell %1: %2</source>
@@ -11564,8 +11616,8 @@
         <translation>该文件是%1；请另存为 Excel 工作簿（.xlsx）或 CSV</translation>
     </message>
     <message>
-        <source>the file does not declare an encoding; read as %1, based on "%2"</source>
-        <translation>文件未声明编码；根据“%2”按 %1 读取</translation>
+        <source>the file is read as %1</source>
+        <translation>文件按 %1 读取</translation>
     </message>
     <message>
         <source>a row can have at most %1 columns</source>
@@ -11580,12 +11632,16 @@
         <translation>有 %1 个字符，最多允许 %2 个</translation>
     </message>
     <message>
+        <source>the column "%1" is not read, but its value "%2" may change the meaning of the row</source>
+        <translation>列“%1”不会被读取，但其值“%2”可能改变该行的含义</translation>
+    </message>
+    <message>
         <source>%1; choose one with --sheet: %2</source>
         <translation>%1；请用 --sheet 选择一个：%2</translation>
     </message>
     <message>
-        <source>%1. The encoding is probably %2, in which the file contains the word "%3". Save it as UTF-8, or declare that encoding in the first line</source>
-        <translation>%1。编码很可能是 %2，按此编码文件中含有“%3”一词。请另存为 UTF-8，或在第一行声明该编码</translation>
+        <source>%1; save the file as UTF-8, or declare its encoding in the first line</source>
+        <translation>%1；请将文件另存为 UTF-8，或在第一行声明其编码</translation>
     </message>
     <message>
         <source>the file has a DOCTYPE; document types and custom entities are not allowed in payment files</source>
@@ -11688,10 +11744,6 @@
         <translation>没有参与者使用银行代码 %1，也没有名为 %2 的已知账户</translation>
     </message>
     <message>
-        <source>rule %1: %2</source>
-        <translation>规则 %1：%2</translation>
-    </message>
-    <message>
         <source>it cannot match any possible value of %1</source>
         <translation>%1 取任何可能的值都无法匹配</translation>
     </message>
@@ -11700,8 +11752,28 @@
         <translation>内部账户不会是付款方或收款方；请写 account:%1</translation>
     </message>
     <message>
+        <source>rule %1: %2</source>
+        <translation>规则 %1：%2</translation>
+    </message>
+    <message>
         <source>rule %1 has %2 warnings in all</source>
         <translation>规则 %1 共有 %2 条警告</translation>
+    </message>
+    <message>
+        <source>the block list %1 would no longer be enforced</source>
+        <translation>黑名单 %1 将不再生效</translation>
+    </message>
+    <message>
+        <source>rule %1 would be replaced by one that cannot match as written: %2</source>
+        <translation>规则 %1 将被一条按其写法无法命中的规则取代：%2</translation>
+    </message>
+    <message>
+        <source>no rule would be enforced any more</source>
+        <translation>将不再有任何规则生效</translation>
+    </message>
+    <message>
+        <source>the account belongs to %1, not to %2</source>
+        <translation>该账户属于 %1，而不是 %2</translation>
     </message>
     <message>
         <source>not checked</source>
@@ -11734,6 +11806,18 @@
     <message>
         <source>opening balance</source>
         <translation>期初余额</translation>
+    </message>
+    <message>
+        <source>other account</source>
+        <translation>其他账户</translation>
+    </message>
+    <message>
+        <source>The bank paid %1, which the ledger does not name. Confirm that account with the payee.</source>
+        <translation>银行向 %1 付款，而账本未记载该账户。请与收款人核实该账户。</translation>
+    </message>
+    <message>
+        <source>The bank paid %1, but the ledger has %2. Confirm that account with the payee: resolving this accepts it from now on.</source>
+        <translation>银行向 %1 付款，但账本记载的是 %2。请与收款人核实该账户：处理此差异后，该账户今后将被接受。</translation>
     </message>
     <message>
         <source>no leg debits the account of the debtor, %1</source>
@@ -14332,8 +14416,8 @@
         <translation>wait_ms：最大为 %1</translation>
     </message>
     <message>
-        <source>the primary gateway at %1 did not respond, so it is unknown whether the request took effect; repeat the request to get its result</source>
-        <translation>位于 %1 的主网关未响应，请求是否生效未知；请重复该请求以获取结果</translation>
+        <source>the primary gateway at %1 did not respond, so it is unknown whether the request took effect; repeat it with the same idempotency key to get its result</source>
+        <translation>%1 处的主网关没有响应，因此不知道请求是否已生效；请用相同的幂等键重试以获取其结果</translation>
     </message>
     <message>
         <source>there was no primary gateway</source>
@@ -14916,16 +15000,16 @@
         <translation>使用此幂等键的另一个调用正在等待节点 %1；请稍后重复本次调用</translation>
     </message>
     <message>
-        <source>in addition to %1 for the same account and reference, %2</source>
-        <translation>另有一笔账户和参考号相同的 %1，%2</translation>
+        <source>the same UETR</source>
+        <translation>相同的 UETR</translation>
     </message>
     <message>
-        <source>scheduled for %1. Cancel that payment if this one replaces it</source>
-        <translation>预约于 %1 执行。如果本笔用于替代它，请取消那一笔</translation>
+        <source>the same payer and id within 5 days, with another amount or account</source>
+        <translation>5 天内付款人和 ID 相同，但金额或账户不同</translation>
     </message>
     <message>
-        <source>paid on %1</source>
-        <translation>支付于 %1</translation>
+        <source>the same accounts and reference within 5 days, with another amount</source>
+        <translation>5 天内账户和附言相同，但金额不同</translation>
     </message>
     <message>
         <source>the daily total is unknown while a bank is unreachable; try again</source>
@@ -19720,12 +19804,12 @@
         <translation>交易需要大于零的价格或金额</translation>
     </message>
     <message>
-        <source>quantity times price: %1; specify the agreed amount instead of the price</source>
-        <translation>数量乘以价格：%1；请填写约定的金额，而不是价格</translation>
-    </message>
-    <message>
         <source>quantity times price is %1, but the amount is %2</source>
         <translation>数量乘以价格为 %1，但金额为 %2</translation>
+    </message>
+    <message>
+        <source>quantity times price: %1; specify the agreed amount too</source>
+        <translation>数量乘以价格：%1；请同时指定约定的金额</translation>
     </message>
     <message>
         <source>no vote</source>
@@ -21002,6 +21086,118 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the connection to the cluster at %1 was lost; repeat the request to get its result</source>
+        <translation type="vanished">与 %1 处集群的连接已断开；请重新请求以获取结果</translation>
+    </message>
+    <message>
+        <source>On %1, the bank paid %2 to %3, which cannot be tied to the account in the ledger. Confirm that account with the payee.</source>
+        <translation type="vanished">银行于 %1 向 %3 支付了 %2，无法确认该账户就是账本中的账户。请向收款方核实该账户。</translation>
+    </message>
+    <message>
+        <source>an identical payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2</source>
+        <translation type="vanished">已有一笔相同的预约支付，除非取消，否则将于 %1 支付；本行被拒绝：%2</translation>
+    </message>
+    <message>
+        <source>also paid, although its end-to-end id, parties and amount match %1</source>
+        <translation type="vanished">同样支付，尽管端到端标识、收付款方和金额与%1相同</translation>
+    </message>
+    <message>
+        <source>The price was zero</source>
+        <translation type="vanished">成交价确实为零</translation>
+    </message>
+    <message>
+        <source>not valid %1</source>
+        <translation type="vanished">不是有效的 %1</translation>
+    </message>
+    <message>
+        <source>not valid %1 (declared %2)</source>
+        <translation type="vanished">不是有效的 %1（声明为 %2）</translation>
+    </message>
+    <message>
+        <source>the file is invalid or truncated %1 text; save it as UTF-8</source>
+        <translation type="vanished">文件的 %1 文本无效或被截断；请另存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>by its byte order mark</source>
+        <translation type="vanished">通过字节顺序标记</translation>
+    </message>
+    <message>
+        <source>the file is not text: it contains NUL bytes; save it as UTF-8 text</source>
+        <translation type="vanished">文件不是文本：含有 NUL 字节；请另存为 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>unknown encoding "%1"; save the file as UTF-8</source>
+        <translation type="vanished">未知编码“%1”；请将文件另存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>not valid %1 (declared %2); save the file as UTF-8</source>
+        <translation type="vanished">不是有效的 %1（声明为 %2）；请将文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1, although other lines are; save the whole file as UTF-8</source>
+        <translation type="vanished">%1，但其他行有效；请将整个文件另存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1, and no other encoding could be detected; save the file as UTF-8</source>
+        <translation type="vanished">%1，且未能识别出其他编码；请将文件另存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>unknown setting "%1"; the settings are units, header-line, sheet, currency, dates and decimal, and columns follow a line [columns]</source>
+        <translation type="vanished">未知设置“%1”；可用设置为 units、header-line、sheet、currency、dates 和 decimal，各列应写在 [columns] 行之后</translation>
+    </message>
+    <message>
+        <source>its amount is the sum of the rows above it; check that it is not a total</source>
+        <translation type="vanished">其金额等于上方各行之和；请确认它不是合计行</translation>
+    </message>
+    <message>
+        <source>these lines are read as payments, although each is the sum of the rows above it: %1</source>
+        <translation type="vanished">以下各行虽等于其上方各行之和，仍按付款读取：%1</translation>
+    </message>
+    <message>
+        <source>%1: the date 0 is read as an empty cell</source>
+        <translation type="vanished">%1：日期 0 按空单元格处理</translation>
+    </message>
+    <message>
+        <source>%1; if this is the column %2, rename it</source>
+        <translation type="vanished">%1；如果这就是 %2 列，请将其改名</translation>
+    </message>
+    <message>
+        <source>%1: the number of fields is %2, but other rows have %3; check that no cell is shifted</source>
+        <translation type="vanished">%1：有 %2 个字段，而其他行有 %3 个；请确认单元格没有错位</translation>
+    </message>
+    <message>
+        <source>%1: two cells look like one number with a thousands separator; if they are, quote it</source>
+        <translation type="vanished">%1：两个单元格像是一个带千位分隔符的数字；如果是，请加引号</translation>
+    </message>
+    <message>
+        <source>the file does not declare an encoding; read as %1, based on "%2"</source>
+        <translation type="vanished">文件未声明编码；根据“%2”按 %1 读取</translation>
+    </message>
+    <message>
+        <source>%1. The encoding is probably %2, in which the file contains the word "%3". Save it as UTF-8, or declare that encoding in the first line</source>
+        <translation type="vanished">%1。编码很可能是 %2，按此编码文件中含有“%3”一词。请另存为 UTF-8，或在第一行声明该编码</translation>
+    </message>
+    <message>
+        <source>the primary gateway at %1 did not respond, so it is unknown whether the request took effect; repeat the request to get its result</source>
+        <translation type="vanished">位于 %1 的主网关未响应，请求是否生效未知；请重复该请求以获取结果</translation>
+    </message>
+    <message>
+        <source>in addition to %1 for the same account and reference, %2</source>
+        <translation type="vanished">另有一笔账户和参考号相同的 %1，%2</translation>
+    </message>
+    <message>
+        <source>scheduled for %1. Cancel that payment if this one replaces it</source>
+        <translation type="vanished">预约于 %1 执行。如果本笔用于替代它，请取消那一笔</translation>
+    </message>
+    <message>
+        <source>paid on %1</source>
+        <translation type="vanished">支付于 %1</translation>
+    </message>
+    <message>
+        <source>quantity times price: %1; specify the agreed amount instead of the price</source>
+        <translation type="vanished">数量乘以价格：%1；请填写约定的金额，而不是价格</translation>
     </message>
     <message>
         <source>the first payment that names its bank</source>

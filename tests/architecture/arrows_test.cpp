@@ -65,7 +65,7 @@ const Fence kFences[] = {
      "the service's logic works on plain values; protobuf and gRPC stay in service/convert and service/grpc"},
     {"^sqlite3\\.h$", "^(backend/storage/|tests/)", "only storage speaks SQLite"},
     {"^zstd\\.h$", "^backend/storage/", "only storage packs what it keeps"},
-    {"^utf8proc", "^backend/base/(shown_text|spelling)\\.cpp$", "when two texts are the same, and how wide one is, are each said in one place"},
+    {"^utf8proc", "^backend/base/(charset|shown_text|spelling)\\.cpp$", "when two texts are the same, and how wide one is, are each said in one place"},
     {"^zip\\.h$", "^(backend/payments/workbook/archive\\.cpp$|tests/fuzz/)", "zip archives are unpacked in one place, which enforces the limits"},
     {"^pugixml", "^(backend/(payments/(files|camt|workbook)|client/import)/|tests/)", "XML is read and written only for payment files and statements"},
     {"^absl/", "^(backend/(base/(encoding|shell_command|strings|time_text|time_zone)\\.cpp$|net/(transport|http)/|engine/runtime/keys\\.h$)|packaging/cmake/.*_precompiled\\.h$)", "absl is what gRPC brings: it stays in transport, behind the text and time functions of base, and in the one table of runtime whose speed rests on it"},

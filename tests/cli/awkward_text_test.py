@@ -20,8 +20,9 @@ CONVERTED = ["0001234567", "-1 EUR", "12E3"]
 PAYER, PAYEE, FOREIGN = "0001234567", "shop", "4000123456789010123"
 SECRETS = "Ida Berg", "7,654.32", "7654.32"
 EXPORTS = [("payment", "list"), ("tx", "list"), ("account", "list"), ("events",), ("audit",)]
-# These run until they are stopped, or work without a cluster for a long time.
-ENDLESS = {"consume", "database drill", "cluster demo", "traffic", "lesson serve", "bench commit", "bench log", "explore", "cost"}
+# These would run for a long time. Each gets the text in a place where it ends the command, or a limit.
+SHORTENED = {"database drill": ["{}"], "cluster demo": ["--dir=/dev/null/{}"], "traffic": ["--count=1", "--as={}"], "bench commit": ["--protocol={}"],
+             "bench log": ["--events={}"], "explore": ["--protocol={}"], "cost": ["--protocol={}"]}
 
 
 def plant(daemon):
@@ -76,16 +77,17 @@ def commands_of(daemon, path=()):
 
 def every_command_keeps_text_as_text(daemon):
     keys = plant(daemon)
-    commands = [command for command in commands_of(daemon) if " ".join(command[0]) not in ENDLESS]
+    commands = list(commands_of(daemon))
     assert len(commands) > 150, len(commands)
     # Those that only read come first, and those that stop nodes last.
     commands.sort(key=lambda command: (command[0][0] == "node", not re.search("list|show|history|report|advise|timeline", " ".join(command[0]))))
     printed = []
     for path, arguments, options in commands:
-        for text in keys[:15] if "payment" in arguments and path[-1] in ("show", "advise", "payment") else AWKWARD[1:3] if arguments or options else [""]:
+        short = SHORTENED.get(" ".join(path), [])
+        for text in keys[:15] if "payment" in arguments and path[-1] in ("show", "advise", "payment") else AWKWARD[1:3] if arguments or options or short else [""]:
             known = {"directory": AWKWARD[1], "account": PAYER, "--account": PAYER, "node": "B", "--output": "out.csv", "--since": "2020-01-01T00:00Z"}
             words = [f"{name}={known.get(name, text)}" for name in options] + ["--"] * bool(arguments) + [known.get(name, text) for name in arguments]
-            printed += check_output(daemon.run(*path, *words, codes=(0, 1, 2, 3)), keys)
+            printed += check_output(daemon.run(*path, *(word.replace("{}", text) for word in short), *words, codes=(0, 1, 2, 3)), keys)
     assert {word for words in printed for word in words} >= set(AWKWARD), printed
 
 
@@ -109,6 +111,20 @@ def rows_of(text):
     rows = list(csv.reader(io.StringIO(text.removeprefix("\ufeff"), newline="")))
     equal({len(row) for row in rows}, {len(rows[0])})
     return rows
+
+
+def every_list_writes_a_file(daemon):
+    plant(daemon)
+    file, written = daemon.directory / "out.csv", {}
+    for path, *_ in commands_of(daemon):
+        if path[-1] == "list" and path[0] not in ("risk", "type"):  # These two print a file for `load`.
+            file.unlink(missing_ok=True)
+            if daemon.run(*path, "--output", file, "--raw", codes=(0, 2)).exit_code == 0 and file.stat().st_size:
+                written[path[0]] = rows_of(file.read_bytes().decode())
+            assert file.exists() or path[0] == "branches", path  # No server is attached.
+    equal(len(written["node"]), 1 + len(daemon.json("node", "list")["nodes"]))
+    scheduled = {cell for row in written["scheduled"] for cell in row}
+    assert "'=planted(1)" in scheduled and "=planted(1)" not in scheduled and "2099-01-01" in scheduled, scheduled
 
 
 def files_are_protected_and_private(daemon):
@@ -187,6 +203,6 @@ def only_one_type_builds_commands(_):
 
 if __name__ == "__main__":
     run_parts(__doc__, commands=(Daemon, [every_command_keeps_text_as_text]), daemon=(Daemon, [
-        only_one_type_builds_commands, a_printed_command_acts_on_its_own_payment, files_are_protected_and_private, an_incomplete_export_fails,
+        only_one_type_builds_commands, a_printed_command_acts_on_its_own_payment, every_list_writes_a_file, files_are_protected_and_private, an_incomplete_export_fails,
         an_offered_option_names_its_column, an_export_says_that_a_committed_payment_was_closed_as_unpaid,
         outsiders_learn_nothing_about_another_customer]))

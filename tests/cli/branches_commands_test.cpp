@@ -129,7 +129,7 @@ class BranchesCommandsTest : public QObject {
         QCOMPARE(before - static_cast<qsizetype>(m_servers.prepared()), 2 * interrupted);
     }
 
-    void opposite_outcomes_for_namesakes_get_a_warning() {
+    void opposite_outcomes_for_namesakes_are_a_doubt() {
         const std::size_t before = m_servers.prepared();
         QVERIFY(run("list").out.contains("has the same name"));
         QCOMPARE(run("show order-1").code, 2);
@@ -137,9 +137,11 @@ class BranchesCommandsTest : public QObject {
         QCOMPARE(run("resolve order-1 --server pg --commit --reason paid").code, 0);
         QCOMPARE(run("resolve " + id_at("pg", "order-2") + " --commit --reason paid").code, 0);
         const auto one = run("resolve order-1 --rollback --reason unrelated");
-        QVERIFY2(one.code == 0 && one.err.contains("the opposite outcome"), one.text());
+        QVERIFY2(one.code == 1 && one.err.contains("the opposite outcome"), one.text());
         const auto many = run("resolve --filter ref:order-2 --rollback --reason unrelated --yes");
-        QVERIFY2(many.code == 0 && many.out.count("the opposite outcome") == 1, many.text());
+        QVERIFY2(many.code == 1 && many.out.count("the opposite outcome") == 1, many.text());
+        QCOMPARE(m_servers.prepared(), before - 2);
+        QCOMPARE(run("resolve --filter ref:order-1,order-2 --rollback --reason unrelated --yes --allow-namesakes").code, 0);
         QCOMPARE(m_servers.prepared(), before - 4);
     }
 

@@ -10,6 +10,7 @@
 #include <QTemporaryDir>
 #include <thread>
 
+#include "base/doubt.h"
 #include "client/api/running.h"
 #include "places/xa/monitor.h"
 #include "places/xa/pages.h"
@@ -339,6 +340,7 @@ class XaWindowTest : public QObject {
         m_user.type("resolve.reason", "another shop's order");
         EVENTUALLY(m_user.visible("resolve.namesakes"));
         QVERIFY(!m_user.enabled("dialog.act"));
+        QCOMPARE(m_user.visible<QAbstractButton>("resolve.namesakes")->text(), base::doubt_words(base::DoubtKind::namesake).button);
         m_user.visible<QAbstractButton>("resolve.namesakes")->click();
         QVERIFY(m_user.resolve("another shop's order", "1 rolled back"));
         QCOMPARE(paidOrders(30, 30), "30");

@@ -50,7 +50,7 @@ bool take_bounds(Context& context, client::OperatorClient& client, const ChangeO
                                       {&options.ceiling, &events::AccountSettings::ceiling_minor},
                                       {&options.day_limit, &events::AccountSettings::day_limit_minor}}) {
         if (text->empty()) continue;
-        auto minor = typed_bound(*text, row->currency);
+        auto minor = typed_bound(*text, row->currency, text == &options.floor);
         if (!context.take(minor)) return false;
         order.settings.*bound = *minor;
     }
@@ -133,11 +133,10 @@ void close(Context& context, const ChangeOptions& options) {
 
 }  // namespace
 
-base::Result<std::int64_t> typed_bound(const std::string& written, base::Currency currency) {
-    const bool below = written.starts_with('-');
-    const auto amount = base::typed_amount(below ? std::string_view(written).substr(1) : std::string_view(written), currency);
+base::Result<std::int64_t> typed_bound(const std::string& written, base::Currency currency, bool is_minimum) {
+    const auto amount = is_minimum ? base::typed_change(written, currency) : base::typed_limit(written, currency);
     if (!amount) return amount.error();
-    return below ? -amount->minor : amount->minor;
+    return amount->minor;
 }
 
 std::string settings_text(const view::AccountRow& row) {
@@ -162,8 +161,8 @@ void add_account_limits(CLI::App& command, std::string& minimum, std::string& ma
     command.add_option("--min-balance", minimum, "the minimum balance; -500.00 is the same as --overdraft 500.00")
         ->type_name("DECIMAL")
         ->excludes(overdraft);
-    command.add_option("--max-balance", maximum, "the maximum balance; 0 means no limit")->type_name("DECIMAL");
-    command.add_option("--daily-limit", daily_limit, "the maximum total of debits per day, counted from now; 0 means no limit")
+    command.add_option("--max-balance", maximum, "the maximum balance, or none")->type_name("DECIMAL");
+    command.add_option("--daily-limit", daily_limit, "the maximum total of debits per day, counted from now, or none")
         ->type_name("DECIMAL");
 }
 

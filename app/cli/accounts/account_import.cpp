@@ -32,15 +32,15 @@ void print_account_plan(const Context& context, const workload::AccountPlan& pla
 
 void import_accounts(Context& context, client::OperatorClient& client, const AccountImportOptions& options) {
     workload::TableFile file = options.file;
-    const auto plan = workload::plan_account_file(client, file);
-    if (!plan) return fail_table(context, plan.error(), {&file});
-    print_warnings(context, file.warnings);
-    if (options.dry_run) return print_account_plan(context, *plan, file.warnings);
+    const auto plan = read_tables(context, {&file}, [&] { return workload::plan_account_file(client, file); });
+    if (!plan) return;
+    print_notes(context, file.notes);
+    if (options.dry_run) return print_account_plan(context, *plan, file.notes);
     if (!context.json) say("{}\n", workload::plan_text(*plan).english());
     if (!plan->to_open.empty() && !confirmed(context, options.yes, "Open the new accounts")) return;
     const auto opened = workload::open_planned(client, *plan, context.actor);
     if (!context.take(opened)) return;
-    if (context.json) return context.print({{"opened", *opened}, {"existing", plan->existing}, {"warnings", file.warnings}});
+    if (context.json) return context.print({{"opened", *opened}, {"existing", plan->existing}, {"warnings", file.notes}});
     say("Accounts opened: {}.\n", *opened);
 }
 
@@ -54,7 +54,7 @@ void add_account_import(CLI::App& account, Context& context) {
         ->type_name("FILE");
     command->add_flag("--dry-run", options->dry_run, "only show the accounts that would be opened");
     command->add_flag("--yes", options->yes, "do not ask for confirmation");
-    add_table_options(*command, options->file.answers, false);
+    add_table_options(*command, context, options->file.answers, false);
     command->callback([&context, options] { context.connected(import_accounts, *options); });
 }
 

@@ -13,7 +13,7 @@ void add_account_changes(CLI::App& account, Context& context);
 void add_account_limits(CLI::App& command, std::string& minimum, std::string& maximum, std::string& daily_limit);
 
 // Parses a limit. As a minimum balance, "-500.00" is an overdraft limit.
-base::Result<std::int64_t> typed_bound(const std::string& written, base::Currency currency);
+base::Result<std::int64_t> typed_bound(const std::string& written, base::Currency currency, bool is_minimum);
 
 // The account's non-default settings; empty if there are none.
 std::string settings_text(const view::AccountRow& row);

@@ -98,6 +98,9 @@ void print_differences(std::span<const statements::DifferenceRow> rows) {
                    difference_state(row.state) + (row.closed_by.empty() ? "" : " by " + row.closed_by + ": " + row.reason)});
     }
     table.print();
+    for (const statements::DifferenceRow& row : rows)
+        if (row.difference.kind == events::DifferenceKind::other_account && row.state == events::DifferenceState::open)
+            say("{}: {}\n", row.difference.id, statements::other_account_text(row.difference));
 }
 
 void add_difference_commands(CLI::App& app, Context& context) {

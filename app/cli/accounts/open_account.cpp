@@ -33,7 +33,7 @@ bool take_life(Context& context, const OpenOptions& options, events::AccountLine
                                       {&options.ceiling, &line.ceiling_minor},
                                       {&options.day_limit, &line.day_limit_minor}}) {
         if (text->empty()) continue;
-        auto typed = typed_bound(*text, line.currency);
+        auto typed = typed_bound(*text, line.currency, text == &options.floor);
         if (!context.take(typed)) return false;
         *minor = *typed;
     }
@@ -96,7 +96,7 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     };
     auto opened = lost ? restore() : client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;
-    if (*opened == 0) context.fail_expectation();
+    if (*opened == 0 || contradicted) context.fail_expectation();
     if (*opened == 0)
         for (const auto& row : others->accounts)
             if (row.account == line.name() && row.holder != line.holder)

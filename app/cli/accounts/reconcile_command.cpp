@@ -48,7 +48,6 @@ void print_probable_matches(const Reconciled& run, std::size_t shown) {
     }
     table.print();
     if (shown < run.probable.size()) say("These are the first {}. --dry-run and --json show all.\n", shown);
-    for (const Text& warning : books::other_account_warnings(run)) say("{}\n", warning);
 }
 
 void print_reconciled(const Reconciled& run, bool dry_run) {

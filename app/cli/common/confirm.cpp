@@ -26,6 +26,18 @@ void note_stop_signal(int signal) {
 
 bool can_answer(const Context& context) { return !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1; }
 
+static std::string typed_answer() {
+    constexpr std::size_t answer_bytes_max = 4096;
+    const auto answer = base::read_line(STDIN_FILENO, "standard input", answer_bytes_max);
+    return answer ? *answer : "";
+}
+
+bool says_yes(const std::string& question) {
+    tell("{}? y/N ", question);
+    const std::string answer = typed_answer();
+    return answer == "y" || answer == "Y" || answer == "yes";
+}
+
 bool confirmed(Context& context, bool yes, const std::string& intention, const std::string& to_type) {
     if (yes) return true;
     std::fflush(stdout);  // the preview comes first
@@ -34,10 +46,8 @@ bool confirmed(Context& context, bool yes, const std::string& intention, const s
         context.exit_code = exit_bad_input;
         return false;
     }
-    tell("{}? {} ", intention, to_type.empty() ? "y/N" : "Type " + to_type + " to confirm:");
-    constexpr std::size_t answer_bytes_max = 4096;
-    const auto answer = base::read_line(STDIN_FILENO, "standard input", answer_bytes_max);
-    if (answer && (to_type.empty() ? *answer == "y" || *answer == "Y" || *answer == "yes" : *answer == to_type)) return true;
+    if (!to_type.empty()) tell("{}? Type {} to confirm: ", intention, to_type);
+    if (to_type.empty() ? says_yes(intention) : typed_answer() == to_type) return true;
     context.message("Cancelled; nothing was done.");
     context.fail_expectation();
     return false;

@@ -7,7 +7,8 @@
 
 namespace indoubt::cli {
 
-bool can_answer(const Context& context);  // a person is at a terminal, and the output is not JSON
+bool can_answer(const Context& context);     // a person is at a terminal, and the output is not JSON
+bool says_yes(const std::string& question);  // at a terminal
 // `intention` is a sentence without final punctuation. Unless `yes` is set, asks for confirmation. On false, the message and the exit code
 // are set. If `to_type` is given, that text is the only answer that confirms.
 bool confirmed(Context& context, bool yes, const std::string& intention, const std::string& to_type = {});

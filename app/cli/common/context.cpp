@@ -106,7 +106,7 @@ Json error_json(const base::Error& error) {
     return json;
 }
 
-void Context::fail(const base::Error& error) {
+void Context::fail(const base::Error& error, const Json& details) {
     using base::ErrorCode;
     const bool state = error.reason != base::ReasonCode::api_level_differs &&
         (error.code == ErrorCode::failed_precondition || error.code == ErrorCode::aborted || error.code == ErrorCode::already_exists);
@@ -118,7 +118,9 @@ void Context::fail(const base::Error& error) {
     const auto chosen = targets();
     const bool invited = (chosen && !chosen->empty() && !chosen->front().ca_file.empty()) || accepts_invitation;  // The hints are for owners.
     if (const char* what_to_do = node_down || invited ? nullptr : hint(error.code, !cluster_file.empty())) message(what_to_do);
-    if (json) print({{"error", error_json(error)}});
+    Json object = error_json(error);
+    object.update(details);
+    if (json) print({{"error", object}});
 }
 
 bool Context::take_node(const std::string& name, std::optional<base::NodeId>& node) {

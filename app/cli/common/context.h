@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/csv_writer.h"
+#include "base/doubt.h"
 #include "client/api/operator_client.h"
 #include "cli/common/report_file.h"
 #include "cli/common/say.h"
@@ -37,6 +38,7 @@ class Context {
     std::vector<std::string> words;  // the whole command line, to be repeated in advice
     base::CsvStyle csv_style;        // set by --spreadsheet
     bool raw_csv = false;
+    base::Answered answered;  // by the options of add_doubt_options()
     std::optional<ReportFile> list_file;  // of a list's --output; fail() discards it
 
     // A file is protected for spreadsheets, unless --raw is given. Standard output is plain, unless --spreadsheet is given.
@@ -64,7 +66,7 @@ class Context {
 
     // Tells the user (stderr; with --json also {"error": ...} on stdout) and sets the exit code: 1 where the cluster's state forbids
     // what was asked, 2 for anything the caller has to change.
-    void fail(const base::Error& error);
+    void fail(const base::Error& error, const Json& details = Json::object());  // `details` are added to the error object.
     void fail_expectation() { exit_code = exit_failed; }  // the answer is printed; it is not the one hoped for
     void note_gap(const std::string& text);               // The same as message(), for what an export lacks. It fails the command.
     void message(const std::string& text) const;          // stderr; an empty text is none

@@ -19,6 +19,20 @@ namespace indoubt::cli {
 
 namespace {
 
+struct TableExport {
+    std::function<void(const base::CsvCells&, bool)> take;
+    int heads = 0;
+
+    bool takes(const std::vector<Coloured>& cells, bool is_header) {
+        heads += is_header;
+        if (!take || heads > 1) return false;
+        base::CsvCells row;
+        for (const Coloured& cell : cells) row.emplace_back(cell.word + cell.rest);
+        take(row, is_header);
+        return true;
+    }
+} g_table_export;
+
 std::size_t width(const Coloured& cell) { return base::display_width(cell.word) + base::display_width(cell.rest); }
 
 std::string pad(const Coloured& cell, std::size_t size, Align align) {
@@ -56,10 +70,14 @@ std::string Table::line(const std::vector<Coloured>& cells) const {
 void Table::print_head() const {
     std::vector<Coloured> titles;
     for (const Column& column : m_columns) titles.push_back(column.title);
-    say("{}\n", Coloured(line(titles), "1"));
+    if (!g_table_export.takes(titles, true)) say("{}\n", Coloured(line(titles), "1"));
 }
 
-void Table::print_row(const std::vector<Coloured>& cells) const { fmt::print("{}\n", line(shown(cells))); }
+void Table::print_row(const std::vector<Coloured>& cells) const {
+    if (!g_table_export.takes(cells, false)) fmt::print("{}\n", line(shown(cells)));
+}
+
+void export_first_table(std::function<void(const base::CsvCells&, bool)> take) { g_table_export.take = std::move(take); }
 
 void Table::print() const {
     Table measured(m_columns);
@@ -94,7 +112,7 @@ std::string local_time(std::int64_t utc_ns) {
     if (utc_ns == 0) return "-";
     const auto local = [](std::int64_t ns, const char* pattern) { return base::local_text(ns, view::local_zone(ns / 1'000'000'000), pattern); };
     const std::string date = local(utc_ns, "%Y-%m-%d "), today = local(std::time(nullptr) * 1'000'000'000, "%Y-%m-%d ");
-    return (date == today ? "" : date) + local(utc_ns, "%H:%M:%E3S %Ez");
+    return (date == today && !g_table_export.take ? "" : date) + local(utc_ns, "%H:%M:%E3S %Ez");
 }
 
 std::string count_text(std::uint64_t value) { return base::decimal_text(static_cast<std::int64_t>(value), 0, true); }

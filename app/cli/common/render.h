@@ -2,9 +2,11 @@
 // How values look in a terminal: aligned tables, money with its currency, times in local time with offset, ages.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
+#include "base/csv_writer.h"
 #include "base/money.h"
 #include "base/strings.h"
 #include "cli/common/say.h"
@@ -41,6 +43,9 @@ class Table {
     std::vector<Column> m_columns;
     std::vector<std::vector<Coloured>> m_rows;
 };
+
+// The first table that the command prints goes to `take` instead, with whole cells, and times always have their date.
+void export_first_table(std::function<void(const base::CsvCells&, bool is_header)> take);
 
 std::string money(std::int64_t minor, base::Currency currency);  // "2,480.00 EUR"
 std::string local_time(std::int64_t utc_ns);                     // "12:04:31.221 +01:00", the date before it when not today

@@ -1,10 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/table_options.h"
 
+#include <filesystem>
+
+#include "base/charset.h"
+#include "cli/common/doubts.h"
+#include "cli/common/render.h"
+#include "payments/files/column_map.h"
+
 namespace indoubt::cli {
 namespace {
 
 using workload::Readings;
+
+CLI::App& root_of(CLI::App& command) { return command.get_parent() ? root_of(*command.get_parent()) : command; }
 
 std::optional<Readings::Dates> dates_of(const std::string& word) {
     const std::string plain = CLI::detail::to_lower(word);
@@ -39,8 +48,27 @@ void add_reading_options(CLI::App& command, Readings::Decimal& decimal, Readings
         ->check([](const std::string& word) { return decimal_of(word) ? "" : "must be point or comma"; });
 }
 
-void add_table_options(CLI::App& command, workload::TableAnswers& answers, bool has_dates) {
+void add_encoding_option(CLI::App& command, std::string& encoding) {
+    command.add_option("--encoding", encoding, "the encoding of a CSV file that is not in Unicode, such as windows-1252 or gb18030")
+        ->type_name("NAME")
+        ->check([](const std::string& name) {
+            const auto known = base::check_encoding(name);
+            return known ? "" : known.error().message.english();
+        });
+}
+
+void add_table_options(CLI::App& command, Context& context, workload::TableAnswers& answers, bool has_dates) {
     add_reading_options(command, answers.decimal, has_dates ? &answers.dates : nullptr);
+    add_encoding_option(command, answers.encoding);
+    const auto set_columns = [&answers](const std::string& text) {
+        auto columns = workload::parse_columns(text, false);
+        if (!columns) throw CLI::ValidationError("--map", columns.error().message.english());
+        answers.columns = std::move(*columns);
+    };
+    command.add_option_function<std::string>("--map", set_columns, "the fields of columns, which are given by name or by position from 1")
+        ->type_name("COLUMN=FIELD,...")
+        ->join(',');
+    add_doubt_options(command, context, {base::DoubtKind::shifted_cells, base::DoubtKind::zeros, base::DoubtKind::minor_units});
     command.add_option("--sheet", answers.sheets, "a sheet to read, if several of a workbook have such a table")
         ->type_name("NAME")
         ->allow_extra_args(false);
@@ -50,20 +78,35 @@ void add_table_options(CLI::App& command, workload::TableAnswers& answers, bool 
     command.add_flag("--strict", answers.strict, "reject a file with a further column or a title that --ignore does not name");
 }
 
-void fail_table(Context& context, base::Error error, std::initializer_list<const workload::TableFile*> files) {
-    std::string options;
-    for (const workload::TableFile* file : files) {
-        // One of them may be the cause.
-        for (const Text& warning : file->warnings) tell("warning: {}: {}\n", file->path, warning);
-        for (const workload::TableChoice& choice : file->choices) options += (options.empty() ? "" : " or ") + choice.option;
-    }
-    if (!options.empty()) error.message = error.message.english() + "; to read the file unchanged, specify " + options;
-    context.fail(error);
+bool answer_refusal(Context& context, base::Error error, std::initializer_list<workload::TableFile*> files) {
+    const auto is_pipe = [](const workload::TableFile* file) {
+        std::error_code unreadable;
+        return !file->path.empty() && !std::filesystem::is_regular_file(file->path, unreadable);
+    };
+    std::vector<std::string> options;
+    Json details = Json::object();
+    for (workload::TableFile* file : files)
+        for (const workload::TableChoice& choice : file->choices) {
+            if (!std::ranges::contains(options, choice.option)) options.push_back(choice.option);
+            if (!choice.doubt) continue;
+            details = doubt_json(*choice.doubt);
+            if (file->answers.strict || std::ranges::any_of(files, is_pipe) || !ask_doubt(context, *choice.doubt, {error.message}))
+                continue;
+            file->answers = choice.answers;
+            for (workload::TableFile* one : files) *one = {one->path, one->answers};
+            return true;
+        }
+    // One of them may be the cause.
+    for (const workload::TableFile* file : files)
+        for (const Text& note : file->notes) tell("note: {}{}\n", file->path.empty() ? "" : file->path + ": ", note);
+    if (!options.empty()) error.message = error.message.english() + "; to proceed without changes, specify " + join(options, " or ");
+    context.fail(error, details);
+    return false;
 }
 
-void print_warnings(const Context& context, const std::vector<Text>& warnings) {
+void print_notes(const Context& context, const std::vector<Text>& notes) {
     if (context.json) return;
-    for (const Text& warning : warnings) tell("warning: {}\n", warning);
+    for (const Text& note : notes) tell("note: {}\n", note);
 }
 
 void add_spreadsheet_options(CLI::App& command, Context& context, bool* csv) {
@@ -105,6 +148,20 @@ void add_spreadsheet_options(CLI::App& command, Context& context, bool* csv) {
     if (const CLI::Option* plain = command.get_option_no_throw("--csv"))
         for (CLI::Option* option : added)
             for (CLI::Option* other : plain->get_excludes()) option->excludes(other);
+}
+
+void add_list_outputs(CLI::App& group, Context& context) {
+    for (CLI::App* command : group.get_subcommands({})) {
+        add_list_outputs(*command, context);
+        const bool prints_file = group.get_name() == "risk" || group.get_name() == "type";  // in the format that `load` reads
+        if (command->get_name() != "list" || prints_file || command->get_option_no_throw("--output")) continue;
+        add_spreadsheet_options(*command, context, nullptr);
+        for (const char* name : {"--spreadsheet", "--decimal"}) command->get_option(name)->needs("--output");
+        command->get_option("--output")->excludes(root_of(group).get_option("--json"));
+        command->get_option("--output")->each([&context](const std::string&) {
+            export_first_table([&context](const base::CsvCells& cells, bool is_header) { print_csv(context, cells, is_header); });
+        });
+    }
 }
 
 void print_csv(Context& context, const base::CsvCells& cells, bool is_header) {

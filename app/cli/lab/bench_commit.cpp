@@ -236,7 +236,7 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
     auto opened = open_accounts(client, accounts, ledgers);
     if (!context.take(opened)) return;
     const std::string rules = "shadow\n" + std::string(risk::default_rules());
-    if (options.risk && !context.take(client.risk().load(rules, {"bench", "benchmark", {}}, std::nullopt))) return;
+    if (options.risk && !context.take(client.risk().load(rules, {"bench", "benchmark", {}}, std::nullopt, false))) return;
     const std::uint64_t count = std::uint64_t{options.accounts} * participants.size();
     base::Result<AccountTotals> expected = AccountTotals{count, static_cast<std::int64_t>(count) * accounts.opening_minor()};
     if (!info->hosts.empty()) expected = account_totals(client, participants);  // The accounts may have existed, with other balances.

@@ -6,6 +6,7 @@
 
 #include <array>
 
+#include "cli/common/doubts.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_command.h"
@@ -53,6 +54,7 @@ Json preview_json(const workload::PaymentFile& file, const workload::Preview& pr
                         {"code", row.code},
                         {"remark", row.remark},
                         {"paid_on", row.paid_on},
+                        {"doubt", doubt_name(row.doubt)},
                         {"name_check", word(row.name_check)},
                         {"debtor_account", order.debtor.account},
                         {"creditor_account", order.creditor.account},
@@ -76,18 +78,15 @@ void print_totals(const workload::Preview& preview) {
             say("{:>9}  {:<19}  {}\n", count_text(total.payments), workload::word(static_cast<Fate>(i)), amounts(total.sums));
 }
 
-void print_warnings(const workload::Preview& preview, const ImportWords& words) {
+void print_findings(const workload::Preview& preview, const ImportWords& words) {
     for (const auto& one : preview.short_of_money)
         say("{} has {} available, but today's payments from it total {}; some will be rejected unless it receives funds\n", one.account,
             money(one.available.minor, one.available.currency), money(one.takes.minor, one.takes.currency));
-    if (const auto suspected = preview.total(Fate::suspected).payments; suspected > 0)
-        say("{} may already have been paid: check the earlier payment shown for each; --allow-duplicates pays them anyway\n",
-            count_text(suspected));
-    const auto differs = [](const workload::PreviewRow& row) {
-        return row.name_check >= statements::NameCheck::close_match && row.fate >= Fate::ahead;
-    };
-    warn_of_names(words.allow_other_names ? 0 : preview.other_names,
-                  static_cast<std::size_t>(std::ranges::count_if(preview.rows, differs)));
+    std::map<base::DoubtKind, std::size_t> doubts;
+    for (const workload::PreviewRow& row : preview.rows)
+        if (row.doubt) ++doubts[*row.doubt];
+    say_doubt_counts(doubts);
+    say_contradictions(static_cast<std::size_t>(std::ranges::count_if(preview.rows, &workload::PreviewRow::contradicts_file)));
     if (preview.strangers > 0)
         say("{} rejected because of an unknown account; use --open-accounts 0 to open unknown accounts and pay them\n",
             count_text(preview.strangers));
@@ -108,7 +107,9 @@ void print_rows(const workload::PaymentFile& file, const workload::Preview& prev
     for (const std::size_t i : preview.exceptions_first()) {
         const workload::PreviewRow& row = preview.rows[i];
         const workload::PaymentOrder& order = file.orders[i];
-        if (!all && row.fate >= Fate::ahead && row.name_check < statements::NameCheck::close_match && ++ordinary > ordinary_most) continue;
+        if (!all && row.fate >= Fate::ahead && !row.contradicts_file && row.name_check < statements::NameCheck::close_match &&
+            ++ordinary > ordinary_most)
+            continue;
         table.row({std::to_string(row.position), std::string(workload::word(row.fate)), money(order.amount.minor, order.amount.currency),
                    known_as(order), order.creditor.name.empty() ? order.creditor.account : order.creditor.name,
                    std::string(word(row.name_check)), why(row)});
@@ -157,7 +158,7 @@ void check_file(Context& context, const ImportWords& words) {
     if (preview) {
         say("{}; nothing was paid\n", head);
         print_totals(*preview);
-        print_warnings(*preview, words);
+        print_findings(*preview, words);
         return print_rows(*file, *preview);
     }
     say("{}; {}\n", head, doubts.empty() ? "the file is valid" : "these will be rejected unless the account already exists:");

@@ -8,9 +8,11 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <csignal>
 #include <filesystem>
 
+#include "cli/common/doubts.h"
 #include "cli/common/json.h"
 #include "cli/payments/import_progress.h"
 #include "cli/common/render.h"
@@ -56,6 +58,12 @@ struct Remedy {
 std::vector<Remedy> remedies_of(const workload::Question& question) {
     using About = workload::Question::About;
     if (question.about == About::payer) return {{"--from ACCOUNT", "the debtor account"}};
+    if (question.about == About::encoding) {
+        std::vector<Remedy> encodings;
+        for (const auto& [name, preview] : question.encodings)
+            if (!std::ranges::contains(encodings, preview, &Remedy::reading)) encodings.push_back({"--encoding " + name, preview});
+        return encodings;
+    }
     if (question.about == About::sheet) {
         std::vector<Remedy> sheets;
         for (const std::string& sheet : question.sheets) sheets.push_back({base::command_text("--sheet {}", sheet), sheet});
@@ -70,13 +78,16 @@ std::vector<Remedy> remedies_of(const workload::Question& question) {
 
 void tell_remedies(const Context& context, const workload::Question& question) {
     const auto remedies = remedies_of(question);
+    if (remedies.empty()) return;
     std::string command;
-    const bool replaces_sheet = question.about == workload::Question::About::sheet;  // --sheet may be given only once
+    // These options may be given only once.
+    const std::string replaced = question.about == workload::Question::About::encoding ? "--encoding" : "--sheet";
+    const bool replaces = remedies.front().words.starts_with(replaced);
     for (std::size_t i = 0; i < context.words.size(); ++i) {
         const std::string& word = context.words[i];
-        if (replaces_sheet && word == "--sheet")
+        if (replaces && word == replaced)
             ++i;
-        else if (!replaces_sheet || !word.starts_with("--sheet="))
+        else if (!replaces || !word.starts_with(replaced + "="))
             command += base::command_text("{} ", word);
     }
     context.message(remedies.size() > 1 ? "Choose one of these commands:" : "Use this command:");
@@ -84,10 +95,10 @@ void tell_remedies(const Context& context, const workload::Question& question) {
 }
 
 Json question_json(const workload::Question& question) {
-    using About = workload::Question::About;
+    constexpr std::array subjects{"payer", "dates", "decimal", "sheet", "encoding"};
     Json answers = Json::array();
     for (const Remedy& remedy : remedies_of(question)) answers.push_back({{"option", remedy.words}, {"reading", remedy.reading}});
-    return {{"about", question.about == About::payer ? "payer" : question.about == About::sheet ? "sheet" : question.about == About::dates ? "dates" : "decimal"},
+    return {{"about", subjects.at(static_cast<std::size_t>(question.about))},
             {"column", question.column},
             {"written", question.written},
             {"answers", answers}};
@@ -107,6 +118,7 @@ Json result_json(const workload::PaymentOrder& order, const workload::OrderResul
     json["suspected"] = result.suspected;
     json["parked_until"] = result.parked_until;
     json["held"] = result.held;
+    json["doubt"] = doubt_name(result.doubt);
     json["name_check"] = word(result.name_check);
     json["earlier"] = earlier_json(result.earlier);
     return json;
@@ -171,6 +183,7 @@ void refuse(Context& context, const ImportWords& words, const base::Error& error
                   {"duplicates", 0},
                   {"results", Json::array()},
                   {"error", error_json(base::invalid_argument(error.message))}};
+    if (!uncovered.empty() && !uncovered.front().evidence.empty()) document["error"].update(doubt_json(uncovered.front().doubt_kind()));
     document["error"]["reason_code"] = refusal.code;
     if (!uncovered.empty()) document["error"]["ignored"] = ignored_json(uncovered);
     if (refusal.needs_mapping) document["error"]["needs_mapping"] = true;
@@ -182,7 +195,8 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
             ReportFile& report_file) {
     const auto written = report_file.write(workload::status_report(file, report, now_ns()));
     if (!written) context.message("indoubtctl: " + written.error().message + ", and import the file again; nothing is paid twice");
-    if (report.rejected > 0 || report.unknown > 0 || !written) context.fail_expectation();
+    const auto contradictions = static_cast<std::size_t>(std::ranges::count_if(report.results, &workload::OrderResult::contradicts_file));
+    if (report.rejected > 0 || report.unknown > 0 || contradictions > 0 || !written) context.fail_expectation();
     const auto not_begun = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.not_begun; });
     if (context.json) {
         Json results = Json::array();
@@ -209,13 +223,11 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
                report.rejected - static_cast<std::uint64_t>(not_begun), report.duplicates,
                report.unknown > 0 ? fmt::format(", {} not decided yet (it is safe to import the file again)", report.unknown) : "");
     if (not_begun > 0) say("{} not started, because the import was stopped. Import the file again; nothing is paid twice\n", not_begun);
-    if (report.suspected > 0)
-        say("{} rejected as suspected duplicates. Check the earlier payment shown for each; --allow-duplicates pays them anyway\n", report.suspected);
-    const auto differs = [](const workload::OrderResult& result) {
-        return result.name_check >= statements::NameCheck::close_match && !result.duplicate && result.outcome != workload::OrderOutcome::rejected;
-    };
-    warn_of_names(static_cast<std::size_t>(std::ranges::count(report.results, workload::other_holder_code, &workload::OrderResult::code)),
-                  static_cast<std::size_t>(std::ranges::count_if(report.results, differs)));
+    std::map<base::DoubtKind, std::size_t> doubts;
+    for (const workload::OrderResult& result : report.results)
+        if (result.doubt) ++doubts[*result.doubt];
+    say_doubt_counts(doubts);
+    say_contradictions(contradictions);
     const auto held = static_cast<std::uint64_t>(std::ranges::count_if(report.results, &workload::OrderResult::held));
     if (held > 0) say("{} held for review; see `indoubtctl review list`\n", held);
     if (report.scheduled > held) say("{} scheduled for a later execution date; see `indoubtctl scheduled list`\n", report.scheduled - held);
@@ -248,7 +260,7 @@ void import(Context& context, const ImportWords& words) {
         progress.begin(stage, payments);
     };
     how.progress = [&](const workload::PaymentOrder& order, const workload::OrderResult& result) {
-        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::scheduled && !result.held && result.remark.empty());
+        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::scheduled && !result.held && !result.contradicts_file && result.remark.empty());
         if (!context.json && !result.not_begun && (all_lines || !ordinary || result.name_check >= statements::NameCheck::close_match)) {
             progress.clear();
             print_line(order, result);
@@ -256,6 +268,11 @@ void import(Context& context, const ImportWords& words) {
         progress.one_more();
         look_whether_to_stop();
     };
+    if (!words.strict && can_answer(context))
+        how.ask = [&](base::DoubtKind kind, const std::vector<Text>& evidence) {
+            progress.clear();
+            return ended_by() == 0 && ask_doubt(context, kind, evidence);
+        };
     end_politely();
     auto report = workload::import_payments(*client, *file, *mapping, how);
     progress.clear();
@@ -287,6 +304,7 @@ base::Result<Readings> ImportWords::readings() const {
     }
     Readings answers;
     answers.answers.ignored = ignore;
+    answers.answers.encoding = encoding;
     for (const bool pay : {true, false})
         for (const std::string& answer : pay ? pay_if : skip_if)
             if (auto added = workload::add_value_answer(answer, pay, answers); !added)
@@ -295,9 +313,8 @@ base::Result<Readings> ImportWords::readings() const {
     return given;
 }
 
-void warn_of_names(std::size_t rejected, std::size_t differing) {
-    if (rejected > 0) say("{} rejected for naming the holder of another account. Correct the file; --allow-other-names pays them anyway\n", count_text(rejected));
-    if (differing > 0) say("Warning: in {}, the payee's name differs from the holder of the account\n", counted(differing, "payment"));
+void say_contradictions(std::size_t rows) {
+    if (rows > 0) say("{} still scheduled by an earlier import, although this file says not to pay. Use the command shown for each\n", counted(rows, "row"));
 }
 
 workload::ImportOptions ImportWords::options(const Context& context) const {
@@ -305,8 +322,7 @@ workload::ImportOptions ImportWords::options(const Context& context) const {
     how.actor = context.actor;
     if (!open_accounts.empty()) how.open_accounts = open_accounts;
     how.now_ns = now_ns();
-    how.allow_duplicates = allow_duplicates;
-    how.allow_other_names = allow_other_names;
+    how.answered = context.answered;
     how.in_flight_max = in_flight;
     how.patience_ms = patience_s * 1000;
     return how;
@@ -327,8 +343,7 @@ std::optional<workload::PaymentFile> read_file(Context& context, const ImportWor
     auto file = asks ? read_and_ask(context, words.file, words.ask_again, refusal, *readings) : workload::read_payment_file(words.file, &refusal, *readings);
     std::vector<workload::IgnoredPart> uncovered;
     if (const auto understood = file ? workload::check_ignored(*file, words.strict) : base::Ok{}; !understood) {
-        uncovered = workload::uncovered_parts(*file);
-        if (!words.strict) std::erase_if(uncovered, [](const auto& part) { return part.evidence.empty(); });
+        uncovered = workload::uncovered_parts(*file, words.strict);
         file = understood.error();
     }
     if (file) {
@@ -399,6 +414,7 @@ void add_import(CLI::App& app, Context& context) {
                                                      "after 10 s")->type_name("OUT");
     command->add_option("--from", options->from, "the debtor account, if the file has none")->type_name("ACCOUNT");
     add_reading_options(*command, options->decimal, &options->dates);
+    add_encoding_option(*command, options->encoding);
     auto* map = command->add_option("--map", options->map, "the fields of columns, which are given by name or by position from 1; the field \"ignore\" skips a column")
                     ->type_name("COLUMN=FIELD,...")->join(',');
     command->add_flag("--minor-units", options->minor_units, "amounts are in minor units: 1250 means 12.50 EUR");
@@ -413,10 +429,9 @@ void add_import(CLI::App& app, Context& context) {
     command->add_option("--pay-if", options->pay_if, "pay the rows with this value; every other value of the column needs an answer too")
         ->type_name("COLUMN=VALUE")->allow_extra_args(false);
     command->add_option("--skip-if", options->skip_if, "do not pay the rows with this value")->type_name("COLUMN=VALUE")->allow_extra_args(false);
-    command->add_flag("--ask-again", options->ask_again, "at a terminal, replace your saved answers for this layout")->excludes(strict);
-    command->add_flag("--allow-other-names", options->allow_other_names, "also pay rows whose payee is the holder of another account");
-    command->add_flag("--allow-duplicates", options->allow_duplicates, "also pay suspected duplicates; exact duplicates are never paid "
-                                                                       "again");
+    command->add_flag("--ask-again", options->ask_again, "at a terminal, ask about every unused column and title, and replace your saved answers for this layout")->excludes(strict);
+    using enum base::DoubtKind;
+    add_doubt_options(*command, context, {other_name, duplicate, repeated_row, total, shifted_cells, zeros, minor_units});
     command->add_flag("--dry-run", options->check_only, "show the result for each payment without paying; without a cluster, "
                                                       "only validate the file");
     command->add_option("--in-flight", options->in_flight, "the number of concurrent payments")
@@ -440,10 +455,10 @@ void add_import(CLI::App& app, Context& context) {
                                               "A row is rejected if it is marked as cancelled or paid, has another type, or has an execution time later today.\n"
                                               "Accounts may be given by alias. If funds or limits do not cover all rows, the rows are paid in file order.\n"
                                               "\n"
-                                              "A row that was paid before is not paid again, even if the file was sorted or saved again. A suspected duplicate is listed with the\n"
-                                              "earlier payment and is not paid. A row with a corrected amount is paid in addition to the earlier payment, so use --dry-run first.\n"
+                                              "A row that was paid before is not paid again, even if the file was sorted or saved again. A row that raises a doubt, such as another\n"
+                                              "payee's name or a corrected amount, is paid only if you answer that doubt at the terminal or with its option.\n"
                                               "\n"
-                                              "Exit code 1: some payments were rejected, are suspected duplicates, or are not decided yet. With --dry-run, the exit code is 0 for\n"
+                                              "Exit code 1: some payments were rejected, are in doubt, or are not decided yet. With --dry-run, the exit code is 0 for\n"
                                               "every readable file.");
     command->callback([&context, options] { options->check_only ? check_file(context, *options) : import(context, *options); });
 }

@@ -11,9 +11,9 @@ struct ImportWords {
     std::string file, open_accounts, mapping, report, from;
     workload::Readings::Dates dates = workload::Readings::Dates::unsaid;
     workload::Readings::Decimal decimal = workload::Readings::Decimal::unsaid;
-    std::string map, map_file, save_map, sheet, currency;
+    std::string map, map_file, save_map, sheet, currency, encoding;
     std::optional<std::size_t> header_line;
-    bool check_only = false, minor_units = false, allow_duplicates = false, allow_other_names = false, strict = false, ask_again = false;
+    bool check_only = false, minor_units = false, strict = false, ask_again = false;
     std::vector<std::string> ignore, pay_if, skip_if;
     std::size_t in_flight = 64;
     std::int64_t patience_s = 30;
@@ -32,7 +32,7 @@ std::string known_as(const workload::PaymentOrder& order);
 Json earlier_json(const std::optional<client::EarlierPayment>& earlier);  // null: none
 std::string paid_then(const client::EarlierPayment& earlier);             // "paid on 2026-12-18, Invoice 17, first.csv"
 
-void warn_of_names(std::size_t rejected, std::size_t differing);
+void say_contradictions(std::size_t rows);
 
 // --dry-run: previews the import without changing anything.
 void check_file(Context& context, const ImportWords& words);

@@ -38,17 +38,29 @@ char choose_word(const std::string& question, std::vector<std::string> words) {
     }
 }
 
+std::string choose_encoding(const std::vector<workload::EncodingChoice>& choices) {
+    constexpr std::size_t name_bytes_max = 100;
+    for (const auto& [name, preview] : choices) tell("  {:<13} {}\n", name, preview);
+    for (;;) {
+        tell("  Which encoding shows the text correctly? ");
+        const auto line = base::read_line(STDIN_FILENO, "standard input", name_bytes_max);
+        const std::string typed = line ? workload::comparable_name(*line) : "";
+        if (typed.empty() || std::ranges::contains(choices, typed, &workload::EncodingChoice::name)) return typed;
+    }
+}
+
 char choose_use(const IgnoredPart& part) {
+    const std::string ignore = base::doubt_words(part.doubt_kind()).question;
     if (part.doubt == IgnoredPart::Doubt::minor_unit)
-        return choose_word("Ignore it, or read the amounts as minor units?", {"ignore", "minor"});
-    if (part.is_title) return choose_word("Ignore it?", {"ignore"});
+        return choose_word(ignore + ", or read the amounts as minor units?", {"ignore", "minor"});
+    if (part.is_title) return choose_word(ignore + "?", {"ignore"});
     if (!part.more_values && std::ranges::any_of(part.values, [](const auto& value) { return value.pay.has_value(); })) return 'v';
-    return choose_word("Ignore it, pay only some of its values, or use it as the amount?", {"ignore", "values", "amount"});
+    return choose_word(ignore + ", pay only some of its values, or use it as the amount?", {"ignore", "values", "amount"});
 }
 
 bool ask_about(const Context& context, const IgnoredPart& part, workload::Readings& given) {
     context.message(part_text(part));
-    if (!part.evidence.empty()) context.message("  Warning: " + part.evidence);
+    if (!part.evidence.empty()) context.message("  In doubt: " + part.evidence);
     const char use = choose_use(part);
     if (use == 'i') given.answers.ignore(part);
     if (use == 'm') given.minor_units = true;
@@ -69,9 +81,16 @@ base::Result<workload::PaymentFile> read_and_ask(const Context& context, const s
     const std::string given = workload::map_text(readings);
     auto file = again ? workload::read_payment_file(path, &refusal, readings) : workload::read_with_saved_answers(path, refusal, readings);
     workload::Readings answers;
-    while (file && !workload::uncovered_parts(*file).empty()) {
+    if (!file && refusal.question && !refusal.question->encodings.empty()) {
+        context.message(file.error().message);
+        answers.answers.encoding = choose_encoding(refusal.question->encodings);
+        if (answers.answers.encoding.empty()) return base::invalid_argument("the import was cancelled");
+        workload::add_answers(readings, answers);
+        file = workload::read_payment_file(path, &(refusal = {}), readings);
+    }
+    while (file && !workload::uncovered_parts(*file, again).empty()) {
         workload::Readings more;
-        for (const IgnoredPart& part : workload::uncovered_parts(*file))
+        for (const IgnoredPart& part : workload::uncovered_parts(*file, again))
             if (!ask_about(context, part, more)) return base::invalid_argument("the import was cancelled");
         for (auto* all : {&readings, &answers}) workload::add_answers(*all, more);
         file = workload::read_payment_file(path, &refusal, readings);

@@ -8,12 +8,15 @@
 #include <thread>
 
 #include "base/shell_command.h"
+#include "cli/common/doubts.h"
 #include "cli/common/json.h"
 #include "base/account_number.h"
 #include "base/demo_accounts.h"
 #include "base/written_amount.h"
+#include "cli/common/noted_request.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
+#include "cli/payments/submit_checks.h"
 #include "cli/payments/typed_payment.h"
 #include "client/api/named_account.h"
 #include "events/series.h"
@@ -191,7 +194,6 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
     if (amount->minor <= 0) return base::invalid_argument("--amount: must be greater than zero");
     payment.amount = *amount;
-    if (payment.idempotency_key.empty()) payment.idempotency_key = Context::new_key();
 
     events::Amount credited = *amount;
     std::optional<events::Amount> fee;
@@ -222,71 +224,85 @@ base::Result<client::Wait> wait_of(const std::string& word) {
     return base::invalid_argument("--wait: \"" + word + "\" is invalid; use none, decided or applied");
 }
 
-void submit(Context& context, SubmitOptions options) {
-    auto wait = wait_of(options.wait);
-    if (!context.take(wait)) return;
-    auto* client = context.client();
-    if (!client || ((!options.on.empty() || !options.every.empty()) && !context.use_cluster_time_zone())) return;
-    options.payment.by = workload::fitted(context.actor, base::limits::text_bytes_max);  // a long name refuses no payment
-    auto completed = complete(context, *client, options);
-    if (!context.take(completed)) return;
-    std::optional<events::ProtocolChoice> protocol;
-    if (!options.protocol.empty() || options.cooperative)
-        protocol = events::ProtocolChoice{options.protocol.empty() ? "2pc-pa" : options.protocol, options.cooperative};
-    auto reply = options.payment.idempotency_key.empty() ? submit_numbered(*client, *options.continued, options.payment, protocol, *wait)
-                                                         : client->submit(options.payment, protocol, *wait);
-    if (!context.take(reply)) return;
-    const bool scheduled = !reply->parked_until.empty();
-    const bool undecided = reply->outcome == events::Outcome::none && *wait != client::Wait::none && !scheduled;  // it was waited for, in vain
-    if (reply->outcome == events::Outcome::abort || undecided) context.fail_expectation();
+void print_submitted(Context& context, client::OperatorClient& client, const SubmitOptions& options, const client::SubmitReply& reply, bool undecided) {
+    const bool scheduled = !reply.parked_until.empty();
+    if (reply.outcome == events::Outcome::abort || undecided) context.fail_expectation();
     const char* outcome = scheduled                                     ? "parked"
-                          : reply->outcome == events::Outcome::commit  ? "committed"
-                          : reply->outcome == events::Outcome::abort ? "aborted"
+                          : reply.outcome == events::Outcome::commit  ? "committed"
+                          : reply.outcome == events::Outcome::abort ? "aborted"
                                                                      : "in-doubt";
     if (context.json)
-        return context.print({{"xid", nullable(reply->xid)},
+        return context.print({{"xid", nullable(reply.xid)},
                               {"outcome", outcome},
-                              {"applied", reply->applied},
-                              {"duplicate", reply->duplicate},
-                              {"refusal", std::string(events::word(reply->refusal))},
-                              {"reason", reply->text},
+                              {"applied", reply.applied},
+                              {"duplicate", reply.duplicate},
+                              {"refusal", std::string(events::word(reply.refusal))},
+                              {"reason", reply.text},
                               {"idempotency_key", options.payment.idempotency_key},
-                              {"decided_us", reply->decided_us},
-                              {"applied_us", reply->applied_us},
-                              {"parked_until", reply->parked_until},
-                              {"held", reply->held},
+                              {"decided_us", reply.decided_us},
+                              {"applied_us", reply.applied_us},
+                              {"parked_until", reply.parked_until},
+                              {"held", reply.held},
                               {"type", options.payment.type},
                               {"follows", options.payment.follows},
                               {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
     if (scheduled) {
-        say("{}  {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(reply->held ? "held" : "scheduled"), reply->text);
-        if (reply->duplicate) say("This idempotency key was already used; no second payment was added.\n");
-        if (reply->held) say("It is paid only if another user releases it; see `indoubtctl review list`.\n");
-        if (!options.every.empty()) say("{} repeats every {}{}.\n", reply->held ? "Once released, it" : "It", options.every, options.count == 0 ? " until you cancel it" : ", " + counted(options.count, "payment") + " in all");
+        say("{}  {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(reply.held ? "held" : "scheduled"), reply.text);
+        if (reply.duplicate) say("This idempotency key was already used; no second payment was added.\n");
+        if (reply.held) say("It is paid only if another user releases it; see `indoubtctl review list`.\n");
+        if (!options.every.empty()) say("{} repeats every {}{}.\n", reply.held ? "Once released, it" : "It", options.every, options.count == 0 ? " until you cancel it" : ", " + counted(options.count, "payment") + " in all");
         say("To cancel it: {}\n",
             base::command_text("indoubtctl scheduled cancel {} --reason TEXT", options.payment.idempotency_key));
         return;
     }
     events::Amount amount = options.payment.amount;
-    if (amount.minor == 0 && !reply->xid.empty())  // the service has worked out what was left
-        if (const auto chain = client::chain_of(*client, reply->xid))
+    if (amount.minor == 0 && !reply.xid.empty())  // the service has worked out what was left
+        if (const auto chain = client::chain_of(client, reply.xid))
             for (const auto& one : *chain)
-                if (one.xid == reply->xid) amount = one.payment->amount;
-    say("{}  {}  {}\n", reply->xid.empty() ? "not started" : reply->xid.short_text(), amount.minor == 0 ? "remaining amount" : money(amount.minor, amount.currency),
-               reply->outcome == events::Outcome::none ? "not decided" : state_colour(reply->xid.empty() && reply->outcome == events::Outcome::abort ? "rejected" : outcome));
+                if (one.xid == reply.xid) amount = one.payment->amount;
+    say("{}  {}  {}\n", reply.xid.empty() ? "not started" : reply.xid.short_text(), amount.minor == 0 ? "remaining amount" : money(amount.minor, amount.currency),
+               reply.outcome == events::Outcome::none ? "not decided" : state_colour(reply.xid.empty() && reply.outcome == events::Outcome::abort ? "rejected" : outcome));
     if (const auto& original = options.continued)
         say("{} of {}  {}  {}\n", options.payment.type, original->xid.short_text(), events::best_reference(*original->payment),
             money(*original->payment));
-    if (!reply->text.empty()) say("{}\n", reply->text);
-    if (reply->duplicate) say("This idempotency key was already used; {}.\n", reply->outcome == events::Outcome::commit ? "nothing was paid again" : "no new attempt was made");
-    if (reply->outcome == events::Outcome::none)
+    if (!reply.text.empty()) say("{}\n", reply.text);
+    if (reply.duplicate) say("This idempotency key was already used; {}.\n", reply.outcome == events::Outcome::commit ? "nothing was paid again" : "no new attempt was made");
+    if (reply.outcome == events::Outcome::none)
         say("Not decided yet. To check its state: {}\n",
-            base::command_text("indoubtctl tx show {}", reply->xid.text()));
-    if (reply->decided_us > 0)
-        say("decided after {:.1f} ms{}\n", static_cast<double>(reply->decided_us) / 1000.0,
-                   reply->applied_us > 0
-                       ? fmt::format(", applied at all branches after {:.1f} ms", static_cast<double>(reply->applied_us) / 1000.0)
+            base::command_text("indoubtctl tx show {}", reply.xid.text()));
+    if (reply.decided_us > 0)
+        say("decided after {:.1f} ms{}\n", static_cast<double>(reply.decided_us) / 1000.0,
+                   reply.applied_us > 0
+                       ? fmt::format(", applied at all branches after {:.1f} ms", static_cast<double>(reply.applied_us) / 1000.0)
                        : "");
+}
+
+void submit(Context& context, SubmitOptions options) {
+    auto wait = wait_of(options.wait);
+    if (!context.take(wait)) return;
+    auto* client = context.client();
+    if (!client || ((!options.on.empty() || !options.every.empty()) && !context.use_cluster_time_zone())) return;
+    events::Payment& payment = options.payment;
+    payment.by = workload::fitted(context.actor, base::limits::text_bytes_max);  // a long name refuses no payment
+    if (options.of.empty() && !context.take(key_by_uetr(*client, payment))) return;
+    const bool has_key = !payment.idempotency_key.empty(), names_payee = !payment.creditor.name.empty();
+    if (!has_key && options.of.empty()) payment.idempotency_key = Context::new_key();
+    if (!context.take(complete(context, *client, options)) || (names_payee && !accept_payee(context, *client, payment))) return;
+    std::optional<events::ProtocolChoice> protocol;
+    if (!options.protocol.empty() || options.cooperative)
+        protocol = events::ProtocolChoice{options.protocol.empty() ? "2pc-pa" : options.protocol, options.cooperative};
+
+    NotedRequest request(context, client::request_text(payment));
+    if (!has_key && !options.first && !request.may_pay(*client)) return;
+    const auto send = [&] {
+        request.use(payment.idempotency_key);
+        return client->submit(payment, protocol, *wait);
+    };
+    const auto reply = !has_key && options.continued ? submit_numbered(*client, *options.continued, payment, send) : send();
+    if (!request.take(reply)) return;
+    const bool undecided = reply->outcome == events::Outcome::none && *wait != client::Wait::none && reply->parked_until.empty();
+    print_submitted(context, *client, options, *reply, undecided);
+    request.end(!undecided);
 }
 
 void add_submit(CLI::App& app, Context& context) {
@@ -306,11 +322,11 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--to-node", options->to_node, "the participant that keeps the creditor account")->type_name("NODE");
     command->add_option("--fee-node", options->fee_node, "the participant that keeps the fee account")->type_name("NODE");
     command->add_option("--from-name", payment.debtor.name, "the debtor's name (default: the account holder)");
-    command->add_option("--to-name", payment.creditor.name, "the creditor's name (default: the account holder)");
+    command->add_option("--to-name", payment.creditor.name, "the creditor's name, which is checked against the account holder (default: the holder)");
     command->add_option("--reference", payment.refs.reference, "the payment reference, such as INV-2042");
     command->add_option("--end-to-end-id", payment.refs.end_to_end_id, "the end-to-end id, which is passed on to the creditor");
     command->add_option("--instruction-id", payment.refs.instruction_id, "the instruction id, used between the debtor and their bank");
-    command->add_option("--uetr", payment.refs.uetr, "the unique end-to-end transaction reference");
+    command->add_option("--uetr", payment.refs.uetr, "the unique end-to-end transaction reference; a repeated one never pays twice");
     command->add_option("--meta", options->metadata, "attach your own data, such as order=1042; may be repeated")->type_name("KEY=VALUE")->allow_extra_args(false);
     command->add_option("--traceparent", payment.traceparent, "attach a W3C trace context");
     command->add_option("--key", payment.idempotency_key, "the idempotency key; a repeated key never pays twice (default: a new key)");
@@ -335,6 +351,7 @@ void add_submit(CLI::App& app, Context& context) {
                                     "submit the demo payment: Mara Lindholm pays Velo Atelier 120.00 EUR, including a fee of 0.60");
     for (const char* given : {"--from", "--to", "--amount", "--fee", "--fee-account", "--from-node", "--to-node", "--fee-node", "--from-name", "--to-name", "--type"})
         first->excludes(command->get_option(given));
+    add_doubt_options(*command, context, {base::DoubtKind::other_name, base::DoubtKind::unfinished_request});
     command->callback([&context, options] { submit(context, *options); });
 }
 

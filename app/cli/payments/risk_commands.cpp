@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/payments/risk_commands.h"
 
+#include "base/reason_code.h"
+#include "cli/common/doubts.h"
 #include "cli/common/find_payment.h"
 #include "cli/common/render.h"
 #include "cli/common/table_options.h"
@@ -41,7 +43,7 @@ void print_risk_rules(Context& context, const client::RiskRules& loaded, bool wh
     const auto set = risk::read_rules(loaded.text);
     if (!context.take(set)) return;
     if (!loaded.incomplete.empty()) context.message("The history of the rules is incomplete: " + loaded.incomplete.english() + ".");
-    for (const Text& warning : loaded.warnings) context.message("Warning: " + warning.english() + ".");
+    for (const Text& warning : loaded.warnings) context.message("Note: " + warning.english() + ".");
     if (context.json) {
         Json rules = Json::array();
         for (const risk::Rule& rule : set->rules)
@@ -71,7 +73,14 @@ void load_risk_rules(Context& context, const RiskOptions& options) {
     const auto chosen = chosen_risk_rules(context, options);
     auto* client = chosen ? context.client() : nullptr;
     if (!client) return;
-    const auto loaded = client->risk().load(chosen->text, {context.actor, options.reason, Context::new_key()}, std::nullopt);
+    const auto load = [&](bool allow_weaker) {
+        return client->risk().load(chosen->text, {context.actor, options.reason, Context::new_key()}, std::nullopt, allow_weaker);
+    };
+    auto loaded = load(false);
+    if (!loaded && loaded.error().reason == base::ReasonCode::weaker_rules) {
+        if (!is_answered(context, {base::DoubtKind::weaker_rules, loaded.error().message})) return;
+        loaded = load(true);
+    }
     if (context.take(loaded)) print_risk_rules(context, *loaded, false);
 }
 
@@ -155,9 +164,9 @@ void try_risk_rules(Context& context, const RiskOptions& options) {
     set->thresholds = {options.review.value_or(set->thresholds.review), options.reject.value_or(set->thresholds.reject)};
     if (!context.take(risk::validate(set->thresholds))) return;
     if (workload::TableFile file = options.csv; !file.path.empty()) {
-        auto payments = workload::read_labelled_csv(file, *delay_ns);
-        if (!payments) return fail_table(context, payments.error(), {&file});
-        for (const Text& warning : file.warnings) context.message("warning: " + warning.english());
+        auto payments = read_tables(context, {&file}, [&] { return workload::read_labelled_csv(file, *delay_ns); });
+        if (!payments) return;
+        for (const Text& note : file.notes) context.message("note: " + note.english());
         print_backtest(context, risk::backtest(*set, std::move(payments).value(), *from_ns));
     } else if (auto* client = context.client()) {
         const auto result = client->risk().backtest(risk::with_thresholds(chosen->text, set->thresholds), *from_ns);
@@ -219,6 +228,7 @@ void add_risk_commands(CLI::App& app, Context& context) {
     auto* load = group->add_subcommand("load", "replace the risk rules; a file without rules turns risk control off");
     load->add_option("file", options->file, "the rule file")->type_name("FILE")->excludes(add_default(load));
     load->add_option("--reason", options->reason, "the reason to record in the audit log")->required();
+    add_doubt_options(*load, context, {base::DoubtKind::weaker_rules});
     load->callback([&context, options] { load_risk_rules(context, *options); });
 
     auto* list = group->add_subcommand("list", "print the rules in force in the format that `risk load` reads");
@@ -238,7 +248,7 @@ void add_risk_commands(CLI::App& app, Context& context) {
     test->add_option("--since", options->from, "count the payments from this time on; earlier ones serve as history")->type_name("TIME");
     test->add_option("--review", options->review, "use this threshold for a review instead of the file's")->type_name("POINTS");
     test->add_option("--reject", options->reject, "use this threshold for a rejection instead of the file's")->type_name("POINTS");
-    add_table_options(*test, options->csv.answers, true);
+    add_table_options(*test, context, options->csv.answers, true);
     test->callback([&context, options] { try_risk_rules(context, *options); });
 
     auto* mark = app.get_subcommand("tx")->add_subcommand("mark", "label a payment as fraud or as good, for the risk rules and backtests");

@@ -2,6 +2,7 @@
 // The commands for instruments, trades and variation margin.
 #include "base/instrument.h"
 #include "cli/common/confirm.h"
+#include "cli/common/doubts.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/table_options.h"
@@ -69,7 +70,7 @@ Json trade_json(const securities::Trade& trade) {
 }
 
 void print_trades(const Context& context, const securities::Trades& trades, const workload::TableFile& file) {
-    if (context.json) return context.print({{"trades", list_of(trades, trade_json)}, {"warnings", file.warnings}});
+    if (context.json) return context.print({{"trades", list_of(trades, trade_json)}, {"warnings", file.notes}});
     Table table({{"TRADE"}, {"DATE"}, {"BUYER"}, {"SELLER"}, {"QUANTITY", Align::right}, {"AMOUNT", Align::right}, {"STATE"}});
     for (const securities::Trade& trade : trades)
         table.row({trade.payment.refs.reference, trade.payment.execution_date, party_name(trade.payment.debtor),
@@ -82,13 +83,14 @@ void print_trades(const Context& context, const securities::Trades& trades, cons
 
 void submit_trades(Context& context, client::OperatorClient& client, const TradeOptions& options, bool from_file) {
     workload::TableFile file = options.file;
-    const auto plan = from_file ? securities::plan_trade_file(client, file) : securities::plan_trade(client, options.order);
-    if (!plan) return fail_table(context, plan.error(), {&file});
-    print_warnings(context, file.warnings);
+    const auto plan = read_tables(context, {&file}, [&] {
+        return from_file ? securities::plan_trade_file(client, file) : securities::plan_trade(client, options.order, file);
+    });
+    if (!plan) return;
+    print_notes(context, file.notes);
     if (options.dry_run) return print_trades(context, *plan, file);
-    const bool asks = from_file || plan->front().holders_differ;
-    if (asks && !options.yes) print_trades(context, *plan, file);
-    if (asks && !confirmed(context, options.yes, "Settle " + counted(plan->size(), "trade"))) return;
+    if (from_file && !options.yes) print_trades(context, *plan, file);
+    if (from_file && !confirmed(context, options.yes, "Settle " + counted(plan->size(), "trade"))) return;
     const auto trades = securities::settle_trades(client, *plan, context.actor);
     if (!context.take(trades)) return;
     if (std::ranges::any_of(*trades, &securities::Trade::needs_attention)) context.fail_expectation();
@@ -113,7 +115,7 @@ void print_margin(const Context& context, const securities::MarginRun& run) {
                               {"corrects", run.corrects},
                               {"lacking_minor", wide_sum_json(run.lacking_minor)},
                               {"remainder_minor", run.day.remainder_minor},
-                              {"warnings", run.warnings()},
+                              {"warnings", run.day.notes},
                               {"members", list_of(run.lines, margin_line_json)}});
     Table table({{"MEMBER"}, {"ACCOUNT"}, {"MARGIN", Align::right}, {"OPEN", Align::right}, {"STATE"}});
     for (const securities::MarginLine& line : run.lines)
@@ -127,9 +129,10 @@ void print_margin(const Context& context, const securities::MarginRun& run) {
 
 void settle_margin(Context& context, client::OperatorClient& client, const MarginOptions& options) {
     workload::TableFile positions{options.positions, options.answers}, prices{options.prices, options.answers};
-    const auto plan = securities::plan_margin(client, options.house, positions, prices, options.rounding);
-    if (!plan) return fail_table(context, plan.error(), {&positions, &prices});
-    print_warnings(context, plan->warnings());
+    const auto plan = read_tables(context, {&positions, &prices},
+                                  [&] { return securities::plan_margin(client, options.house, positions, prices, options.rounding); });
+    if (!plan) return;
+    print_notes(context, plan->day.notes);
     if (options.dry_run || plan->is_settled()) return print_margin(context, *plan);
     const bool will_be_refused = plan->corrects && !options.correct;
     if (will_be_refused ? !context.json : !options.yes) print_margin(context, *plan);
@@ -172,16 +175,19 @@ void add_trade_commands(CLI::App& app, Context& context) {
     add("--seller", order.seller, "ACCOUNT", "the account that is paid")->required();
     add("--seller-securities", order.terms.seller_securities, "ACCOUNT", "the account that delivers the securities")->required();
     add("--date", order.date, "DATE", "the settlement date (default: today)");
-    settle->add_flag("--yes", options->yes, "do not ask if a securities account has another holder than its cash account");
+    settle->add_flag("--yes", options->yes, "has no effect, because a single trade needs no confirmation");
     settle->callback([&context, options] { context.connected(submit_trades, *options, false); });
     auto* list = group->add_subcommand("import", "settle the trades of a CSV file or a workbook");
     list->add_option("file", options->file.path, "a file whose columns are named like the options of `trade settle`")
         ->type_name("FILE")
         ->required();
     list->add_flag("--yes", options->yes, "do not ask for confirmation");
-    add_table_options(*list, options->file.answers, true);
+    add_table_options(*list, context, options->file.answers, true);
     list->callback([&context, options] { context.connected(submit_trades, *options, true); });
-    for (CLI::App* command : {settle, list}) command->add_flag("--dry-run", options->dry_run, "only check the terms and show the amounts");
+    for (CLI::App* command : {settle, list}) {
+        command->add_flag("--dry-run", options->dry_run, "only check the terms and show the amounts");
+        add_doubt_options(*command, context, {base::DoubtKind::other_holder, base::DoubtKind::large_move});
+    }
 }
 
 void add_margin_commands(CLI::App& app, Context& context) {
@@ -202,11 +208,11 @@ void add_margin_commands(CLI::App& app, Context& context) {
            "round each member's amount; the clearing house bears the remainder")
         ->type_name("RULE")
         ->check(CLI::IsMember(rules));
-    run->add_flag("--allow-zero-price", options->answers.zero_prices, "accept a trade_price of zero");
-    add_table_options(*run, options->answers, true);
+    add_doubt_options(*run, context, {base::DoubtKind::zero_price, base::DoubtKind::large_move, base::DoubtKind::repeated_prices});
+    add_table_options(*run, context, options->answers, true);
     run->add_flag("--correct", options->correct, "pay the differences if the day was already run with other figures");
     run->add_flag("--dry-run", options->dry_run, "only show what each member pays or receives");
-    run->add_flag("--yes", options->yes, "do not ask for confirmation, even if there are warnings");
+    run->add_flag("--yes", options->yes, "do not ask for confirmation; it answers no doubt");
     run->callback([&context, options] { context.connected(settle_margin, *options); });
 }
 

@@ -4,7 +4,9 @@
 
 #include "base/shell_command.h"
 #include "base/written_amount.h"
+#include "cli/common/doubts.h"
 #include "cli/common/json.h"
+#include "cli/common/noted_request.h"
 #include "cli/common/render.h"
 #include "client/api/named_account.h"
 #include "client/api/settlement_calls.h"
@@ -168,43 +170,50 @@ Json payment_json(const client::SettlementPayment& payment) {
             {"lacking", list_of(payment.lacking, bank_json)}};
 }
 
+void settle_once(Context& context, client::OperatorClient& client, client::SettleOrder order, const auto& print) {
+    const std::string prefix = client::key_prefix_of(order.action);
+    if (prefix.empty()) {
+        if (const auto done = client::settle(client, order); context.take(done)) print(*done);
+        return;
+    }
+    NotedRequest request(context, client::request_text(order));
+    if (order.idempotency_key.empty()) {
+        if (!request.may_pay(client, prefix)) return;
+        order.idempotency_key = Context::new_key();
+    }
+    request.use(order.idempotency_key);
+    const auto done = client::settle(client, order);
+    if (!request.take(done)) return;
+    print(*done);
+    request.end(!std::ranges::contains(done->payments, events::Outcome::none, &client::SettlementPayment::outcome));
+}
+
+void print_adjustment(Context& context, client::OperatorClient& client, const client::SettleOrder& order,
+                      const client::SettleResult& done) {
+    const bool booked = std::ranges::count(done.payments, events::Outcome::commit, &client::SettlementPayment::outcome) > 0;
+    if (!booked) context.fail_expectation();
+    if (context.json) return context.print(with_coverage({{"payments", list_of(done.payments, payment_json)}}, done.coverage));
+    for (const auto& payment : done.payments) tell_payment(SettleAction::adjust, payment);
+    if (!booked) return;
+    say("The adjustment of {} on {} is booked against suspense.\n", money(order.amount.minor, order.amount.currency), order.account);
+    if (const auto now = client::positions(client, "currency:" + order.amount.currency.code()); now && !now->currencies.empty())
+        now->currencies.front().stop.empty() ? say("The banks' books agree.\n") : say("Warning: {}.\n", now->currencies.front().stop);
+}
+
 void adjust_account(Context& context, client::OperatorClient& client, const SettleOptions& options) {
     const auto account = client::one_account(client, options.account, std::nullopt);
     if (!context.take(account)) return;
     const auto amount = base::typed_change(options.amount, account->currency);
     if (!context.take(amount)) return;
-    const auto done =
-        client::settle(client, {SettleAction::adjust, {}, *amount, context.actor, options.reason, options.key, false, account->account});
-    if (!context.take(done)) return;
-    const bool booked = std::ranges::count(done->payments, events::Outcome::commit, &client::SettlementPayment::outcome) > 0;
-    if (!booked) context.fail_expectation();
-    if (context.json) return context.print(with_coverage({{"payments", list_of(done->payments, payment_json)}}, done->coverage));
-    for (const auto& payment : done->payments) tell_payment(SettleAction::adjust, payment);
-    if (!booked) return;
-    say("The adjustment of {} on {} is booked against suspense.\n", money(amount->minor, amount->currency), account->account);
-    if (const auto now = client::positions(client, "currency:" + amount->currency.code()); now && !now->currencies.empty())
-        now->currencies.front().stop.empty() ? say("The banks' books agree.\n") : say("Warning: {}.\n", now->currencies.front().stop);
+    const client::SettleOrder order{SettleAction::adjust, {}, *amount, context.actor, options.reason, options.key, false, account->account};
+    settle_once(context, client, order, [&](const client::SettleResult& done) { print_adjustment(context, client, order, done); });
 }
 
-void order_settlement(Context& context, const SettleOptions& options, SettleAction action) {
-    std::optional<base::NodeId> bank;
-    if (!context.take_node(options.bank, bank)) return;
-    client::SettleOrder order{action, bank.value_or(base::NodeId()), {}, context.actor, options.reason, options.key, options.cover};
-    if (!options.amount.empty() || options.stop) {
-        const auto currency = base::Currency::parse(options.currency);
-        if (!currency) return context.fail(currency.error());
-        auto amount = options.stop ? base::Result<base::Amount>(base::Amount{client::least_cap_minor, *currency})
-                                   : base::parse_amount(options.amount, *currency);
-        if (!context.take(amount)) return;
-        order.amount = *amount;
-    }
-    auto* client = context.client();
-    if (!client) return;
-    auto done = client::settle(*client, order);
-    if (!context.take(done)) return;
-    for (const auto& payment : done->payments)
+void print_settlement(Context& context, const SettleOptions& options, const client::SettleOrder& order, const client::SettleResult& done) {
+    const SettleAction action = order.action;
+    for (const auto& payment : done.payments)
         if (payment.outcome != events::Outcome::commit) context.fail_expectation();
-    if (context.json) return context.print(with_coverage({{"payments", list_of(done->payments, payment_json)}}, done->coverage));
+    if (context.json) return context.print(with_coverage({{"payments", list_of(done.payments, payment_json)}}, done.coverage));
     if (action == SettleAction::agent)
         return say("{} is the settlement agent. Positions are tracked from now on; see `indoubtctl settle positions`.\n",
                    order.bank.name());
@@ -220,10 +229,27 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
         return order.amount.minor == 0
                    ? say("{} has no cap. To keep it from owing anything, use `indoubtctl settle stop`.\n", order.bank.name())
                    : say("{} may owe the other banks at most {}.\n", order.bank.name(), money(order.amount.minor, order.amount.currency));
-    if (done->payments.empty() && action == SettleAction::settle)
+    if (done.payments.empty() && action == SettleAction::settle)
         return say("Nothing is due. `indoubtctl settle close` closes the open window.\n");
-    if (done->payments.empty()) return say("There are no positions in the open window.\n");
-    for (const auto& payment : done->payments) tell_payment(action, payment);
+    if (done.payments.empty()) return say("There are no positions in the open window.\n");
+    for (const auto& payment : done.payments) tell_payment(action, payment);
+}
+
+void order_settlement(Context& context, const SettleOptions& options, SettleAction action) {
+    std::optional<base::NodeId> bank;
+    if (!context.take_node(options.bank, bank)) return;
+    client::SettleOrder order{action, bank.value_or(base::NodeId()), {}, context.actor, options.reason, options.key, options.cover};
+    if (!options.amount.empty() || options.stop) {
+        const auto currency = base::Currency::parse(options.currency);
+        if (!currency) return context.fail(currency.error());
+        auto amount = options.stop                  ? base::Result<base::Amount>(base::Amount{client::least_cap_minor, *currency})
+                      : action == SettleAction::cap ? base::typed_limit(options.amount, *currency)
+                                                    : base::parse_amount(options.amount, *currency);
+        if (!context.take(amount)) return;
+        order.amount = *amount;
+    }
+    if (auto* client = context.client())
+        settle_once(context, *client, order, [&](const client::SettleResult& done) { print_settlement(context, options, order, done); });
 }
 
 }  // namespace
@@ -256,13 +282,14 @@ void add_settle_commands(CLI::App& app, Context& context) {
     const auto paying = [&](CLI::App* command) {
         with_amount(command, "the amount");
         command->add_option("--key", options->key, "the idempotency key; a repeated key never pays twice (default: a new key)");
+        add_doubt_options(*command, context, {base::DoubtKind::unfinished_request});
     };
     paying(of_bank(add("fund", "deposit external funds in a bank's settlement account", SettleAction::fund)));
     auto* credit = of_bank(add("credit", "grant an overdraft on a bank's settlement account, against collateral", SettleAction::credit));
     with_amount(credit, "the overdraft limit; 0 removes it");
     credit->get_option("--reason")->required()->description("the collateral to record in the audit log");
     with_amount(of_bank(add("cap", "limit what a bank may owe the other banks; payments above the cap are aborted", SettleAction::cap)),
-                "the cap; 0 removes it");
+                "the cap, or none to remove it");
     auto* stop = of_bank(
         add("stop", "set the lowest possible cap: the bank can receive payments, but send only as much as it is owed", SettleAction::cap));
     stop->add_option("--currency", options->currency, "the currency (default: EUR)")->type_name("CODE");
@@ -282,6 +309,7 @@ void add_settle_commands(CLI::App& app, Context& context) {
         ->type_name("ACCOUNT");
     adjust->add_option("amount", options->amount, "what to add to its balance; it may be negative")->required()->type_name("AMOUNT");
     adjust->add_option("--key", options->key, "the idempotency key; a repeated key never books twice (default: a new key)");
+    add_doubt_options(*adjust, context, {base::DoubtKind::unfinished_request});
     adjust->get_option("--reason")->required();
     adjust->callback([&context, options] { context.connected(adjust_account, *options); });
 }

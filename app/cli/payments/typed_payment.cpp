@@ -118,16 +118,15 @@ base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context
         if (amount->minor <= 0) return base::invalid_argument("--amount: must be greater than zero");
         payment.amount = *amount;
     }
-    if (payment.idempotency_key.empty() && !before) payment.idempotency_key = Context::new_key();
     return before;
 }
 
 base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client, const client::ChainedPayment& before,
-                                                  events::Payment& payment, const std::optional<events::ProtocolChoice>& protocol,
-                                                  client::Wait wait) {
+                                                  events::Payment& payment,
+                                                  const std::function<base::Result<client::SubmitReply>()>& send) {
     payment.idempotency_key = before.next_key;
     for (;;) {
-        auto reply = client.submit(payment, protocol, wait);
+        auto reply = send();
         // This process has not used the key before, so a duplicate is another caller's follow-up.
         if (reply ? !reply->duplicate : reply.error().code != base::ErrorCode::failed_precondition) return reply;
         const auto chain = client::chain_of(client, before.xid);

@@ -21,8 +21,7 @@ base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context
 
 // Submits a follow-up that has no key under the next numbered one. If another caller takes that number first, it takes the next.
 base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client, const client::ChainedPayment& before,
-                                                  events::Payment& payment, const std::optional<events::ProtocolChoice>& protocol,
-                                                  client::Wait wait);
+                                                  events::Payment& payment, const std::function<base::Result<client::SubmitReply>()>& send);
 
 // "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, net paid 50.00 EUR"; empty if the payment is not part of a chain.
 std::string chain_text(client::OperatorClient& client, const base::Xid& xid);

@@ -3,6 +3,7 @@
 #include <memory>
 #include <string>
 
+#include "cli/common/doubts.h"
 #include "cli/xa/branches.h"
 
 namespace indoubt::cli {
@@ -48,6 +49,7 @@ void add_branch_resolve(CLI::App& group, Context& context, const std::shared_ptr
         resolve->add_option("--filter", options->filter, "resolve all matching transactions instead of one; a preview is shown first")
             ->type_name("EXPR")
             ->excludes(id);
+    add_doubt_options(*resolve, context, {base::DoubtKind::namesake});
     resolve->add_flag("--yes", options->yes, "do not ask for confirmation");
     add_log_options(*resolve, *options);
     resolve->callback([&context, options, id, filter] {

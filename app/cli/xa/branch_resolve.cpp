@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/common/confirm.h"
+#include "cli/common/doubts.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/xa/branches.h"
@@ -25,14 +25,13 @@ void reject_resolution(Context& context, const base::Error& error) {
     context.fail_expectation();
 }
 
-// Warns if a namesake, or an earlier use of the id, has the opposite outcome. Only a person at a terminal is asked, so that existing
-// scripts keep working.
-bool accept_namesakes(Context& context, const BranchOptions& options, recovery::Recovery& recovery, recovery::Request& request) {
+// It is a doubt if a namesake, or an earlier use of the id, has the opposite outcome.
+bool accept_namesakes(Context& context, recovery::Recovery& recovery, recovery::Request& request) {
     const auto preview = recovery.preview(request);
     if (!preview || !preview->front().namesake_conflict) return true;
-    if (const auto& error = preview->front().error) context.message("warning: " + error->message);
-    request.despite_namesakes = true;
-    return confirmed(context, options.yes || !can_answer(context), "Resolve it anyway");
+    const auto& error = preview->front().error;
+    request.despite_namesakes = is_answered(context, {base::DoubtKind::namesake, error ? error->message : Text()});
+    return request.despite_namesakes;
 }
 
 Json resolution_coverage(const recovery::Outcome& outcome, const recovery::Request& request) {
@@ -96,7 +95,7 @@ void resolve_branches(Context& context, const BranchOptions& options) {
     if (request->previewed)
         context.message(options.server + " no longer lists its branch, so this only records the outcome that you state");
     wait_for_managers(context, {&transaction});
-    if (!accept_namesakes(context, options, *inspection->recovery, *request)) return;
+    if (!accept_namesakes(context, *inspection->recovery, *request)) return;
     if (!context.take(daemon.check_decisions(*inspection->recovery, {{transaction, resolution}}))) return;
     const auto outcomes = inspection->recovery->resolve(*request);
     if (!outcomes) return reject_resolution(context, outcomes.error());

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/common/confirm.h"
+#include "cli/common/doubts.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_progress.h"
@@ -25,18 +26,22 @@ namespace {
 
 using XaOutcomes = std::vector<recovery::Outcome>;
 
-// An outcome with an error will be skipped. A conflict with a namesake becomes a warning, which the confirmation covers.
-base::Result<XaOutcomes> preview_matching(recovery::Recovery& recovery, recovery::Request& request) {
+// An outcome with an error will be skipped. That includes a conflict with a namesake, unless that doubt is answered.
+base::Result<XaOutcomes> preview_matching(const Context& context, recovery::Recovery& recovery, recovery::Request& request) {
     if (request.transactions.empty()) return XaOutcomes();
-    auto strict = recovery.preview(request);
-    if (!strict || std::ranges::none_of(*strict, &recovery::Outcome::namesake_conflict)) return strict;
-    request.despite_namesakes = true;
-    auto lenient = recovery.preview(request);
-    for (std::size_t at = 0; lenient && at < strict->size(); ++at)
-        if (const auto& conflict = (*strict)[at]; conflict.namesake_conflict && conflict.error)
-            if (auto& warnings = (*lenient)[at].warnings; std::ranges::find(warnings, conflict.error->message) == warnings.end())
-                warnings.push_back(conflict.error->message);
-    return lenient;
+    constexpr auto namesake = base::DoubtKind::namesake;
+    request.despite_namesakes = context.answered.contains(namesake);
+    auto preview = recovery.preview(request);
+    if (!preview) return preview;
+    std::vector<Text> conflicts;
+    for (const recovery::Outcome& one : *preview)
+        if (one.namesake_conflict && one.error) conflicts.emplace_back(one.transaction.id + ": " + one.error->message.english());
+    if (conflicts.empty()) return preview;
+    request.despite_namesakes = ask_doubt(context, namesake, conflicts);
+    if (request.despite_namesakes) return recovery.preview(request);
+    context.message("Transactions whose namesake has the opposite outcome are skipped, unless you add " +
+                    std::string(base::doubt_words(namesake).option) + ".");
+    return preview;
 }
 
 bool is_planned(const recovery::Outcome& previewed) { return !previewed.error && previewed.resolution; }
@@ -74,7 +79,7 @@ void say_xa_preview(const XaOutcomes& preview, std::int64_t now_ms) {
         return join(ids, ", ") + (more > 0 ? " and " + count_text(more) + " more" : "");
     };
     for (const auto& [reason, ids] : skipped) say("Skipped {}: {}\n", some_of(ids), reason);
-    for (const auto& [warning, ids] : warned) say("Warning for {}: {}\n", some_of(ids), warning);
+    for (const auto& [warning, ids] : warned) say("Note on {}: {}\n", some_of(ids), warning);
 }
 
 Json xa_preview_json(const recovery::Outcome& one) {
@@ -193,7 +198,7 @@ void resolve_matching_branches(Context& context, const BranchOptions& options) {
     request->by_filter = true;
     // Repeating an interrupted command then confirms the branches that it had already sent. Advice is no such confirmation.
     request->previewed = request->resolution.has_value();
-    const auto preview = preview_matching(*inspection->recovery, *request);
+    const auto preview = preview_matching(context, *inspection->recovery, *request);
     if (!context.take(preview)) return;
 
     const std::size_t commits = count_planned(*preview, databases::Resolution::commit),

@@ -32,7 +32,7 @@ base::Error from_status(const grpc::Status& status, const std::string& target) {
     if (code == base::ErrorCode::unavailable && (message.starts_with("failed to connect") || message.starts_with("connections to all") || message.empty()))
         text = msg("cannot connect to the cluster at %1; is it running? (%2)", target, message.substr(message.rfind(": ") == message.npos ? 0 : message.rfind(": ") + 2));  // "Connection refused"
     if (std::ranges::any_of(ended, [&](const char* words) { return text.english().find(words) != std::string::npos; }))
-        text = msg("the connection to the cluster at %1 was lost; repeat the request to get its result", target);
+        text = msg("the connection to the cluster at %1 was lost, so it is unknown whether the request took effect", target);
     if (status.error_code() == grpc::StatusCode::CANCELLED || status.error_code() == grpc::StatusCode::UNKNOWN) code = base::ErrorCode::unavailable;
     if (text.empty()) text = msg("the call to %1 failed, or its response could not be decoded; a text field may not be valid UTF-8", target);
     if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") text = msg("the call to %1 timed out; it is unknown whether it took effect", target);

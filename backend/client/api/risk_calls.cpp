@@ -35,9 +35,10 @@ class GrpcRisk final : public RiskCalls {
     Result<RiskRules> rules() override {
         return risk_rules_from(m_target->ask(&Stub::GetRiskRules, v1::GetRiskRulesRequest(), risk_call_timeout));
     }
-    Result<RiskRules> load(const std::string& text, const By& by, const std::optional<std::string>& replaces) override {
+    Result<RiskRules> load(const std::string& text, const By& by, const std::optional<std::string>& replaces, bool allow_weaker) override {
         auto request = signed_by<v1::LoadRiskRulesRequest>(by);
         request.set_text(text);
+        request.set_allow_weaker_rules(allow_weaker);
         if (replaces) request.set_replaces(*replaces);
         return risk_rules_from(m_target->ask(&Stub::LoadRiskRules, request, risk_call_timeout));
     }
@@ -88,7 +89,7 @@ class GrpcRisk final : public RiskCalls {
 }  // namespace
 
 Result<RiskRules> RiskCalls::rules() { return no_risk_control(); }
-Result<RiskRules> RiskCalls::load(const std::string&, const By&, const std::optional<std::string>&) { return no_risk_control(); }
+Result<RiskRules> RiskCalls::load(const std::string&, const By&, const std::optional<std::string>&, bool) { return no_risk_control(); }
 Result<risk::Backtest> RiskCalls::backtest(const std::string&, std::int64_t) { return no_risk_control(); }
 Result<> RiskCalls::mark(const std::variant<Xid, std::string>&, events::FraudLabel, const By&) { return no_risk_control(); }
 

@@ -21,7 +21,7 @@ class RiskCalls {
   public:
     virtual ~RiskCalls() = default;
     virtual Result<RiskRules> rules();
-    virtual Result<RiskRules> load(const std::string& text, const By& by, const std::optional<std::string>& replaces);
+    virtual Result<RiskRules> load(const std::string& text, const By& by, const std::optional<std::string>& replaces, bool allow_weaker);
     virtual Result<risk::Backtest> backtest(const std::string& text, std::int64_t from_ns);
     // A payment that a reviewer rejected has no XID, so its idempotency key names it.
     virtual Result<> mark(const std::variant<Xid, std::string>& payment, events::FraudLabel label, const By& by);

@@ -109,20 +109,6 @@ base::Result<Reconciled> reconcile(client::OperatorClient& client, const Reconci
     return run;
 }
 
-std::vector<Text> other_account_warnings(const Reconciled& run) {
-    std::vector<Text> warnings;
-    for (const statements::ProbableMatch& match : run.probable) {
-        if (!match.other_account) continue;
-        const statements::Entry& stated = run.bank.statement.entries[match.statement];
-        const std::string account =
-            stated.party_account.empty() ? stated.party_aliases.substr(0, stated.party_aliases.find('\n')) : stated.party_account;
-        warnings.push_back(
-            msg("On %1, the bank paid %2 to %3, which cannot be tied to the account in the ledger. Confirm that account with the payee.",
-                stated.day, base::text({-stated.minor, run.ledger.currency}, true), account));
-    }
-    return warnings;
-}
-
 base::Result<std::vector<std::string>> accounts_in(const std::vector<std::string>& files) {
     const auto read = read_statement_files(files);
     if (!read) return read.error();

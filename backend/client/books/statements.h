@@ -40,9 +40,6 @@ struct Reconciled {
 
 base::Result<Reconciled> reconcile(client::OperatorClient& client, const ReconcileRequest& request);
 
-// One for each probable match in which the bank has paid another account.
-std::vector<Text> other_account_warnings(const Reconciled& run);
-
 // The account numbers that the files have statements for.
 base::Result<std::vector<std::string>> accounts_in(const std::vector<std::string>& files);
 

@@ -12,7 +12,6 @@
 #include "payments/files/letters.h"
 #include "payments/files/plain_table.h"
 #include "payments/files/row_widths.h"
-#include "payments/files/table_numbers.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -35,19 +34,16 @@ bool changes_account(const FurtherCell& cell) {
     if (has_listed_word(cell.text, states)) return true;
     if (cell.is_title) return false;
     if (cell.column.empty()) return !cell.text.empty();
-    if (cell.ends_number || has_status_or_unit(cell) || unit_in_title(cell.text) != IgnoredPart::Doubt::none) return true;
+    if (unit_in_title(cell.text) != IgnoredPart::Doubt::none) return true;
     const std::string value = folded(cell.text);
     for (int kind = 1; kind <= events::account_kinds; ++kind)
         if (value == folded(events::word(static_cast<events::AccountKind>(kind))) && has_listed_word(cell.column, " kind type art "))
             return true;
-    if (value == folded(events::word(events::AccountState::no_payments_out)) ||
-        (value == "dr" && has_listed_word(cell.column, " kind type side ")))
-        return true;
-    if (has_listed_word(cell.column, " enabled ")) return !means_pay(StatusKind::approval, cell.text);
+    if (value == folded(events::word(events::AccountState::no_payments_out))) return true;
     if (means_pay(StatusKind::objection, cell.text)) return false;  // It is empty, or says no.
     const CsvColumn known = column_named(cell.column).column;
     return has_listed_word(cell.column, states) || has_listed_word(cell.column, settings) || known == amount || known == currency ||
-           known == creditor_account || (!cell.absent.empty() && read_table_number(std::string(cell.text)).size.fault.empty());
+           known == creditor_account;
 }
 
 base::Result<base::NodeId> listed_bank(const std::string& written, const events::ClusterShape& shape) {
@@ -104,7 +100,7 @@ base::Result<std::vector<ListedAccount>> read_account_list(TableFile& file, cons
         return base::Ok{};
     });
     if (!read) return read.error();
-    if (empty.size() != 0 && empty.size() != accounts.size()) file.warnings.push_back(msg("%1: the opening balance is zero", empty.text()));
+    if (empty.size() != 0 && empty.size() != accounts.size()) file.notes.push_back(msg("%1: the opening balance is zero", empty.text()));
     return accounts;
 }
 

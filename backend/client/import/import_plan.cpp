@@ -9,7 +9,9 @@
 #include "base/shell_command.h"
 #include "base/written_amount.h"
 #include "client/import/account_places.h"
+#include "client/import/other_readings.h"
 #include "client/import/payee_names.h"
+#include "client/import/row_doubts.h"
 #include "client/import/saved_answers.h"
 #include "engine/ledger/wording.h"
 #include "events/iso_status.h"
@@ -86,27 +88,6 @@ base::Result<Openings> find_accounts_to_open(const std::vector<PaymentOrder>& or
     return openings;
 }
 
-// Maps each repeated payment in a file to the position of its first occurrence. Both are paid, because their positions distinguish them and
-// equal payments can be intended. The user is shown the repetition in case it is a mistake.
-std::map<std::size_t, std::size_t> said_twice(const std::vector<PaymentOrder>& orders, const Plan& plan) {
-    using What = std::tuple<std::string, view::AccountId, view::AccountId, std::string, std::int64_t>;
-    std::map<What, std::size_t> first;
-    std::map<std::size_t, std::size_t> again;
-    for (std::size_t i = 0; i < orders.size(); ++i) {
-        const PaymentOrder& one = orders[i];
-        const auto& payment = plan.payments[i];
-        if (!payment || one.refs.end_to_end_id.empty()) continue;
-        // Where a row has no id, its reference tells it apart.
-        const bool named = one.refs.end_to_end_id != "NOTPROVIDED";
-        const auto [at, is_new] = first.try_emplace(
-            {named ? one.refs.end_to_end_id : "NOTPROVIDED " + one.refs.reference, view::identity_of(payment->legs.front()),
-             view::identity_of(payment->legs.back()), one.amount.currency.code(), one.amount.minor},
-            i);
-        if (!is_new) again.emplace(i, at->second);
-    }
-    return again;
-}
-
 ledger::Verdict verdict_on(const Plan& plan, const events::Leg& leg) {
     namespace wording = ledger::wording;
     if (plan.mapping.is_external(leg.node)) return {};
@@ -159,14 +140,23 @@ std::string purpose_of(const Payment& payment) {
     return like.money + ' ' + (like.reference.empty() ? like.end_to_end_id : like.reference);
 }
 
-// Marking a row as cancelled does not cancel a payment that an earlier import has scheduled, so the user is warned.
-void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFile& file, Plan& plan) {
-    if (std::all_of(file.orders.begin(), file.orders.end(), [](const PaymentOrder& one) { return one.withheld.empty(); })) return;
+// Marking a row as cancelled does not cancel a payment that an earlier import has scheduled, so the row is reported as still scheduled.
+base::Result<> find_still_scheduled(client::OperatorClient& client, const PaymentFile& file, Plan& plan) {
+    if (std::all_of(file.orders.begin(), file.orders.end(), [](const PaymentOrder& one) { return one.withheld.empty(); }))
+        return base::Ok{};
     const auto waiting = client.scheduled("state:waiting", std::numeric_limits<std::size_t>::max());
-    if (!waiting) return;
-    std::map<std::string, std::string> days;
+    if (!waiting) return waiting.error();
+    std::multimap<std::string, const client::ParkedPayment*> scheduled;
     for (const client::ParkedPayment& one : waiting->payments)
-        if (one.payment) days.emplace(purpose_of(*one.payment), one.due);
+        if (one.payment) scheduled.emplace(purpose_of(*one.payment), &one);
+    const auto take = [&](const Payment& payment) -> const client::ParkedPayment* {
+        const auto [from, to] = scheduled.equal_range(purpose_of(payment));
+        auto found = std::find_if(from, to, [&](const auto& one) { return one.second->due == payment.execution_date; });
+        if (found == to && !payment.legs.empty()) return nullptr;
+        return from == to ? nullptr : scheduled.extract(found == to ? from : found).mapped();
+    };
+    for (const auto& payment : plan.payments)  // The file still wants these.
+        if (payment && !scheduled.empty()) take(*payment);
     for (std::size_t i = 0; i < file.orders.size(); ++i) {
         const PaymentOrder& order = file.orders[i];
         if (order.withheld.empty()) continue;
@@ -177,11 +167,21 @@ void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFi
         for (events::Party* party : {&payment.debtor, &payment.creditor})
             if (const auto* place = plan.mapping.placed(*party); place && place->by_alias) party->account = place->number;
         payment.amount = order.amount;
-        if (const auto day = days.find(purpose_of(payment)); day != days.end())
-            plan.results[i].reason =
-                msg("an identical payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2", day->second,
-                    plan.results[i].reason);
+        payment.execution_date = order.execution_date;
+        const client::ParkedPayment* earlier = take(payment);
+        if (!earlier) continue;
+        const events::References& refs = earlier->payment->refs;
+        OrderResult& result = plan.results[i] = {};
+        result.position = order.position;
+        result.outcome = OrderOutcome::scheduled;
+        result.duplicate = result.contradicts_file = true;
+        result.parked_until = earlier->due;
+        result.earlier =
+            client::EarlierPayment{{}, {}, earlier->payment->execution_date, refs.end_to_end_id, refs.reference, refs.file, earlier->due};
+        result.reason = msg("still scheduled for %1, although this file says not to pay it; to cancel it: %2", earlier->due,
+                            base::command_text("indoubtctl scheduled cancel {} --reason TEXT", earlier->payment->idempotency_key));
     }
+    return base::Ok{};
 }
 
 }  // namespace
@@ -200,7 +200,7 @@ const AccountLine* Plan::opening_of(const events::Leg& leg) const {
 
 static base::Result<Plan> plan_payments(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
                                         const ImportOptions& options) {
-    Plan plan{mapping, {}, {}, {}, {}, {}, {}};
+    Plan plan{mapping, {}, {}, {}, {}, {}};
     if (auto placed = place_accounts(client, file, plan.mapping); !placed) return placed.error();
     plan.payments.resize(file.orders.size());
     plan.results.resize(file.orders.size());
@@ -208,6 +208,7 @@ static base::Result<Plan> plan_payments(client::OperatorClient& client, const Pa
         const PaymentOrder& order = file.orders[i];
         const auto& payment = plan.payments[i] = payment_of(order, plan.mapping, options.now_ns, plan.results[i]);
         if (!payment) continue;
+        for (const base::Doubt& doubt : order.doubts) plan.doubts.emplace(i, doubt);
         for (const events::Leg& leg : payment->legs)
             if (const auto* place = plan.mapping.placed(leg.kind == LegKind::debit ? order.debtor : order.creditor);
                 place && place->account)
@@ -227,7 +228,7 @@ static base::Result<> find_paid_unmapped(client::OperatorClient& client, const P
     if (!answered) return answered.error();
     for (const std::size_t i : *answered)
         if (const OrderResult& result = earlier->results[i]; result.earlier)
-            plan.paid_unmapped.emplace(unmapped.orders[i].line, *result.earlier);
+            plan.read_otherwise.emplace(unmapped.orders[i].line, read_differently(unmapped.orders[i], *result.earlier));
     return base::Ok{};
 }
 
@@ -238,8 +239,8 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
     Plan& plan = *planned;
     if (file.unmapped)
         if (auto found = find_paid_unmapped(client, *file.unmapped, mapping, options.now_ns, plan); !found) return found.error();
-    plan.again = said_twice(file.orders, plan);
-    tell_of_cancelled_that_wait(client, file, plan);
+    if (auto found = find_paid_misread(client, file, options.now_ns, plan); !found) return found.error();
+    if (auto found = find_still_scheduled(client, file, plan); !found) return found.error();
     if (options.open_accounts) {
         auto found = find_accounts_to_open(file.orders, *options.open_accounts, false, plan);
         if (!found) return found.error();
@@ -271,40 +272,41 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
     if (!answers)
         return base::Error{answers.error().code,
                            msg("cannot check whether the file was already paid, so nothing was paid: %1", answers.error().message)};
+    std::vector<bool> is_new(plan.payments.size());
+    for (std::size_t k = 0; k < places.size(); ++k) {
+        const base::Result<client::SubmitReply>& answer = (*answers)[k];
+        is_new[places[k]] = answer && answer->outcome == events::Outcome::none && answer->parked_until.empty();
+    }
+    doubt_repeated_rows(file, is_new, plan);
+    const std::string today = date_of_ns(options.now_ns);
     for (std::size_t k = 0; k < places.size(); ++k) {
         const std::size_t i = places[k];
+        const PaymentOrder& order = file.orders[i];
         const base::Result<client::SubmitReply>& answer = (*answers)[k];
         if (answer && answer->risk != events::RiskForecast{}) plan.risk.emplace(i, answer->risk);
-        const bool is_new = answer && answer->outcome == events::Outcome::none && answer->parked_until.empty();
-        const auto unmapped = plan.paid_unmapped.find(file.orders[i].line);
-        if (is_new && unmapped == plan.paid_unmapped.end()) {
-            if (!answer->text.empty()) plan.tries.emplace(i, answer->text);
-            continue;
+        std::optional<OrderResult> result = is_new[i] ? std::nullopt : std::optional(result_of(*plan.payments[i], order.position, answer));
+        const auto other = plan.read_otherwise.find(order.line);
+        if (other != plan.read_otherwise.end() && (!result || (result->suspected && other->second.duplicate))) {
+            result = other->second;
+            result->position = order.position;
         }
-        OrderResult result =
-            is_new ? read_differently(file.orders[i], unmapped->second) : result_of(*plan.payments[i], file.orders[i].position, answer);
-        if (result.suspected && (options.allow_duplicates || options.allowed.contains(result.position))) {
-            plan.allowed.emplace(i, std::move(result));
-            continue;
+        if (!result && !answer->text.empty()) plan.tries.emplace(i, answer->text);
+        if (result && result->suspected) {
+            plan.doubts.emplace(i, base::Doubt{base::DoubtKind::duplicate, result->reason});
+            plan.allowed.emplace(i, *std::exchange(result, std::nullopt));
         }
-        if (is_new) plan.first_dropped = std::min(plan.first_dropped, i);
+        if (!result)
+            result = plan.payments[i]->execution_date > today ? rejection_before_its_day(plan, order, *plan.payments[i])
+                                                              : rejection_before_its_time(order, options.now_ns);
+        if (!result) continue;
+        if (is_new[i]) plan.first_dropped = std::min(plan.first_dropped, i);
+        plan.allowed.erase(i);
         plan.payments[i].reset();
-        plan.results[i] = std::move(result);
+        plan.results[i] = std::move(*result);
         answered.push_back(i);
     }
-    const std::string today = date_of_ns(options.now_ns);
-    for (std::size_t i = 0; i < plan.payments.size(); ++i) {
-        if (!plan.payments[i]) continue;
-        auto refused = plan.payments[i]->execution_date > today ? rejection_before_its_day(plan, file.orders[i], *plan.payments[i])
-                                                                : rejection_before_its_time(file.orders[i], options.now_ns);
-        if (const auto other = plan.misdirected.find(i); other != plan.misdirected.end() && !options.allow_other_names)
-            refused = rejection_of(file.orders[i], other_holder_code, other->second);
-        if (!refused) continue;
-        plan.first_dropped = std::min(plan.first_dropped, i);
-        plan.payments[i].reset();
-        plan.results[i] = std::move(*refused);
-        answered.push_back(i);
-    }
+    answered.append_range(reject_unanswered(file, options, plan));
+    std::ranges::sort(answered);
     return answered;
 }
 
@@ -336,6 +338,7 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
     result.xid = reply->xid;
     result.earlier = reply->earlier;
     result.suspected = reply->refusal == events::Refusal::suspected_duplicate;
+    if (result.suspected) result.doubt = base::DoubtKind::duplicate;
     result.duplicate = reply->duplicate && reply->outcome == events::Outcome::commit;
     switch (reply->outcome) {
         case events::Outcome::commit:
@@ -367,12 +370,11 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
     return result;
 }
 
-void add_remarks(Text& remark, const Plan& plan, const PaymentFile& file, std::size_t order, bool paid) {
-    if (const auto allowed = plan.allowed.find(order); allowed != plan.allowed.end()) client::add_clause(remark, allowed->second.reason);
+void add_remarks(Text& remark, const Plan& plan, std::size_t order) {
+    for (auto [doubt, end] = plan.doubts.equal_range(order); doubt != end; ++doubt)
+        if (doubt->second.kind != base::DoubtKind::other_name)
+            client::add_clause(remark, doubt->second.evidence);  // The payment has that one.
     if (const auto before = plan.tries.find(order); before != plan.tries.end()) client::add_clause(remark, before->second);
-    if (const auto twin = plan.again.find(order); paid && twin != plan.again.end())
-        client::add_clause(remark,
-                           msg("also paid, although its end-to-end id, parties and amount match %1", file.orders[twin->second].where));
 }
 
 }  // namespace indoubt::workload

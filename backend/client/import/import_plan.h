@@ -24,14 +24,14 @@ struct Plan {
     std::map<std::size_t, OrderResult> allowed;            // suspected duplicates that are paid anyway
     std::map<std::size_t, Text> tries;                     // the results of earlier attempts, by order
     Openings to_open;                                      // accounts that do not exist yet
-    std::map<std::size_t, std::size_t> again;              // maps an order to an identical earlier one in the file
     // The existing accounts that the payments name, by participant and events::Leg::name.
     std::map<std::pair<base::NodeId, std::string>, std::shared_ptr<const view::AccountRow>> accounts = {};
-    std::map<std::size_t, events::RiskForecast> risk = {};             // of the orders that the risk rules may stop
-    std::size_t first_dropped = SIZE_MAX;                              // the first order that `risk` counts, but that is not submitted
-    std::vector<statements::NameCheck> names = {};                     // parallel to the file's orders
-    std::map<std::size_t, Text> misdirected = {};                      // the orders that name the holder of another account
-    std::map<std::size_t, client::EarlierPayment> paid_unmapped = {};  // by line: the rows of PaymentFile::unmapped that were paid
+    std::map<std::size_t, events::RiskForecast> risk = {};  // of the orders that the risk rules may stop
+    std::size_t first_dropped = SIZE_MAX;                   // the first order that `risk` counts, but that is not submitted
+    std::vector<statements::NameCheck> names = {};          // parallel to the file's orders
+    std::multimap<std::size_t, base::Doubt> doubts = {};    // by order; once compared, only those of rows that are new
+    std::map<base::DoubtKind, std::size_t> doubt_counts = {};
+    std::map<std::size_t, OrderResult> read_otherwise = {};  // by line: the rows that were paid under another reading
 
     const view::AccountRow* account_of(const events::Leg& leg) const;     // null: it does not exist
     const events::AccountLine* opening_of(const events::Leg& leg) const;  // null: the import does not open it
@@ -44,7 +44,7 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
 // compare_with_paid(), which removes payments from the plan.
 Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan);
 
-// Removes from the plan payments that were already paid, suspected duplicates, scheduled payments that would certainly be rejected, and
+// Removes from the plan payments that were already paid, those in doubt, scheduled payments that would certainly be rejected, and
 // payments due later today. Returns the rows that now have a result.
 base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& session, const PaymentFile& file,
                                                          const ImportOptions& options, Plan& plan);
@@ -53,7 +53,7 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
 OrderResult rejection_of(const PaymentOrder& order, std::string_view code, Text reason);
 // What became of a payment that was submitted or compared.
 OrderResult result_of(const events::Payment& payment, std::uint32_t position, const base::Result<client::SubmitReply>& reply);
-// Appends what the plan knows of an order: an allowed duplicate, earlier attempts and, if it is `paid`, an equal order in the same file.
-void add_remarks(Text& remark, const Plan& plan, const PaymentFile& file, std::size_t order, bool paid);
+// Appends what the plan knows of an order: the doubts that were answered, and earlier attempts.
+void add_remarks(Text& remark, const Plan& plan, std::size_t order);
 
 }  // namespace indoubt::workload

@@ -129,7 +129,7 @@ class Import {
             settle(i, rejection_of(m_file.orders[i], events::iso_reason(forecasts[i].refusal), forecasts[i].reason));
         }
         // Those that are not allowed have their answer.
-        if (m_options.allow_duplicates || !m_plan.allowed.empty()) session->allow_duplicates();
+        if (m_options.answered.contains(base::DoubtKind::duplicate) || !m_plan.allowed.empty()) session->allow_duplicates();
         begin(ImportStage::paying);
         sign_file();
         std::vector<int> attempts(m_plan.payments.size(), 0);
@@ -231,7 +231,7 @@ class Import {
 
     void settle(std::size_t index, OrderResult result) {
         if (const auto allowed = m_plan.allowed.find(index); allowed != m_plan.allowed.end()) result.earlier = allowed->second.earlier;
-        add_remarks(result.remark, m_plan, m_file, index, result.outcome == OrderOutcome::committed && !result.duplicate);
+        add_remarks(result.remark, m_plan, index);
         const auto can_be_opened = [this](const events::Leg& leg) { return !m_plan.mapping.is_external(leg.node) && !m_plan.account_of(leg); };
         if (const auto& payment = m_plan.payments[index]; payment && result.code == events::iso_reason(events::Refusal::unknown_account))
             m_report.strangers += std::ranges::any_of(payment->legs, can_be_opened);

@@ -8,7 +8,6 @@
 // The idempotency key is the digest of message id, payment information id, end-to-end id, instruction id, amount, both accounts and the
 // position in the file, with the execution date behind it. It travels with the payment into the coordinator's decision record, so a file
 // imported by two at once, or again after a process was killed half way, pays nothing twice.
-// Two equal orders in one file are two payments; the second result remarks that it may be a duplicate.
 //
 // Blocking; one import per call, any thread. The client must outlive the call.
 #pragma once
@@ -51,8 +50,9 @@ struct OrderResult {
     std::string parked_until = {};  // parked: the day on which it will be paid, YYYY-MM-DD. With `duplicate` it waited before this import
     bool held = false;              // parked: it is paid only if a reviewer releases it
     statements::NameCheck name_check = {};
+    std::optional<base::DoubtKind> doubt = {};  // rejected: the doubt that has no answer
+    bool contradicts_file = false;  // parked: by an earlier import, although this file marks the row as not to be paid
 };
-inline constexpr std::string_view other_holder_code = "BE01";
 
 enum class ImportStage : std::uint8_t { accounts, comparing, paying, booking };
 
@@ -61,9 +61,10 @@ struct ImportOptions {
     bool open_payees = false;                  // opens only accounts that payees name and nobody has, with nothing on them
     std::string actor = "import";              // under whose name accounts are opened and payments are made
     std::int64_t now_ns = 0;                   // UTC; the day it is here decides which dates are past
-    bool allow_duplicates = false;             // pays what is suspected to repeat an earlier payment
-    std::set<std::uint32_t> allowed;           // the same, of these rows alone: their positions in the file
-    bool allow_other_names = false;            // pays a row that names the holder of another account
+    base::Answered answered;                   // rows are paid despite these doubts
+    std::set<std::uint32_t> allowed;           // the positions of single rows that are paid although they are suspected duplicates
+    // Is asked once for each other kind of doubt, before anything is paid, and gets the evidence of each row. True answers it.
+    std::function<bool(base::DoubtKind, const std::vector<Text>&)> ask = {};
     std::stop_token stop;                      // asked to stop: payments that have begun end, the others are not begun
     std::size_t in_flight_max = 64;
     std::int64_t patience_ms = 30000;  // without any answer for so long, what is left is `unknown`

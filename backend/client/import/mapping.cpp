@@ -4,8 +4,8 @@
 #include <sstream>
 
 #include "base/bounded_read.h"
+#include "base/charset.h"
 #include "base/hash.h"
-#include "payments/files/charset.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -30,9 +30,9 @@ base::Result<base::NodeId> Mapping::participant(std::string_view name) const {
 }
 
 base::Result<> Mapping::read(std::string_view text) {
-    auto decoded = decode_guessed(text);
+    auto decoded = base::decode_unicode(text);
     if (!decoded) return decoded.error();
-    std::string& lines = decoded->utf8;
+    std::string& lines = *decoded;
     for (std::size_t at = 0; at < lines.size(); ++at)
         if (lines[at] == '\r' && lines[at + 1] != '\n') lines[at] = '\n';
     std::istringstream in{lines};

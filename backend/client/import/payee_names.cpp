@@ -29,6 +29,10 @@ base::Result<> check_payee_names(client::OperatorClient& client, Plan& plan) {
         if (check < NameCheck::close_match) continue;
         const std::string shown = fitted(holder, name_bytes_shown);
         client::add_clause(payment->remark, msg("the account belongs to %1 (%2)", shown, base::term(word(check))));
+        if (check == NameCheck::no_match) {
+            plan.doubts.emplace(i, base::Doubt{base::DoubtKind::other_name, statements::other_name_text(payment->creditor.name, holder)});
+            continue;
+        }
         by_name[statements::PartyName(payment->creditor.name).key()].push_back({i, shown});
     }
     if (by_name.empty()) return base::Ok{};
@@ -37,8 +41,9 @@ base::Result<> check_payee_names(client::OperatorClient& client, Plan& plan) {
         if (found == by_name.end()) return;
         std::erase_if(found->second, [&](const Mismatch& one) {
             if (statements::check_name(plan.payments[one.row]->creditor.name, holder) != NameCheck::match) return false;
-            plan.misdirected.emplace(
-                one.row, msg("the account belongs to %1, and %2 holds another account", one.holder, fitted(holder, name_bytes_shown)));
+            const Text evidence =
+                msg("the account belongs to %1, and %2 holds another account", one.holder, fitted(holder, name_bytes_shown));
+            plan.doubts.emplace(one.row, base::Doubt{base::DoubtKind::other_name, evidence});
             return true;
         });
     };

@@ -5,7 +5,8 @@
 
 namespace indoubt::workload {
 
-// Fills Plan::names and Plan::misdirected, and adds a remark to each payment whose name does not match.
+// Fills Plan::names, and adds a remark to each payment whose name does not match. That is a doubt, unless it is a close match that no
+// other account has as its holder.
 base::Result<> check_payee_names(client::OperatorClient& client, Plan& plan);
 
 }  // namespace indoubt::workload

@@ -36,7 +36,10 @@ PreviewRow row_of(OrderResult result) {
             std::move(result.earlier),
             waits,
             false,
-            result.held};
+            result.held,
+            {},
+            result.doubt,
+            result.contradicts_file};
 }
 
 PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, const std::string& today, const Forecast& forecast) {
@@ -57,7 +60,7 @@ PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, 
     row.position = file.orders[i].position;
     row.remark = plan.payments[i]->remark;
     if (const auto allowed = plan.allowed.find(i); allowed != plan.allowed.end()) row.earlier = allowed->second.earlier;
-    add_remarks(row.remark, plan, file, i, row.fate != Fate::refused);
+    add_remarks(row.remark, plan, i);
     return row;
 }
 
@@ -135,7 +138,6 @@ base::Result<Preview> preview_file(client::OperatorClient& client, const Payment
         preview.rows.push_back(payment ? row_to_pay(*plan, file, i, today, forecasts[i]) : row_of(std::move(plan->results[i])));
         PreviewRow& row = preview.rows.back();
         row.name_check = plan->names[i];
-        preview.other_names += row.code == other_holder_code || (payment && plan->misdirected.contains(i));
         const bool lacks_funds = forecasts[i].refusal == events::Refusal::insufficient_funds;
         if (row.fate == Fate::now || row.attempted || lacks_funds) funds.take(*plan, *payment, lacks_funds);
         preview.strangers += names_stranger(*plan, file.orders[i], row);
@@ -143,6 +145,7 @@ base::Result<Preview> preview_file(client::OperatorClient& client, const Payment
         ++total.payments;
         events::add(total.sums, file.orders[i].amount);
     }
+    preview.doubts = plan->doubt_counts;
     preview.short_of_money = funds.too_little();
     for (const auto& [node, lines] : plan->to_open) preview.accounts_to_open += lines.size();
     return preview;

@@ -21,7 +21,7 @@ namespace indoubt::workload {
 enum class Fate : std::uint8_t {  // exceptions first: rows are shown in this order
     refused,                      // nothing will move: `code` and `reason` say why
     unknown,                      // cannot be predicted now (`reason`), such as while a bank is down
-    suspected,                    // may have been paid before: paid only with ImportOptions::allow_duplicates
+    suspected,                    // may have been paid before: paid only if that doubt is answered
     review,                       // the risk rules will hold it
     paid_before,
     ahead,  // scheduled: stored by the cluster and paid on its execution date
@@ -42,6 +42,8 @@ struct PreviewRow {
     bool attempted = false;                              // unknown: the import submits it, so it may be paid
     bool held = false;                                   // waits: it is held for review
     statements::NameCheck name_check = {};
+    std::optional<base::DoubtKind> doubt = {};
+    bool contradicts_file = false;  // as in OrderResult
 };
 
 // An account for whose lack of funds rows are, or may be, rejected. `available`: before the import.
@@ -68,13 +70,13 @@ struct Preview {
     std::vector<NewPayees> new_payees;  // opened with ImportOptions::open_payees or open_accounts; else payments to them are refused
     std::size_t accounts_to_open = 0;   // with either of these options
     std::size_t strangers = 0;          // without them: payments that are rejected only because an account does not exist
-    std::size_t other_names = 0;        // rows that name the holder of another account
+    std::map<base::DoubtKind, std::size_t> doubts;  // the number of rows that raise each kind, whether it is answered or not
 
     const FateTotal& total(Fate fate) const { return totals[static_cast<std::size_t>(fate)]; }
     std::vector<std::size_t> exceptions_first() const;  // indexes into `rows`, by fate and then in file order
 };
 
-// `options` is as for the import. Only open_accounts, open_payees, now_ns and the `allow` fields are used.
+// `options` is as for the import. Only open_accounts, open_payees, now_ns, answered and allowed are used.
 base::Result<Preview> preview_file(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
                                    const ImportOptions& options);
 

@@ -9,9 +9,9 @@
 
 #include "base/account_number.h"
 #include "base/bounded_read.h"
+#include "base/charset.h"
 #include "base/plain_text.h"
 #include "base/utf8.h"
-#include "payments/files/charset.h"
 #include "payments/files/plain_table.h"
 #include "payments/risk/rule_set.h"
 #include "view/fold/text_match.h"
@@ -87,7 +87,7 @@ class LabelledRows {
                                   {"counted", text, none}},
                                  risk::history_payments_max,
                                  labelled_bytes_max,
-                                 [](const FurtherCell&) { return false; },
+                                 {},
                                  true};
         std::vector<risk::Observation> payments;
         auto done = read_plain_table(file, format, [&](TableRow& row) {
@@ -169,10 +169,10 @@ class LabelledRows {
 base::Result<std::string> read_rule_file(const std::string& path) {
     auto bytes = base::read_file(path, 2 * risk::file_bytes_max);  // UTF-16 takes twice the space.
     if (!bytes) return bytes;
-    const auto text = bytes->empty() ? DecodedText{} : decode_guessed(*bytes);
+    const auto text = base::decode_unicode(*bytes);
     if (!text) return in_risk_file(path, text.error());
-    if (const auto rules = risk::read_rules(text->utf8); !rules) return in_risk_file(path, rules.error());
-    return text->utf8;
+    if (const auto rules = risk::read_rules(*text); !rules) return in_risk_file(path, rules.error());
+    return *text;
 }
 
 base::Result<std::vector<risk::Observation>> read_labelled_csv(TableFile& file, std::int64_t label_delay_ns) {

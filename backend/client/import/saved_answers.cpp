@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "base/output_file.h"
 #include "client/api/contexts.h"
@@ -10,19 +11,18 @@
 
 namespace indoubt::workload {
 
-std::vector<IgnoredPart> uncovered_parts(const PaymentFile& file) {
+std::vector<IgnoredPart> uncovered_parts(const PaymentFile& file, bool all) {
     std::vector<IgnoredPart> parts = file.ignored;
-    std::erase_if(parts, [](const IgnoredPart& part) { return part.covered; });
+    std::erase_if(parts, [all](const IgnoredPart& part) { return part.covered || (!all && part.doubt == IgnoredPart::Doubt::none); });
     std::ranges::stable_partition(parts, [](const IgnoredPart& part) { return part.doubt != IgnoredPart::Doubt::none; });
     return parts;
 }
 
 Result<> check_ignored(const PaymentFile& file, bool strict) {
-    const auto parts = uncovered_parts(file);
+    const auto parts = uncovered_parts(file, strict);
     if (parts.empty()) return base::Ok{};
     const IgnoredPart& first = parts.front();
     if (first.doubt != IgnoredPart::Doubt::none) return base::invalid_argument(first.evidence);
-    if (!strict) return base::Ok{};
     return base::invalid_argument(first.is_title ? msg("no mapping covers the title \"%1\"", first.name)
                                                  : msg("no mapping covers the column \"%1\"", first.name));
 }
@@ -34,6 +34,7 @@ void add_answers(Readings& readings, const Readings& answers) {
     }
     readings.minor_units = readings.minor_units || answers.minor_units;
     LayoutAnswers& all = readings.answers;
+    if (!answers.answers.encoding.empty()) all.encoding = answers.answers.encoding;
     for (const std::string& name : answers.answers.ignored) {
         std::erase_if(all.values,
                       [&](const LayoutAnswers::Value& value) { return comparable_name(value.column) == comparable_name(name); });
@@ -66,9 +67,30 @@ void forget_answers(const std::string& layout) {
     std::filesystem::remove(answers_file(layout), missing);
 }
 
+// The layout is known only once the file is decoded, so each encoding that has been saved is tried. It counts if it was saved for the
+// layout that results.
+static std::string saved_encoding(const std::string& path, Readings readings) {
+    std::set<std::string> encodings;
+    std::error_code missing;
+    for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(answers_file("")).parent_path(), missing))
+        if (const auto saved = load_map(entry.path()); saved && !saved->answers.encoding.empty()) encodings.insert(saved->answers.encoding);
+    for (const std::string& encoding : encodings) {
+        readings.answers.encoding = encoding;
+        FileRefusal refusal;
+        const auto file = read_payment_file(path, &refusal, readings);
+        if (const auto saved = load_map(answers_file(file ? file->layout : refusal.layout)); saved && saved->answers.encoding == encoding)
+            return encoding;
+    }
+    return {};
+}
+
 // If the saved answers are missing or unreadable, the person is asked again.
 Result<PaymentFile> read_with_saved_answers(const std::string& path, FileRefusal& refusal, Readings& readings) {
     auto file = read_payment_file(path, &refusal, readings);
+    if (refusal.question && refusal.question->about == Question::About::encoding && readings.answers.encoding.empty()) {
+        readings.answers.encoding = saved_encoding(path, readings);
+        if (!readings.answers.encoding.empty()) file = read_payment_file(path, &(refusal = {}), readings);
+    }
     if (!file || file->layout.empty()) return file;
     auto saved = load_map(answers_file(file->layout));
     if (!saved) return file;

@@ -6,7 +6,8 @@
 
 namespace indoubt::workload {
 
-std::vector<IgnoredPart> uncovered_parts(const PaymentFile& file);
+// Those that raise a doubt come first. The others are listed only with `all`.
+std::vector<IgnoredPart> uncovered_parts(const PaymentFile& file, bool all);
 // Fails if an uncovered part raises a doubt or, with `strict`, if there is any.
 Result<> check_ignored(const PaymentFile& file, bool strict);
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/bounded_read.h"
-#include "payments/files/charset.h"
+#include "base/charset.h"
 #include "payments/types/file.h"
 
 namespace indoubt::workload {
@@ -12,9 +12,9 @@ namespace indoubt::workload {
 base::Result<std::string> read_type_file(const std::string& path) {
     const auto bytes = base::read_file(path, 2 * types::file_bytes_max);  // UTF-16 takes twice the space of the text that is loaded
     if (!bytes) return bytes.error();
-    const auto text = decode_guessed(*bytes);
+    const auto text = base::decode_unicode(*bytes);
     if (!text) return base::invalid_argument(msg("%1: %2", path, text.error().message));
-    return text->utf8;
+    return *text;
 }
 
 base::Result<TypePreview> preview_types(client::OperatorClient& client, const std::string& path) {

@@ -17,6 +17,7 @@ using base::Decimal;
 using base::Result;
 
 constexpr int plausible_move_percent = 20;
+constexpr std::size_t table_bytes_max = 16U << 20;
 
 struct Price {
     std::string written;  // as a plain number
@@ -51,17 +52,32 @@ class MarginCalculator {
         using enum workload::CellRole;
         const workload::TableFormat prices{
             {{"date", date}, {"contract"}, {"currency"}, {"multiplier", number}, {"previous_price", price}, {"price", price}},
-            positions_max};
+            positions_max,
+            table_bytes_max,
+            {},
+            false,
+            true};
         const workload::TableFormat positions{
             {{"member", account}, {"contract"}, {"quantity", number}, {"trade_price", price, workload::TableColumn::Need::none}},
-            positions_max};
+            positions_max,
+            table_bytes_max,
+            {},
+            false,
+            true};
         if (auto read = read_plain_table(m_prices, prices, std::bind_front(&MarginCalculator::add_price, this)); !read)
             return in_margin_file(m_prices, read.error());
         if (auto read = read_plain_table(m_positions, positions, std::bind_front(&MarginCalculator::add_position, this)); !read)
             return in_margin_file(m_positions, read.error());
+        // A zero in the place of an empty cell also unbalances its contract, which would hide the cause.
+        if (m_zero_trades.size() != 0) {
+            const Text evidence =
+                msg("%1: %2", m_zero_trades.text(), msg("the trade_price is zero; leave it empty for a position from the previous day"));
+            if (auto answered = m_positions.raise({base::DoubtKind::zero_price, evidence}); !answered)
+                return in_margin_file(m_positions, answered.error());
+        }
         if (auto balanced = check_contracts(); !balanced) return in_margin_file(m_positions, balanced.error());
         if (auto called = add_calls(rounding); !called) return called.error();
-        add_warnings();
+        add_doubts();
         return m_day;
     }
 
@@ -107,11 +123,10 @@ class MarginCalculator {
 
     Result<Price> trade_price(workload::TableRow& row, const Contract& contract) {
         auto price = price_in(row, "trade_price", contract.currency, &contract.price);
-        if (price && price->value.digits == 0 && !m_positions.answers.zero_prices) {
-            m_positions.offer(msg("The price was zero"), "--allow-zero-price").zero_prices = true;
-            return base::invalid_argument(msg("the trade_price is zero; leave it empty for a position from the previous day"));
-        }
-        if (price && is_large_move(*price, contract.price)) m_distant_trades.add(row.line());
+        if (price && price->value.digits == 0)
+            m_zero_trades.add(row.line());
+        else if (price && contract.price.value.digits != 0 && is_large_move(*price, contract.price))
+            m_distant_trades.add(row.line());
         return price;
     }
 
@@ -183,23 +198,38 @@ class MarginCalculator {
         return base::Ok{};
     }
 
-    void add_warnings() {
-        constexpr int named_max = 3;
-        int named = 0;
-        workload::LineList others;
+    void add_doubt(base::DoubtKind kind, const workload::TableFile& file, const Text& evidence) {
+        m_day.doubts.push_back({kind, msg("%1: %2", file.path, evidence)});
+    }
+
+    void add_doubts() {
+        using enum base::DoubtKind;
+        constexpr std::size_t named_max = 3;
+        std::vector<Text> moves;
+        workload::LineList at_zero, others;
         for (const auto& [name, contract] : m_contracts) {
-            if (contract.positions.size() == 0 || !is_large_move(contract.previous, contract.price)) continue;
-            const Text move = msg("%1 moves from %2 to %3, which is more than %4 percent", name, contract.previous.written,
-                                  contract.price.written, plausible_move_percent);
-            ++named <= named_max ? m_prices.warnings.push_back(workload::at_line(contract.line, move)) : others.add(contract.line);
+            if (contract.positions.size() == 0) continue;
+            if (contract.price.value.digits == 0 || (contract.previous.value.digits == 0 && !contract.holders.empty()))
+                at_zero.add(contract.line);
+            else if (contract.previous.value.digits == 0 || !is_large_move(contract.previous, contract.price))
+                continue;
+            else if (moves.size() == named_max)
+                others.add(contract.line);
+            else
+                moves.push_back(
+                    workload::at_line(contract.line, msg("%1 moves from %2 to %3, which is more than %4 percent", name,
+                                                         contract.previous.written, contract.price.written, plausible_move_percent)));
         }
         if (others.size() != 0)
-            m_prices.warnings.push_back(msg("%1: further prices move by more than %2 percent", others.text(), plausible_move_percent));
+            moves.push_back(msg("%1: further prices move by more than %2 percent", others.text(), plausible_move_percent));
+        if (at_zero.size() != 0) add_doubt(zero_price, m_prices, msg("%1: a settlement price is zero", at_zero.text()));
+        if (!moves.empty()) add_doubt(large_move, m_prices, base::join(moves));
         if (m_distant_trades.size() != 0)
-            m_positions.warnings.push_back(msg("%1: the settlement price differs from the trade_price by more than %2 percent",
-                                               m_distant_trades.text(), plausible_move_percent));
+            add_doubt(large_move, m_positions,
+                      msg("%1: the settlement price differs from the trade_price by more than %2 percent", m_distant_trades.text(),
+                          plausible_move_percent));
         for (workload::TableFile* file : {&m_prices, &m_positions})
-            for (const Text& warning : std::exchange(file->warnings, {})) m_day.warnings.push_back(msg("%1: %2", file->path, warning));
+            for (const Text& note : std::exchange(file->notes, {})) m_day.notes.push_back(msg("%1: %2", file->path, note));
     }
 
     MarginDay m_day;
@@ -207,7 +237,7 @@ class MarginCalculator {
     const view::FindAccount& m_find;
     std::map<std::string, Contract> m_contracts;
     std::map<view::AccountId, Member> m_members;
-    workload::LineList m_distant_trades;
+    workload::LineList m_zero_trades, m_distant_trades;
 };
 
 }  // namespace

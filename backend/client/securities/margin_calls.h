@@ -17,9 +17,10 @@ struct MarginCall {
 struct MarginDay {
     std::string date;
     view::AccountRow house;
-    std::vector<MarginCall> calls;     // one for each account, sorted by it
-    std::int64_t remainder_minor = 0;  // what the clearing house gains by rounding; with it, the calls sum to zero
-    std::vector<Text> warnings = {};   // those of both files, each with its path
+    std::vector<MarginCall> calls;         // one for each account, sorted by it
+    std::int64_t remainder_minor = 0;      // what the clearing house gains by rounding; with it, the calls sum to zero
+    std::vector<Text> notes = {};          // those of both files, each with its path
+    std::vector<base::Doubt> doubts = {};  // about prices that are possible, but implausible
 };
 
 // The rounding applies to the total of each member.

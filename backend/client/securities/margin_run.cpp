@@ -154,6 +154,7 @@ Result<MarginRun> read_run(client::OperatorClient& client, const MarginDay& day)
         if (payment.date != day.date || payment.is_unpaid()) continue;
         if (!last || payment.at_ns > last->at_ns) last = &payment;
         run.has_other_figures = run.has_other_figures || payment.figures != figures;
+        run.has_these_figures = run.has_these_figures || payment.figures == figures;
         if (lines.contains(payment.member)) continue;
         const auto dropped = client::one_account(client, payment.member.name, payment.member.node);  // A correction no longer lists it.
         if (!dropped) return dropped.error();
@@ -243,13 +244,6 @@ bool MarginRun::is_settled() const {
     return !release && std::ranges::all_of(lines, [](const MarginLine& line) { return line.state() == MarginState::settled; });
 }
 
-std::vector<Text> MarginRun::warnings() const {
-    std::vector<Text> all = day.warnings;
-    if (!repeated_date.empty())
-        all.push_back(msg("every amount equals that of %1; check that the prices are not an old file with a new date", repeated_date));
-    return all;
-}
-
 Text MarginRun::summary() const {
     Text text = amounts_summary();
     if (const std::string remainder = base::text({std::abs(day.remainder_minor), day.house.currency}, true); day.remainder_minor != 0)
@@ -279,7 +273,16 @@ Text MarginRun::amounts_summary() const {
 Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string& house, workload::TableFile& positions,
                               workload::TableFile& prices, base::Rounding rounding) {
     const auto day = calculate_margin(house, positions, prices, rounding, account_finder(client));
-    return day ? read_run(client, *day) : day.error();
+    auto run = day ? read_run(client, *day) : day.error();
+    if (!run || run->has_these_figures || run->is_settled()) return run;
+    if (!run->repeated_date.empty())
+        run->day.doubts.push_back(
+            {base::DoubtKind::repeated_prices,
+             msg("every amount equals that of %1; check that the prices are not an old file with a new date", run->repeated_date)});
+    for (const base::Doubt& doubt : run->day.doubts)
+        if (auto answered = prices.raise(doubt); !answered) return answered.error();
+    run->day.notes.append_range(std::exchange(prices.notes, {}));
+    return run;
 }
 
 Result<MarginRun> run_margin(client::OperatorClient& client, const MarginDay& day, bool correct, const std::string& actor) {

@@ -36,6 +36,7 @@ struct MarginRun {
     std::vector<MarginLine> lines = {};
     bool corrects = false;             // The day's last payment was calculated from other figures.
     bool has_other_figures = false;    // Any of its payments was.
+    bool has_these_figures = false;    // One was calculated from these, so their doubts have been answered.
     std::string next_date = {};        // of the next day that has been run
     std::string repeated_date = {};    // of the previous one, if all its amounts were the same
     base::WideSum reserved_minor = 0;  // collected for other days, and not paid out yet
@@ -43,13 +44,13 @@ struct MarginRun {
     std::optional<MarginRelease> release = {};
 
     bool is_settled() const;
-    std::vector<Text> warnings() const;  // about figures that are possible, but implausible
     Text summary() const;
 
   private:
     Text amounts_summary() const;
 };
 
+// The doubts about the figures are raised in `prices`, unless this day has already been run with them.
 base::Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string& house, workload::TableFile& positions,
                                     workload::TableFile& prices, base::Rounding rounding);
 // Collects, and then pays out if every payout is covered. Without `correct`, it refuses a run that `corrects`.

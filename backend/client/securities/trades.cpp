@@ -15,7 +15,6 @@
 #include "client/securities/stored_payments.h"
 #include "events/likeness.h"
 #include "payments/files/plain_table.h"
-#include "payments/files/row_widths.h"
 #include "payments/files/text.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/outcomes/result.h"
@@ -49,7 +48,7 @@ Text why_id_is_used(const events::Payment* holder) {
 }
 
 // A custodian may hold the securities for either side, but another holder can also mean a mistyped account.
-Text holders_warning(const events::Payment& trade, const view::FindAccount& find) {
+Text holders_doubt(const events::Payment& trade, const view::FindAccount& find) {
     const std::string from = find({{}, trade.trade->seller_securities, {}})->holder,
                       to = find({{}, trade.trade->buyer_securities, {}})->holder;
     if (from == trade.creditor.name && to == trade.debtor.name) return {};
@@ -76,8 +75,7 @@ Result<Trade> planned_trade(const TradeOrder& order, const view::FindAccount& fi
     }
     auto payment = view::expand_trade(std::move(request), find);
     if (!payment) return payment.error();
-    const Text warning = holders_warning(*payment, find);
-    return Trade{*payment, TradeState::planned, warning, {}, !warning.empty()};
+    return Trade{*payment, TradeState::planned, {}, {}, holders_doubt(*payment, find)};
 }
 
 bool has_same_terms(const events::Payment& earlier, const events::Payment& trade) {
@@ -85,11 +83,12 @@ bool has_same_terms(const events::Payment& earlier, const events::Payment& trade
            std::ranges::all_of(trade.legs, [&](const events::Leg& leg) { return std::ranges::contains(earlier.legs, leg); });
 }
 
-// Warns of what will keep the trade from settling. `earlier` has used its key, or is null.
+// Notes what will keep the trade from settling. `earlier` has used its key, or is null.
 void forecast_trade(const events::Payment* earlier, const view::FindAccount& find, const std::string& today, Trade& trade) {
     events::Payment& payment = trade.payment;
     if (earlier) {
         const events::Payment& used = *earlier;
+        trade.other_holder = {};
         if (!has_same_terms(used, payment)) return client::add_clause(trade.detail, why_id_is_used(&used));
         payment.trade = used.trade;  // A workbook has 12.05 for 12.050, but the cluster compares the texts.
         return client::add_clause(trade.detail, msg("this ID is already settled or scheduled, and will not settle again"));
@@ -127,27 +126,46 @@ void forecast_trades(client::OperatorClient& client, const view::FindAccount& fi
     }
 }
 
-// A bond's price without its percent sign, or a percentage of a percentage, is wrong by a factor of 100.
+// A percentage of a percentage is wrong by a factor of 100.
+bool is_far_from_par(const std::string& price) {
+    constexpr int least = 5, most = 500;
+    const long whole = std::strtol(price.c_str(), nullptr, 10);
+    return price.ends_with('%') && (whole < least || whole >= most);
+}
+
+// One answer covers all trades, so the evidence names several.
+Result<> raise_doubts(const Trades& trades, workload::TableFile& file) {
+    constexpr std::size_t named_max = 5;
+    std::map<base::DoubtKind, std::vector<Text>> evidence;
+    for (const Trade& trade : trades) {
+        const std::string &id = trade.payment.refs.reference, &price = trade.payment.trade->price;
+        if (!trade.other_holder.empty()) evidence[base::DoubtKind::other_holder].push_back(msg("%1: %2", id, trade.other_holder));
+        if (is_far_from_par(price))
+            evidence[base::DoubtKind::large_move].push_back(msg("%1: the price is far from 100 percent of the face value", id));
+    }
+    for (auto& [kind, texts] : evidence) {
+        if (const std::size_t all = texts.size(); all > named_max) {
+            texts.resize(named_max);
+            texts.push_back(msg("and %1 more", all - named_max));
+        }
+        if (auto answered = file.raise({kind, base::join(texts)}); !answered) return answered;
+    }
+    return base::Ok{};
+}
+
+// A bond's price without its percent sign is wrong by a factor of 100.
 class PercentPrices {
   public:
-    Result<> add(const events::TradeTerms& terms, std::size_t line) {
-        constexpr int least = 5, most = 500;
+    Result<> add(const events::TradeTerms& terms) {
         const bool percent = terms.price.ends_with('%');
         if (terms.price.empty()) return base::Ok{};
         if (m_in_percent.try_emplace(base::normal_code(terms.instrument), percent).first->second != percent)
             return base::invalid_argument(msg("only some prices of %1 are percentages", terms.instrument));
-        if (const long whole = std::strtol(terms.price.c_str(), nullptr, 10); percent && (whole < least || whole >= most))
-            m_implausible.add(line);
         return base::Ok{};
-    }
-    void warn(workload::TableFile& file) const {
-        if (m_implausible.size() != 0)
-            file.warnings.push_back(msg("%1: the price is far from 100 percent of the face value", m_implausible.text()));
     }
 
   private:
     std::map<std::string, bool> m_in_percent;  // by instrument
-    workload::LineList m_implausible;
 };
 
 Result<TradeOrder> trade_in_row(workload::TableRow& row, const view::FindAccount& find) {
@@ -267,7 +285,9 @@ std::string_view word(TradeState state) {
     return words.at(static_cast<std::size_t>(state));
 }
 
-Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order) {
+Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order, workload::TableFile& form) {
+    form.notes.clear();
+    form.choices.clear();
     order.id = base::plain_text(order.id);
     for (std::string* number : {&order.terms.quantity, &order.terms.price, &order.amount}) {
         if (number->empty()) continue;
@@ -283,6 +303,7 @@ Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order) {
     if (!trade) return trade.error();
     Trades trades{*trade};
     forecast_trades(client, find, calendar->today, trades);
+    if (auto answered = raise_doubts(trades, form); !answered) return answered.error();
     return trades;
 }
 
@@ -310,12 +331,12 @@ Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFi
         auto trade = order ? planned_trade(*order, find) : order.error();
         if (!trade) return trade.error();
         trades.push_back(std::move(*trade));
-        return prices.add(order->terms, row.line());
+        return prices.add(order->terms);
     });
     const auto calendar = read ? client.scheduled("", 1) : read.error();
     if (!calendar) return calendar.error();
-    prices.warn(file);
     forecast_trades(client, find, calendar->today, trades);
+    if (auto answered = raise_doubts(trades, file); !answered) return answered.error();
     return trades;
 }
 

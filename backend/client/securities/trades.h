@@ -21,17 +21,17 @@ std::string_view word(TradeState state);
 struct Trade {
     events::Payment payment;  // with the legs that the service will derive
     TradeState state = TradeState::planned;
-    Text detail = {};  // For a planned trade, these are its warnings.
+    Text detail = {};  // For a planned trade, these are its notes.
     base::Xid xid = {};
-    bool holders_differ = false;  // The user must confirm this, because the cluster would accept it.
+    Text other_holder = {};  // the evidence of that doubt; empty if there is none, or if the trade will not settle again
 
     bool needs_attention() const { return state >= TradeState::waiting || !detail.empty(); }
     base::Amount quantity() const { return payment.legs.back().amount; }
 };
 using Trades = std::vector<Trade>;
 
-// The numbers of the order may have a regional format.
-base::Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order);
+// The numbers of the order may have a regional format. `form` has no path, and only takes the doubts and their answers.
+base::Result<Trades> plan_trade(client::OperatorClient& client, TradeOrder order, workload::TableFile& form);
 // One invalid row refuses the whole file.
 base::Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFile& file);
 // Submits the trades in their order, and waits briefly for those that are due.

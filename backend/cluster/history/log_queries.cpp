@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <unordered_set>
 #include <utility>
 
 #include "base/account_number.h"
@@ -128,6 +129,7 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
     std::vector<events::EarlierPayment> paid;
     const events::Day today = m_clock.today();
     std::vector<events::Likeness> part;
+    std::unordered_set<base::Xid, base::IdHash> seen;  // Rows of several batches may correct the same payment.
     for (std::size_t i = 0; i < sorted.size(); ++i) {
         part.push_back(*sorted[i]);
         const bool last = i + 1 == sorted.size();
@@ -135,7 +137,8 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
         auto found = log.paid_like(part, today);
         if (!found && log.catch_up(index_wait_ms)) found = log.paid_like(part, today);  // The index was damaged, and has been rebuilt.
         if (!found) return found.error();
-        std::move(found->begin(), found->end(), std::back_inserter(paid));
+        for (events::EarlierPayment& one : *found)
+            if (seen.insert(one.xid).second) paid.push_back(std::move(one));
         part.clear();
     }
     return paid;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/doubt.h"
 #include "base/text.h"
 #include "cluster/xa/server_facts.h"
 #include "cluster/xa/xa_host.h"
@@ -19,23 +20,13 @@ bool resolves(OrderKind kind) {
     return kind == OrderKind::force_commit || kind == OrderKind::force_rollback || events::asked_for(kind) == OrderKind::deliver;
 }
 
-// A delivery names no resolution, so it can never change the decision. The released API has no way to confirm a namesake warning.
+// A delivery names no resolution, so it can never change the decision. The API cannot answer a doubt about a namesake.
 recovery::Request request_for(const RecordedId& recorded, OrderKind kind) {
-    recovery::Request request{.transactions = {{recorded.id, recorded.use}}, .despite_namesakes = true};
+    recovery::Request request{.transactions = {{recorded.id, recorded.use}},
+                              .despite_namesakes = events::asked_for(kind) == OrderKind::deliver};
     if (kind == OrderKind::force_commit) request.resolution = recovery::Resolution::commit;
     if (kind == OrderKind::force_rollback) request.resolution = recovery::Resolution::rollback;
     return request;
-}
-
-// Not empty if `branches resolve` would ask for a confirmation. A preview asks all servers, so it is made only if there can be a conflict.
-Text namesake_warning(recovery::Recovery& recovery, recovery::Request request) {
-    const auto transaction = recovery.find(request.transactions.front().id, request.transactions.front().use);
-    if (!transaction || (transaction->namesakes.empty() && transaction->use == 1)) return {};
-    request.despite_namesakes = false;
-    const auto outcomes = recovery.preview(request);
-    if (!outcomes || !outcomes->front().namesake_conflict) return {};
-    const auto& conflict = outcomes->front().error;
-    return conflict ? msg("warning: %1", conflict->message) : Text();
 }
 
 runtime::OutAnswer answer_for(const base::Xid& xid, const base::Result<>& result) {
@@ -65,6 +56,9 @@ base::Result<> XaHost::check_order(const base::Xid& xid, OrderKind kind, const s
     if (!outcomes) return outcomes.error();
     const recovery::Outcome& outcome = outcomes->front();
     if (!outcome.error) return base::Ok{};
+    if (outcome.namesake_conflict)
+        return base::failed_precondition(msg("%1. If they are unrelated, use `indoubtctl branches resolve` with %2", outcome.error->message,
+                                             base::doubt_words(base::DoubtKind::namesake).option));
     // The error says to check the data of a vanished branch. The API has no preview, so the next request counts as having seen one.
     if (request.resolution &&
         std::ranges::count(outcome.transaction.branches, recovery::BranchState::vanished, &recovery::Branch::state) > 0) {
@@ -83,15 +77,7 @@ base::Result<> XaHost::order(base::NodeId node, runtime::OperatorOrder order, op
     if (const auto log = m_logs.find(node); !log) return log.error();
     const bool queued = m_actions.run([this, node, order = std::move(order), answer = std::move(answer)] {
         if (m_stopped) return answer(answer_for(order.xid, operators::cluster_stopping()));
-        Text warning;
-        if (const auto recorded = recorded_id_of(order.xid); recorded && resolves(order.kind)) {
-            recovery::Request request = request_for(*recorded, order.kind);
-            request.server = m_logs.server_of(node);
-            warning = namesake_warning(m_recovery, std::move(request));
-        }
-        runtime::OutAnswer result = answer_for(order.xid, carry_out(node, order));
-        if (result.code == base::ErrorCode::ok) result.text = std::move(warning);
-        answer(result);
+        answer(answer_for(order.xid, carry_out(node, order)));
     });
     return queued ? base::Result<>(base::Ok{}) : operators::cluster_stopping();
 }

@@ -292,7 +292,8 @@ Verdict Ledger::decide(const Xid& xid, const PaymentPtr& branch, std::vector<Tou
     if (verdict.vote == Vote::no || !verdict.account.empty()) return verdict;
     take(xid, *branch, touched);
     const bool changes = std::any_of(branch->legs.begin(), branch->legs.end(), [](const Leg& leg) { return leg.moves_money(); });
-    verdict.vote = changes ? Vote::yes : Vote::read_only;
+    // A margin payment of zero records that a debt is cancelled, so it must be on disk before it is acknowledged.
+    verdict.vote = changes || branch->type == events::margin_type ? Vote::yes : Vote::read_only;
     return verdict;
 }
 

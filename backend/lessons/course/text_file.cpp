@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/charset.h"
 #include "base/utf8.h"
 #include "lessons/course/lesson.h"
-#include "payments/files/charset.h"
 #include "wire/first_parse_error.h"
 
 namespace indoubt::lessons {
@@ -32,10 +32,10 @@ base::Result<TextFile> TextFile::decode(std::string_view bytes, const std::strin
     TextFile file;
     file.m_name = name;
     if (bytes.size() > lesson_bytes_max) return base::invalid_argument(file.locate(0, 0, msg("the file is larger than 4 MiB")));
-    const auto decoded = workload::decode_guessed(bytes);
+    const auto decoded = base::decode_unicode(bytes);
     if (!decoded) return base::invalid_argument(name + ": " + decoded.error().message);
     char previous = 0;
-    for (const char c : decoded->utf8) {
+    for (const char c : *decoded) {
         if (c != '\n' || previous != '\r') file.m_text += c == '\r' ? '\n' : c;
         previous = c;
     }

@@ -7,11 +7,11 @@
 #include <set>
 
 #include "base/bounded_read.h"
+#include "base/charset.h"
 #include "base/hash.h"
 #include "base/plain_text.h"
 #include "base/strings.h"
 #include "base/utf8.h"
-#include "payments/files/charset.h"
 #include "payments/files/letters.h"
 #include "payments/files/text.h"
 
@@ -48,9 +48,9 @@ std::size_t find_unquoted(std::string_view text, std::string_view sign) {
     return at;
 }
 
-Result<MappedColumn> mapped_column(std::string_view column, std::string_view field) {
+Result<MappedColumn> mapped_column(std::string_view column, std::string_view field, bool of_payments = true) {
     MappedColumn mapped{0, {}, comparable_name(without_quotes(field))};
-    if (mapped.field != ignored_field && column_of_field(mapped.field) == no_column) {
+    if (of_payments && mapped.field != ignored_field && column_of_field(mapped.field) == no_column) {
         std::string fields;
         for (const OwnName& known : own_names) fields.append(known.name).append(", ");
         return base::invalid_argument(msg("unknown field \"%1\"; the fields are %2", fitted(field, 60), fields.append(ignored_field)));
@@ -74,6 +74,9 @@ Result<> read_map_setting(const std::string& key, const std::string& value, Read
     };
     if (key == "sheet") {
         readings.sheet = value;
+    } else if (key == "encoding") {
+        readings.answers.encoding = value;
+        return base::check_encoding(value);
     } else if (key == "header-line") {
         readings.header_line = number_up_to(value, header_line_max);
         if (!readings.header_line) return expected("0-" + std::to_string(header_line_max));
@@ -93,7 +96,8 @@ Result<> read_map_setting(const std::string& key, const std::string& value, Read
         readings.currency = *parsed;
     } else {
         return base::invalid_argument(
-            msg("unknown setting \"%1\"; the settings are units, header-line, sheet, currency, dates and decimal, and columns follow a "
+            msg("unknown setting \"%1\"; the settings are units, header-line, sheet, encoding, currency, dates and decimal, and columns "
+                "follow a "
                 "line [columns]",
                 fitted(key, 60)));
     }
@@ -148,13 +152,14 @@ CsvColumn column_of_field(std::string_view field) {
 
 std::string comparable_name(std::string_view name) { return base::lower(base::plain_text(tidy(name))); }
 
-Result<std::vector<MappedColumn>> parse_columns(std::string_view text) {
+Result<std::vector<MappedColumn>> parse_columns(std::string_view text, bool of_payments) {
     if (!base::valid_utf8(text)) return base::invalid_argument(msg("the mapping is not valid UTF-8"));
     std::vector<MappedColumn> columns;
     do {
         const std::size_t sign = find_unquoted(text, "="), end = std::min(text.find(',', sign), text.size());
         if (sign == text.size()) return base::invalid_argument(msg("expected COLUMN=FIELD, found \"%1\"", fitted(text, 60)));
-        auto column = mapped_column(without_margins(text.substr(0, sign)), without_margins(text.substr(sign + 1, end - sign - 1)));
+        auto column =
+            mapped_column(without_margins(text.substr(0, sign)), without_margins(text.substr(sign + 1, end - sign - 1)), of_payments);
         if (!column) return column.error();
         columns.push_back(std::move(*column));
         text = without_margins(text.substr(std::min(end + 1, text.size())));
@@ -168,6 +173,7 @@ std::string map_text(const Readings& readings) {
     add("units", readings.minor_units ? "minor" : "major");
     if (readings.header_line) add("header-line", std::to_string(*readings.header_line));
     if (!readings.sheet.empty()) add("sheet", with_quotes(readings.sheet));
+    if (!readings.answers.encoding.empty()) add("encoding", readings.answers.encoding);
     if (!readings.currency.empty()) add("currency", readings.currency.code());
     if (readings.dates != Readings::Dates::unsaid) add("dates", word(readings.dates));
     if (readings.decimal != Readings::Decimal::unsaid) add("decimal", readings.decimal == Readings::Decimal::point ? "point" : "comma");
@@ -178,12 +184,12 @@ std::string map_text(const Readings& readings) {
 }
 
 Result<Readings> parse_map(std::string_view bytes) {
-    const auto decoded = decode_guessed(bytes);
+    const auto decoded = base::decode_unicode(bytes);
     if (!decoded) return decoded.error();
     Readings readings;
     std::set<std::string> keys;
     std::string section;
-    std::string_view rest = decoded->utf8;
+    std::string_view rest = *decoded;
     for (std::size_t number = 1; !rest.empty(); ++number) {
         std::string_view line = rest.substr(0, rest.find_first_of("\r\n"));
         rest.remove_prefix(std::min(line.size() + (rest.substr(line.size()).starts_with("\r\n") ? 2 : 1), rest.size()));

@@ -17,7 +17,8 @@ CsvColumn column_of_field(std::string_view field);  // no_column: ignored or unk
 std::string comparable_name(std::string_view name);
 
 // "Payee=creditor_name,3=amount". A name in double quotes is never a position, and may contain any character.
-Result<std::vector<MappedColumn>> parse_columns(std::string_view text);
+// For another table than payments, its reader checks the fields.
+Result<std::vector<MappedColumn>> parse_columns(std::string_view text, bool of_payments = true);
 
 // "Status=Approved"
 Result<> add_value_answer(std::string_view text, bool pay, Readings& readings);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments as CSV, as banks, spreadsheets and people write them. Each part of the job has its file: letters and their encoding (charset.h),
+// Payments as CSV, as banks, spreadsheets and people write them. Each part of the job has its file: the encoding (base/charset.h),
 // rows and quotes (csv_rows.h), where the table begins and what its columns are (csv_header.h, csv_names.h), dates and amounts
 // (csv_dates.h, csv_amounts.h), and what only all rows together tell (csv_settle.h). Here a row becomes a payment.
 //
@@ -11,6 +11,7 @@
 #include <optional>
 #include <set>
 
+#include "base/charset.h"
 #include "base/encoding.h"
 #include "base/limits.h"
 #include "base/plain_text.h"
@@ -18,6 +19,7 @@
 #include "payments/files/column_map.h"
 #include "payments/files/csv_ignored.h"
 #include "payments/files/csv_kinds.h"
+#include "payments/files/csv_layout.h"
 #include "payments/files/csv_marks.h"
 #include "payments/files/csv_settle.h"
 #include "payments/files/currency_words.h"
@@ -34,6 +36,7 @@ namespace indoubt::workload {
 namespace {
 
 namespace limits = base::limits;
+using base::DoubtKind;
 
 constexpr std::size_t kAccountLeast = 4, kAccountMost = 42, kIdCharacters = 35, kNameCharacters = 140,
                       kReferenceCharacters = limits::reference_bytes_max / 4;
@@ -67,6 +70,11 @@ bool is_shown_as_amount(const std::string& account) {
     return decimals || account.find_first_of(",'") != std::string::npos;
 }
 
+bool may_be_rounded(const std::string& account) {
+    return account.size() > kExactDigits + 1 && account.find_first_not_of("0123456789") == account.npos &&
+           account.find_first_not_of('0', kExactDigits) == account.npos;
+}
+
 // What databases and programs write where there is nothing.
 bool stands_for_nothing(std::string_view text) {
     constexpr std::string_view words[] = {"-", "--", "n/a", "N/A", "NULL", "null", "\\N", "nan", "NaN", "NaT", "none", "None", "0"};
@@ -97,10 +105,13 @@ bool is_same(const AmountReadings& a, const AmountReadings& b) {
 class CsvReader {
   public:
     CsvReader(CsvTable table, PaymentFile& file, FileRefusal& refusal, const Readings& readings)
-        : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal), m_ignored(m_header, readings),
-          m_widths(m_header.written, {m_header.at[amount].front()}, m_table.separator()) {}
+        : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal), m_ignored(m_header, readings, m_own_export),
+          m_widths(m_header.written, {m_header.at[amount].front()}, m_table.separator(),
+                   m_header.has(execution_date) ? std::optional(m_header.at[execution_date].front()) : std::nullopt),
+          m_major_units(!readings.minor_units), m_heading_has_unit(names_other_unit(m_header.name_of(amount))) {}
 
     Result<> read(const Readings& readings, std::string_view text) {
+        m_refusal.layout = m_ignored.layout();
         if (auto fits = check_row_limit(text); !fits) return fits;
         m_file.remarks.insert(m_file.remarks.end(), m_header.remarks.begin(), m_header.remarks.end());
         if (m_table.sheet())
@@ -111,9 +122,13 @@ class CsvReader {
             if (auto taken = take(*row); !taken) return taken;
         }
         if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file has no payments below its header"));
-        if (auto aligned = m_widths.finish(m_file.remarks); !aligned) return aligned;
+        const auto shifted = m_widths.finish(m_file.remarks);
+        if (!shifted) return shifted.error();
+        for (PaymentOrder& order : m_file.orders)
+            if (const auto found = shifted->find(order.line); found != shifted->end()) order.doubts.push_back({DoubtKind::shifted_cells, found->second});
+        doubt_zero_dates();
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
-        name_message();
+        name_message(text);
         events::SourceRow source{table_digest(text), static_cast<std::uint32_t>(m_file.orders.size()), reading_digest(readings)};
         for (PaymentOrder& order : m_file.orders) {
             order.source_row = source;
@@ -122,7 +137,8 @@ class CsvReader {
         tell_unused();
         report_units(readings);
         leave_out_totals();
-        warn_of_sums();
+        for (const std::size_t row : rows_equal_to_sums(m_file.orders))
+            m_file.orders[row].doubts.push_back({DoubtKind::total, msg("its amount is the sum of the rows above it, so it may be a total")});
         m_ignored.finish(m_file);
         return check_answered_columns(readings.answers);
     }
@@ -156,16 +172,19 @@ class CsvReader {
         return base::Ok{};
     }
 
-    void warn_of_sums() {
-        constexpr std::size_t lines_shown = 20;
-        const auto rows = rows_equal_to_sums(m_file.orders);
-        std::string lines;
-        for (std::size_t i = 0; i < rows.size(); ++i) {
-            PaymentOrder& order = m_file.orders[rows[i]];
-            order.remark = msg("its amount is the sum of the rows above it; check that it is not a total");
-            if (i <= lines_shown) lines += (i == 0 ? "" : ", ") + (i < lines_shown ? std::to_string(order.line) : "...");
-        }
-        if (!rows.empty()) m_file.remarks.push_back(msg("these lines are read as payments, although each is the sum of the rows above it: %1", lines));
+    // A formula gives 0 for an empty cell, but also where it has found no date.
+    void doubt_zero_dates() {
+        if (std::ranges::all_of(m_rows.cells, [](const OpenCells& cells) { return cells.date_written.empty(); })) return;
+        for (const std::size_t row : m_zero_dates)
+            m_file.orders[row].doubts.push_back({DoubtKind::zeros, msg("its date is 0, while other rows have a date")});
+    }
+
+    void doubt_units(const CsvRow& row, PaymentOrder& order, const OpenCells& open) const {
+        if (!m_major_units) return;
+        const std::string written = cell(row, currency);
+        std::string unit(minor_unit_code(written).empty() ? minor_unit_code(open.amount_written) : written);
+        if (unit.empty() && m_heading_has_unit) unit = m_header.name_of(amount);
+        if (!unit.empty()) order.doubts.push_back({DoubtKind::minor_units, other_unit_text(unit)});
     }
 
     // Earlier versions could take other dollars for USD, and then stored the rows of the file under other keys. Today's reading counts as
@@ -304,10 +323,14 @@ class CsvReader {
     }
 
     // Several columns that mean the same are one text: "Verwendungszweck 1" and "2".
-    bool get_text(const CsvRow& row, CsvColumn column, std::string& out, std::size_t characters_most) {
+    void join_text(const CsvRow& row, CsvColumn column, std::string (*normalise)(std::string_view), std::string& out) const {
         for (const std::size_t at : m_header.at[column])
-            if (const std::string part = tidy(typed_in_cell(row.fields[at])); !part.empty() && out != part)
+            if (const std::string part = normalise(typed_in_cell(row.fields[at])); !part.empty() && out != part)
                 out += (out.empty() ? "" : " ") + part;
+    }
+
+    bool get_text(const CsvRow& row, CsvColumn column, std::string& out, std::size_t characters_most) {
+        join_text(row, column, tidy, out);
         return is_within(row, column, out, characters_most);
     }
 
@@ -335,9 +358,6 @@ class CsvReader {
             return fail(row, column,
                         msg("%1 was formatted as an amount by a spreadsheet; format the column as text and export the file again", out),
                         "AC01");
-        if (out.size() > kExactDigits + 1 && out.find_first_not_of("0123456789") == out.npos &&
-            out.find_first_not_of('0', kExactDigits) == out.npos)
-            m_rounded.push_back(row.line);
         const std::size_t most = out.find_first_of(":@") == out.npos ? kAccountMost : limits::text_bytes_max;  // an alias may be longer
         return out.size() <= most ||
                fail(row, column, msg("has %1 bytes, at most %2 are allowed", out.size(), most));
@@ -367,11 +387,32 @@ class CsvReader {
             const auto column = static_cast<CsvColumn>(i);
             const auto text = own_names[i].reference;
             if (text == nullptr) continue;
-            if (column == reference ? !get_text(row, column, refs.*text, kReferenceCharacters)
-                                    : !get(row, column, refs.*text, column == uetr ? 36 : kIdCharacters))
-                return false;
+            if (column == reference) {
+                if (!get_text(row, column, refs.*text, kReferenceCharacters)) return false;
+                continue;
+            }
+            refs.*text = base::composed(cell(row, column));
+            if (!is_within(row, column, refs.*text, column == uetr ? 36 : kIdCharacters)) return false;
         }
         return true;
+    }
+
+    // Misreadings start from the texts as they stand in the file.
+    void keep_written_texts(const CsvRow& row, PaymentOrder& order, OpenCells& open) const {
+        if (std::ranges::all_of(row.fields, is_ascii)) return;
+        for (const CsvColumn column : {first_name, creditor_name, last_name}) join_text(row, column, collapse, open.name_written);
+        events::References written = order.refs;
+        bool differs = false;
+        for (std::size_t i = 0; i < own_names.size(); ++i) {
+            const auto column = static_cast<CsvColumn>(i);
+            if (own_names[i].reference == nullptr) continue;
+            std::string text = column == reference ? "" : cell(row, column);
+            if (column == reference) join_text(row, column, collapse, text);
+            if (is_ascii(text)) continue;
+            written.*own_names[i].reference = std::move(text);
+            differs = true;
+        }
+        if (differs) order.written_refs = std::make_shared<const events::References>(std::move(written));
     }
 
     bool read_order(const CsvRow& row, PaymentOrder& order, OpenCells& open) {
@@ -405,7 +446,11 @@ class CsvReader {
         if (!m_header.done.empty() && !open.date_written.empty() && says_unpaid(open.date_written) &&
             is_done_column(m_header.name_of(execution_date)))
             open.date_written.clear();
-        if (open.date_written == "0") m_zero_dates.add(row.line);
+        if (open.date_written == "0") m_zero_dates.push_back(m_file.orders.size());
+        for (const std::string* account : {&order.debtor.account, &order.creditor.account})
+            if (may_be_rounded(*account))
+                order.doubts.push_back({DoubtKind::zeros, msg("an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it")});
+        doubt_units(row, order, open);
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
         for (const std::size_t column : m_header.due) {
@@ -419,6 +464,7 @@ class CsvReader {
         open.line = order.line = row.line;
         refs.file = fitted(m_file.name, limits::text_bytes_max);
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
+        keep_written_texts(row, order, open);
         order.where = msg("line %1", row.line);
         if (m_cells) order.withheld = m_cells->withheld(row);
         if (const auto column = marked_in(m_ignored.unanswered(), row)) {
@@ -443,22 +489,49 @@ class CsvReader {
 
     // Where no date of the file tells which of two readings is meant, the answer is no part of what it says: with the other answer it is
     // still the same file. Which two digits are the year depends on today, and is no part of it either.
-    void name_message() {
-        if (!has_ids()) {
-            for (PaymentOrder& order : m_file.orders) order.refs.end_to_end_id = kNoId;
-            const auto tells = [](const OpenCells& cells) { return cells.date.day_first.empty() != cells.date.month_first.empty(); };
-            const bool reported = std::any_of(m_rows.cells.begin(), m_rows.cells.end(), tells);
-            std::string said;
-            for (std::size_t i = 0; i < m_file.orders.size(); ++i) {
-                const PaymentOrder& order = m_file.orders[i];
-                const DateReadings& date = m_rows.cells[i].date;
-                for (const std::string& part :
-                     {m_rows.cells[i].hashed_debtor, hashed_account(order.creditor.account), order.creditor.name, base::text(order.amount),
-                      date.is_open() && (!reported || !date.year_first.empty()) ? date.day_first : order.execution_date, order.refs.reference})
-                    (said += std::to_string(part.size()) += ':') += part;
-            }
-            m_file.message_id = message_id_of(said);
+    std::optional<std::string> content_of_rows(const Misreading* misreading) const {
+        const auto tells = [](const OpenCells& cells) { return cells.date.day_first.empty() != cells.date.month_first.empty(); };
+        const bool reported = std::any_of(m_rows.cells.begin(), m_rows.cells.end(), tells);
+        std::string said;
+        for (std::size_t i = 0; i < m_file.orders.size(); ++i) {
+            const PaymentOrder& order = m_file.orders[i];
+            const OpenCells& cells = m_rows.cells[i];
+            const auto name = misreading && !cells.name_written.empty() ? misreading->name(cells.name_written) : order.creditor.name;
+            const auto purpose = misreading && order.written_refs ? misreading->name(order.written_refs->reference) : order.refs.reference;
+            if (!name || !purpose) return std::nullopt;
+            const DateReadings& date = cells.date;
+            for (const std::string& part :
+                 {cells.hashed_debtor, hashed_account(order.creditor.account), std::string(base::beginning(*name, limits::text_bytes_max)),
+                  base::text(order.amount), date.is_open() && (!reported || !date.year_first.empty()) ? date.day_first : order.execution_date, *purpose})
+                (said += std::to_string(part.size()) += ':') += part;
         }
+        return said;
+    }
+
+    // Ids in ASCII identify a payment however the rest of its row was read.
+    void find_misreadings(std::string_view text, bool with_ids) {
+        const auto has_plain_id = [](const PaymentOrder& order) {
+            return order.refs.end_to_end_id != kNoId && is_ascii(order.refs.end_to_end_id) && is_ascii(order.refs.instruction_id);
+        };
+        if (std::ranges::all_of(m_file.orders, has_plain_id)) return;
+        std::set<std::string> known{m_file.message_id};
+        for (Misreading& misreading : possible_misreadings(text)) {
+            const auto content = with_ids ? misreading.decoded(text) : content_of_rows(&misreading);
+            if (!content) continue;
+            misreading.true_message_id = m_file.message_id;
+            misreading.message_id = message_id_of(*content);
+            const bool may_differ_in_ids = with_ids && misreading.saved.empty() && !misreading.decomposed && base::composed(text) != text;
+            if (known.insert(misreading.message_id).second || may_differ_in_ids) m_file.misreadings.push_back(std::move(misreading));
+        }
+    }
+
+    void name_message(std::string_view text) {
+        const bool with_ids = has_ids();
+        if (!with_ids) {
+            for (PaymentOrder& order : m_file.orders) order.refs.end_to_end_id = kNoId;
+            m_file.message_id = message_id_of(content_of_rows(nullptr).value_or(""));
+        }
+        find_misreadings(text, with_ids);
         for (PaymentOrder& order : m_file.orders)
             if (order.refs.message_id.empty()) order.refs.message_id = m_file.message_id;
         m_file.message_id = m_refusal.message_id = m_file.orders.front().refs.message_id;
@@ -508,9 +581,8 @@ class CsvReader {
             ++unused;
         }
         if (!names.empty()) m_file.remarks.push_back(unused == 1 ? msg("ignored column: %1", names) : msg("ignored columns: %1", names));
-        if (m_zero_dates.size() != 0) m_file.remarks.push_back(msg("%1: the date 0 is read as an empty cell", m_zero_dates.text()));
-        if (!m_rounded.empty())
-            m_file.remarks.push_back(at_line(m_rounded.front(), msg("an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it")));
+        for (const CsvRow& title : m_header.titles)
+            if (m_header.remarks.empty() && !is_empty(title)) m_file.remarks.push_back(msg("skipped the title on line %1: \"%2\"", title.line, row_excerpt(title)));
     }
 
     const CsvHeader m_header;
@@ -522,10 +594,10 @@ class CsvReader {
     FileRefusal& m_refusal;
     IgnoredSurvey m_ignored;
     RowWidths m_widths;
-    LineList m_zero_dates;
+    const bool m_major_units, m_heading_has_unit;
+    std::vector<std::size_t> m_zero_dates;  // orders
     CsvRowsRead m_rows;
     std::optional<base::Error> m_error;
-    std::vector<std::size_t> m_rounded;  // lines
     std::set<std::size_t> m_marking;     // columns that decide whether or when a row is paid
     bool m_gap = false;                  // an empty row or a sum was seen
 };
@@ -552,14 +624,17 @@ Result<PaymentFile> read_sheet(const workbook::Sheet& sheet, const std::string& 
 Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, FileRefusal* refusal, const Readings& readings) {
     FileRefusal unwanted;
     FileRefusal& why = refusal ? *refusal : unwanted;
-    const auto text = decode_table(bytes);
-    if (!text) return text.error();
-    const std::string_view content = text->rows();
     PaymentFile file;
+    const auto text = decode_table(bytes, readings.answers.encoding, file.remarks);
+    if (!text) {
+        if (auto choices = encoding_choices(bytes); !choices.empty())
+            why.question = Question{.about = Question::About::encoding, .column = {}, .written = {}, .first = {}, .second = {}, .encodings = std::move(choices)};
+        return base::invalid_argument(msg("%1; save the file as UTF-8, or specify its encoding with --encoding, such as windows-1252 or gb18030", text.error().message));
+    }
+    const std::string_view content = without_end_mark(*text);
     file.format = Format::csv;
     file.name = name;
-    file.message_id = why.message_id = message_id_of(text->utf8);
-    if (!text->remark.empty()) file.remarks.push_back(text->remark);
+    file.message_id = why.message_id = message_id_of(*text);
     FileRefusal before = why;
     auto read = read_table(content, file, why, readings);
     if (read || why.question) return read;

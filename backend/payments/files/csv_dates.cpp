@@ -40,7 +40,7 @@ constexpr std::string_view chinese_year = "年",
 constexpr std::string_view words_between = " de del di of the den der le el er st nd rd th ter ";
 
 constexpr int first_likely_year = 2020;  // earlier years are implausible for a payment
-constexpr std::int64_t half_a_year_ns = 182 * std::int64_t{86'400'000'000'000};
+constexpr std::int64_t half_a_year_ns = 182 * std::int64_t{86'400'000'000'000}, a_month_ns = 31 * std::int64_t{86'400'000'000'000};
 constexpr int serial_of_1970 = 25569;                     // spreadsheets count days from the end of 1899
 constexpr int serial_least = 36526, serial_most = 73050;  // 2000 to 2099
 
@@ -165,8 +165,10 @@ const std::string& DateReadings::other() const {
 
 DateReadings without_distant_year(DateReadings date, const std::string& today) {
     const bool two_years = !date.day_first.empty() && !date.year_first.empty() && date.day_first != date.year_first;
-    if (two_years && !today.empty() && std::abs(end_of_day_ns(date.day_first) - end_of_day_ns(today)) <= half_a_year_ns)
-        date.year_first.clear();
+    if (!two_years || today.empty()) return date;
+    const std::int64_t ahead_ns = end_of_day_ns(date.day_first) - end_of_day_ns(today);
+    const bool may_pay_early = ahead_ns < -a_month_ns && date.year_first > today;
+    if (std::abs(ahead_ns) <= half_a_year_ns && !may_pay_early) date.year_first.clear();
     return date;
 }
 

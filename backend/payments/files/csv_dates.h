@@ -24,7 +24,8 @@ DateReadings read_date(std::string_view written);
 Text not_a_date(std::string_view written);  // the error message, with the cause if it is known
 
 // Reads a date such as "27-12-26" with the year last if that is within half a year of `today`. The two candidate years differ, so the other
-// reading is then at least half a year away. If `today` is empty, the date is unchanged.
+// reading is then at least half a year away. A date that is over a month past stays ambiguous if its other reading is in the future. If
+// `today` is empty, the date is unchanged.
 DateReadings without_distant_year(DateReadings date, const std::string& today);
 
 }  // namespace indoubt::workload

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "payments/files/currency_words.h"
 #include "payments/files/letters.h"
 
 namespace indoubt::workload {
@@ -145,6 +146,14 @@ bool is_unit(std::string_view cell) {
            (lists_word(minor_unit_words, letters) || lists_word(larger_unit_words, letters));
 }
 
+bool names_other_unit(std::string_view column) {
+    return unit_in_title(column) != IgnoredPart::Doubt::none || has_word(folded(column), minor_unit_words);
+}
+
+bool says_yes_or_no(std::string_view cell) {
+    return lists_word(" yes true ja oui wahr 是 no false nein non falsch nee 否 ", letters_of(cell));
+}
+
 // The word for a unit must follow one such as "in", or stand in brackets: "Thousand Oaks Ltd" and "5 per cent" name no unit.
 IgnoredPart::Doubt unit_in_title(std::string_view title) {
     using enum IgnoredPart::Doubt;
@@ -154,6 +163,7 @@ IgnoredPart::Doubt unit_in_title(std::string_view title) {
         for (std::size_t at = 0; (at = marked.find(sign, at)) != marked.npos;) marked.replace(at, sign.size(), " in ");
     const std::string text = folded(marked);
     if (has_word(text, " teur keur meur tusd kusd tchf ") || title.find("T€") != title.npos || title.find("k€") != title.npos) return unit;
+    if (!minor_unit_code(title).empty()) return minor_unit;
     const auto words = words_of(text);
     for (std::size_t i = 1; i < words.size(); ++i) {
         const bool introduced = lists_word(introductions, words[i - 1]) ||

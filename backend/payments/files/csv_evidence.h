@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Recognises ignored columns and titles that change what a row means. No vocabulary is complete, so this only decides whether a script is
-// refused: a person is asked about everything that is ignored. Pure functions.
+// Recognises ignored columns and titles that change what a row means. No vocabulary is complete, so other columns are judged by
+// their values (unknown_columns.h). Pure functions.
 #pragma once
 #include <string_view>
 
@@ -27,6 +27,9 @@ bool names_vat(std::string_view column);
 bool names_gross_amount(std::string_view column);  // "Gross pay", "Salary"
 
 IgnoredPart::Doubt unit_in_title(std::string_view title);
-bool is_unit(std::string_view cell);  // "cents"
+bool is_unit(std::string_view cell);             // "cents"
+bool names_other_unit(std::string_view column);  // "amount_cents", "Amount (GBp)"
+inline Text other_unit_text(std::string_view written) { return msg("\"%1\" may mean another unit, such as cents or pence", written); }
+bool says_yes_or_no(std::string_view cell);
 
 }  // namespace indoubt::workload

@@ -38,7 +38,7 @@ std::int64_t rough_size(const std::string& decimal) {
 
 }  // namespace
 
-IgnoredSurvey::IgnoredSurvey(const CsvHeader& header, const Readings& readings)
+IgnoredSurvey::IgnoredSurvey(const CsvHeader& header, const Readings& readings, bool knows_all_headings)
     : m_header(header), m_readings(readings), m_unanswered(header), m_gross(names_gross_amount(header.name_of(amount))) {
     for (const CsvRow& title : header.titles) add_title(title);
     for (std::size_t at = 0; at < header.written.size(); ++at) {
@@ -51,8 +51,11 @@ IgnoredSurvey::IgnoredSurvey(const CsvHeader& header, const Readings& readings)
         const bool answered = std::ranges::any_of(readings.answers.values, [&](const LayoutAnswers::Value& one) {
             return comparable_name(one.column) == comparable_name(header.written[at]);
         });
-        if (date_of_payment || flag || answered || (header.time != at && std::ranges::none_of(header.at, has)))
-            add_column(at, date_of_payment);
+        const bool is_unread = header.time != at && std::ranges::none_of(header.at, has);
+        if (date_of_payment || flag || answered || is_unread) add_column(at, date_of_payment);
+        const bool is_known = knows_all_headings || name.understood || has(header.types) || has(header.done) ||
+                              status_kind(header.written[at]) != StatusKind::none || is_descriptive_heading(header.written[at]);
+        if (is_unread && !is_known && !m_columns.back().part.covered) m_columns.back().values.emplace();
     }
 }
 
@@ -129,6 +132,8 @@ void IgnoredSurvey::look_for_evidence(Column& column, const CsvRow& row, const A
         smaller = smaller || (theirs < ours && 2 * theirs > ours);
     }
     if (same_amount) return;
+    const bool repeats_currency = m_header.has(currency) && cell == tidy(row.fields[m_header.at[currency].front()]);
+    if (column.values && !repeats_currency) column.values->add(cell, row.line);
     if (column.other_amount.empty() && !mapped_amount && !other.either().empty() && ((column.net && cell != "1") || (m_gross && smaller)))
         column.other_amount = at_line(row.line, msg("\"%1\" is %2, but \"%3\" is %4 and may be the amount to pay", m_header.name_of(amount),
                                                     collapse(row.fields[m_header.at[amount].front()]), name, cell));
@@ -172,7 +177,7 @@ Text IgnoredSurvey::add_row(const CsvRow& row, const AmountReadings& to_pay, boo
     return skipped;
 }
 
-void IgnoredSurvey::finish(PaymentFile& file) {
+std::string IgnoredSurvey::layout() const {
     std::set<std::string> names;
     for (const std::string& name : m_header.written)
         if (!name.empty() && (m_header.absent || !name.starts_with('#'))) names.insert(comparable_name(name));
@@ -181,7 +186,11 @@ void IgnoredSurvey::finish(PaymentFile& file) {
     base::Hasher layout;
     for (const std::string& name : names) layout.add(name);
     if (m_header.absent) layout.add(m_header.at[amount].front()).add(m_header.at[creditor_account].front());
-    file.layout = fmt::format("{:016x}", layout.value());
+    return fmt::format("{:016x}", layout.value());
+}
+
+void IgnoredSurvey::finish(PaymentFile& file) {
+    file.layout = layout();
     file.ignored = std::move(m_titles);
     for (Column& column : m_columns) {
         IgnoredPart& part = column.part;
@@ -200,6 +209,8 @@ void IgnoredSurvey::finish(PaymentFile& file) {
             std::tie(part.doubt, part.evidence) = std::pair(Doubt::status, column.not_payable);
         else if (!column.unit.empty())
             std::tie(part.doubt, part.evidence) = std::pair(Doubt::unit, column.unit);
+        else if (const Text evidence = column.values ? column.values->doubt(part.name) : Text(); !evidence.empty())
+            std::tie(part.doubt, part.evidence) = std::pair(Doubt::values, evidence);
         part.covered = part.covered && part.doubt == Doubt::none;
         file.ignored.push_back(std::move(part));
     }

@@ -7,19 +7,21 @@
 #include "payments/files/csv_amounts.h"
 #include "payments/files/csv_evidence.h"
 #include "payments/files/csv_header.h"
+#include "payments/files/unknown_columns.h"
 
 namespace indoubt::workload {
 
 // The header and the readings must outlive it.
 class IgnoredSurvey {
   public:
-    IgnoredSurvey(const CsvHeader& header, const Readings& readings);
+    IgnoredSurvey(const CsvHeader& header, const Readings& readings, bool knows_all_headings);
 
     // The header without the columns for which the user has said which values mean "pay".
     const CsvHeader& unanswered() const { return m_unanswered; }
     void add_title(const CsvRow& row);
     // Returns why the answers do not let the row be paid, or an empty text. A row that is `withheld` anyway raises no doubt.
     Text add_row(const CsvRow& row, const AmountReadings& to_pay, bool withheld);
+    std::string layout() const;  // by the titles so far
     void finish(PaymentFile& file);
 
   private:
@@ -34,6 +36,7 @@ class IgnoredSurvey {
         bool has_status_value = false, has_approval = false;
         bool overridden = false;  // The user ignores it whatever it says.
         std::size_t blank_line = 0;
+        std::optional<ColumnValues> values = {};              // under an unknown heading
         Text not_payable = {}, other_amount = {}, unit = {};  // the first evidence of each kind
     };
     void add_column(std::size_t at, bool date_of_payment);

@@ -140,7 +140,10 @@ bool marks_all_rows(std::string_view title) {
     const std::string text = folded(title);
     const auto words = words_of(text);
     const bool names_rows = words.size() == 1 || (words.size() > 1 && lists_word(" payments invoices bills transfers ", words[1]));
-    return forbids(title) || (names_rows && (begins_with_mark(title) || lists_word(" draft entwurf ", words[0])));
+    const auto says_draft = [](std::string_view word) {
+        return lists_word(" draft entwurf brouillon borrador bozza rascunho ", word) || word.contains("草稿");
+    };
+    return forbids(title) || std::ranges::any_of(words, says_draft) || (names_rows && begins_with_mark(title));
 }
 
 bool marks_row(std::string_view column, std::string_view cell) {

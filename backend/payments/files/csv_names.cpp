@@ -257,6 +257,7 @@ ColumnName column_named(std::string_view written) {
         out.column = static_cast<CsvColumn>(own - ours.begin());
         out.rank = own_rank;
         out.own = out.whose = true;
+        out.understood = out.column != currency;
         return out;
     }
     auto meaning = meaning_of(words);
@@ -269,6 +270,10 @@ ColumnName column_named(std::string_view written) {
     if (!meaning || is_scaled() || (meaning->senses & sense::below) != 0) return {};   // "Amount ('000)"
     if (meaning->parts == 0 && !out.currency.empty()) meaning->senses = sense::money;  // a column called "EUR"
     Judge(meaning->senses, meaning->clearing, out).run();
+    // "Payment", "From" and "Due" alone say too little, and a further currency may be that of the amount.
+    constexpr std::uint64_t vague =
+        sense::payment | sense::from | sense::to | sense::due | sense::execution | sense::value | sense::numbered;
+    out.understood = (meaning->senses & ~vague) != 0 && (meaning->senses & sense::unit) == 0;
     return out;
 }
 

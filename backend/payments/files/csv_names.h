@@ -67,6 +67,7 @@ struct ColumnName {
     bool own = false;                                 // a name in Indoubt's own format
     bool whose = false;                               // it says whose account, name or bank it is; otherwise the payee's is assumed
     bool of_bookings = false;                         // typical of bank statements, whose rows are already booked and must not be paid
+    bool understood = false;                          // Its words say what it holds, even if that is not imported: "Invoice date", "VAT".
     bool or_date = false;                             // currency: it may also be a date, as "Valuta" is in some languages
     bool paid = false;                                // amount: explicitly the amount to pay, such as "Zahlbetrag"
     bool rival = false;                               // amount: competes with a plain "Amount", such as "Total" or "Offen"

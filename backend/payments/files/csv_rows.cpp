@@ -51,6 +51,7 @@ base::Result<CsvRow> CsvRows::next() {
             field = m_text.substr(m_at, end - m_at);
             m_at = end;
         }
+        row.quoted |= std::uint64_t{quoted} << (row.fields.size() % 64);
         row.fields.push_back(std::move(field));
         if (done() || m_text[m_at] != m_separator) break;
         if (row.fields.size() == fields_most) return error_at(row.line, msg("has more than %1 fields", fields_most));
@@ -89,7 +90,7 @@ void CsvRows::read_again(CsvRow& row) const {
     if (row.fields[0].find(m_separator) == std::string::npos) return;
     CsvRows inner(row.fields[0], m_separator, row.line);
     auto again = inner.next();
-    if (again && inner.done()) row.fields = std::move(again->fields);
+    if (again && inner.done()) row = std::move(*again);
 }
 
 }  // namespace indoubt::workload

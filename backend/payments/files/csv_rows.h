@@ -18,6 +18,9 @@ struct CsvRow {
     std::size_t line = 0;  // its first line, counted from 1
     std::vector<std::string> fields;
     const workbook::Row* source = nullptr;  // if it is a row of a sheet
+    std::uint64_t quoted = 0;               // one bit for each field, modulo 64
+
+    bool is_quoted(std::size_t at) const { return (quoted >> (at % 64) & 1U) != 0; }
 };
 bool is_empty(const CsvRow& row);  // only spaces, separators and rules drawn with punctuation
 

@@ -26,6 +26,7 @@ struct OpenCells {
     base::Currency currency;   // in a column of its own
     bool bare_dollar = false;  // that column says only "$"
     std::string hashed_debtor;
+    std::string name_written;  // the payee's, before its accents were composed; empty if it is in ASCII
 };
 
 // A footer's total or count. It covers all payments above it, or those since the previous footer.

@@ -228,9 +228,16 @@ std::vector<RowKind> classify_rows(const std::vector<PaymentOrder>& orders, cons
 std::vector<std::size_t> rows_equal_to_sums(const std::vector<PaymentOrder>& orders) {
     std::vector<std::size_t> found;
     RowSum all, run;
+    std::unordered_set<std::string_view> accounts, references;
     for (std::size_t i = 0; i < orders.size(); ++i) {
         if (i > 0 && orders[i].creditor.account != orders[i - 1].creditor.account) run = {};
-        if (orders[i].withheld.empty() && (run.equals(orders[i], 2) || all.equals(orders[i], 2))) {
+        const std::string& reference = orders[i].refs.reference;
+        const bool is_new_payee = accounts.insert(orders[i].creditor.account).second,
+                   is_new_reference = references.insert(reference).second;
+        const bool is_labelled = (i > 0 && has_own_id(orders[i], orders[i - 1])) ||
+                                 (is_new_reference && reference.find_first_of("0123456789") != std::string::npos) ||
+                                 (is_new_payee && (!reference.empty() || !orders[i].creditor.name.empty()));
+        if (orders[i].withheld.empty() && !is_labelled && (run.equals(orders[i], 2) || all.equals(orders[i], 2))) {
             found.push_back(i);
             run = {};
         } else {

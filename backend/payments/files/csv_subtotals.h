@@ -26,7 +26,8 @@ TotalSigns total_signs(const CsvRow& row, const workbook::Sheet* sheet, std::siz
 enum class RowKind : std::uint8_t { payment, possible_total, total };
 // Compares the signs of each order with the amounts around it.
 std::vector<RowKind> classify_rows(const std::vector<PaymentOrder>& orders, const std::vector<TotalSigns>& signs);
-// The indexes of the payments that equal the sum of several before them: of all, or of the latest ones to the same account.
+// The indexes of the payments that equal the sum of several before them: of all, or of the latest ones to the same account. A row
+// with its own id, its own document number, or a new payee and a description is not among them.
 std::vector<std::size_t> rows_equal_to_sums(const std::vector<PaymentOrder>& orders);
 
 }  // namespace indoubt::workload

@@ -162,7 +162,7 @@ inline constexpr Words words[] = {
     {booked,
      "buchungstag buchungsdatum buchung booked booking boekdatum boeking comptable contable contabile contabil balance saldo solde "
      "kontostand "
-     "=soll =haben "
+     "=soll =haben afbij "
      "记账 入账 余额"},
     {from, "=from =von =vom =van =da =desde =depuis"},
     {to, "=to =an =naar =para =vers"},

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <string>
 
 #include "base/account_number.h"
@@ -87,6 +88,18 @@ Currency currency_in_heading(std::string_view text, bool chinese) {
     }
     if (dollar && found.empty()) return Currency::of("USD");
     return !dollar || uses_dollar_sign(found) ? found : Currency();
+}
+
+std::string_view minor_unit_code(std::string_view text) {
+    const auto is_letter = [](char c) { return base::lower(c) != base::upper(c); };
+    for (const auto letters : text | std::views::chunk_by([&](char a, char b) { return is_letter(a) == is_letter(b); })) {
+        const std::string_view word(letters);
+        if (word.size() != 3 || !is_letter(word[0])) continue;
+        const std::string code = base::upper(word);
+        const bool is_mixed = word != code && word.substr(1) != base::lower(word.substr(1));
+        if (code == "GBX" || (is_mixed && Currency::parse(code))) return word;
+    }
+    return {};
 }
 
 bool has_bare_dollar(std::string_view text) {

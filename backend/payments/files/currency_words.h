@@ -14,6 +14,9 @@ base::Currency currency_named(std::string_view written, bool chinese);
 // The currency in a heading such as "Payments in EUR". A word that only happens to be a code, as in "ALL PAYMENTS", is ignored.
 base::Currency currency_in_heading(std::string_view text, bool chinese);
 
+// A code in the text that markets use for a minor unit, such as "GBp" for pence. Empty if there is none. "eur" and "Eur" are not.
+std::string_view minor_unit_code(std::string_view text);
+
 // Whether the text has a "$" that does not say which dollar it is. The functions above read it as USD.
 bool has_bare_dollar(std::string_view text);
 bool uses_dollar_sign(base::Currency iso);  // dollars and most pesos

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "payments/files/plain_table.h"
+#include "payments/files/unknown_columns.h"
 
 namespace indoubt::workload {
 
@@ -15,21 +16,33 @@ class FurtherCells {
 
     // `like_a_row`: it has every value that a row needs.
     base::Result<> add_title(const CsvRow& title, bool like_a_row);
-    base::Result<> add_cell(std::size_t at, const FurtherCell& cell, bool is_surplus);  // It is to the right of the header.
-    void report_columns() const;                                                        // after the last cell
+    base::Result<> add_cell(std::size_t at, const FurtherCell& cell, std::size_t line,
+                            bool is_surplus);  // It is to the right of the header.
+    base::Result<> finish();                   // after the last cell
     // Fails if a title gives the numbers another currency.
     base::Result<> check_currency(base::Currency unit);
 
   private:
     bool is_ignored(const std::string& name) const;
-    base::Error refuse(const std::string& name, const Text& label, const Text& problem);
+    base::Error refuse(const std::string& name, base::DoubtKind kind, const Text& problem);
+
+    struct Column {
+        std::string name;
+        bool is_ignored = false, has_value = false;
+        std::optional<ColumnValues> values = {};  // under an unknown heading
+        std::string_view may_be = {};             // a column of numbers that the file lacks
+    };
+
+    base::Error refuse_column(const Column& column, const Text& problem);
 
     const TableFormat& m_format;
     TableFile& m_file;
-    std::map<std::size_t, bool> m_ignored;               // by the user, for each column that has had a value
-    std::string m_names;                                 // of those columns
+    std::map<std::size_t, Column> m_columns;
     std::map<base::Currency, std::string> m_currencies;  // with the title that names each
 };
+
+// Offers to read the column `name` as `field`.
+void offer_mapping(TableFile& file, const std::string& name, std::string_view field, std::string option);
 
 // Whether the rules of payment files find a status, a cancellation or a unit in a cell.
 bool has_status_or_unit(const FurtherCell& cell);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/doubt.h"
 #include "base/text.h"
 
 namespace indoubt::workload {
@@ -14,7 +15,7 @@ inline constexpr std::size_t listed_values_max = 12;
 
 struct IgnoredPart {
     // What the part appears to say about the payments.
-    enum class Doubt : std::uint8_t { none, status, amount, unit, minor_unit };
+    enum class Doubt : std::uint8_t { none, status, amount, unit, minor_unit, values };  // values: see unknown_columns.h
     struct Value {
         std::string text;  // "(a date)" stands for all dates
         std::size_t rows = 0;
@@ -28,6 +29,8 @@ struct IgnoredPart {
     bool more_values = false;
     Doubt doubt = Doubt::none;
     Text evidence = {};  // for the doubt
+
+    base::DoubtKind doubt_kind() const { return is_title ? base::DoubtKind::title : base::DoubtKind::column; }
 };
 
 // Answers never change the key of a payment.
@@ -38,11 +41,13 @@ struct LayoutAnswers {
     };
     std::vector<std::string> ignored = {};   // columns and titles
     std::vector<Value> values = {};          // These take precedence over `ignored`, and later ones over earlier ones.
-    std::vector<std::string> harmless = {};  // columns that are ignored as long as they raise no doubt
+    std::vector<std::string> harmless = {};  // columns that are ignored unless they have a status, a unit or the amount
+    std::string encoding = {};               // of a file that is not in Unicode
 
     // A person's answer covers only the doubts that they have seen.
     void ignore(const IgnoredPart& part) {
-        (part.is_title || part.doubt != IgnoredPart::Doubt::none ? ignored : harmless).push_back(part.name);
+        const bool has_evidence = part.doubt != IgnoredPart::Doubt::none && part.doubt != IgnoredPart::Doubt::values;
+        (part.is_title || has_evidence ? ignored : harmless).push_back(part.name);
     }
 };
 

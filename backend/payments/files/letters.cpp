@@ -5,6 +5,7 @@
 #include <iterator>
 #include <optional>
 
+#include "base/charset.h"
 #include "base/plain_text.h"
 #include "base/utf8.h"
 #include "payments/files/text.h"
@@ -13,27 +14,6 @@ namespace indoubt::workload {
 
 namespace {
 
-// Pairs of a Latin letter and its accented form (Unicode canonical decomposition).
-struct Accent {
-    char32_t mark;
-    std::u32string_view letters;
-};
-constexpr Accent accents[] = {
-    {0x300, U"AÀEÈIÌOÒUÙaàeèiìoòuù"},
-    {0x301, U"AÁEÉIÍOÓUÚYÝaáeéiíoóuúyýCĆcćLĹlĺNŃnńRŔrŕSŚsśZŹzź"},
-    {0x302, U"AÂEÊIÎOÔUÛaâeêiîoôuûCĈcĉGĜgĝHĤhĥJĴjĵSŜsŝWŴwŵYŶyŷ"},
-    {0x303, U"AÃNÑOÕaãnñoõIĨiĩUŨuũ"},
-    {0x304, U"AĀaāEĒeēIĪiīOŌoōUŪuū"},
-    {0x306, U"AĂaăEĔeĕGĞgğIĬiĭOŎoŏUŬuŭ"},
-    {0x307, U"CĊcċEĖeėGĠgġIİZŻzż"},
-    {0x308, U"AÄEËIÏOÖUÜaäeëiïoöuüyÿYŸ"},
-    {0x30a, U"AÅaåUŮuů"},
-    {0x30b, U"OŐoőUŰuű"},
-    {0x30c, U"CČcčDĎdďEĚeěLĽlľNŇnňRŘrřSŠsšTŤtťZŽzžAǍaǎIǏiǐOǑoǒUǓuǔ"},
-    {0x326, U"SȘsșTȚtț"},
-    {0x327, U"CÇcçGĢgģKĶkķLĻlļNŅnņRŖrŗSŞsşTŢtţ"},
-    {0x328, U"AĄaąEĘeęIĮiįUŲuų"},
-};
 constexpr std::u32string_view without_accent = U"ßsẞsøoØoœoŒoæaÆałlŁlđdĐdıiðdÐd";  // letters that have no decomposition
 
 // Pairs of traditional and simplified characters that occur in headers.
@@ -42,25 +22,17 @@ constexpr std::u32string_view simplified =
 
 bool is_mark(char32_t c) { return c >= 0x300 && c <= 0x36f; }
 
-// `second`: look up `c` among the second elements of the pairs.
-std::optional<char32_t> partner(std::u32string_view pairs, char32_t c, bool second) {
+std::optional<char32_t> partner(std::u32string_view pairs, char32_t c) {
     for (std::size_t i = 0; i + 1 < pairs.size(); i += 2)
-        if (pairs[i + (second ? 1 : 0)] == c) return pairs[i + (second ? 0 : 1)];
+        if (pairs[i] == c) return pairs[i + 1];
     return std::nullopt;
-}
-
-std::optional<char32_t> joined(char32_t letter, char32_t mark) {
-    const auto accent = std::find_if(std::begin(accents), std::end(accents), [&](const Accent& one) { return one.mark == mark; });
-    return accent == std::end(accents) ? std::nullopt : partner(accent->letters, letter, false);
 }
 
 char32_t bare(char32_t c) {
     if (c < 0xc0) return c;
-    if (const auto plain = partner(without_accent, c, false)) return *plain;
-    if (const auto plain = partner(simplified, c, false)) return *plain;
-    for (const Accent& accent : accents)
-        if (const auto plain = partner(accent.letters, c, true)) return *plain;
-    return c;
+    if (const auto plain = partner(without_accent, c)) return *plain;
+    if (const auto plain = partner(simplified, c)) return *plain;
+    return base::without_accents(c);
 }
 
 void append(std::string& out, char32_t c) {
@@ -91,23 +63,17 @@ std::string_view typed_in_cell(std::string_view cell) {
     return guarded ? cell.substr(1) : cell;
 }
 
-std::string tidy(std::string_view text) {
-    if (std::none_of(text.begin(), text.end(), [](char c) { return (c & 0x80) != 0; })) return collapse(text);
+std::string with_plain_spaces(std::string_view text) {
+    if (is_ascii(text)) return collapse(text);
     std::string out;
-    std::optional<char32_t> last;  // written once it is known that no accent follows
     for (std::size_t at = 0; at < text.size();) {
         const char32_t c = base::next_character(text, at);
-        if (last && is_mark(c))
-            if (const auto one = joined(*last, c)) {
-                last = one;
-                continue;
-            }
-        if (last) append(out, *last);
-        last = is_blank(c) ? U' ' : c;
+        append(out, is_blank(c) ? U' ' : c);
     }
-    if (last) append(out, *last);
     return collapse(out);
 }
+
+std::string tidy(std::string_view text) { return is_ascii(text) ? collapse(text) : with_plain_spaces(base::composed(text)); }
 
 std::string folded(std::string_view text) {
     enum class Kind { none, small, capital, digit, other };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Normalises variations in spelling that do not change a word. Pure functions over UTF-8 text; any thread.
 #pragma once
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,10 @@ namespace indoubt::workload {
 
 // Trims and collapses white space, and composes letters with their accents, which macOS stores separately. Nothing else changes.
 std::string tidy(std::string_view text);
+std::string with_plain_spaces(std::string_view text);  // the same without composing
+inline bool is_ascii(std::string_view text) {
+    return std::ranges::none_of(text, [](char c) { return (c & 0x80) != 0; });
+}
 
 // Removes the apostrophe that stops a spreadsheet from evaluating a text: '=1+1 becomes =1+1. The console adds it when it exports tables
 // (ui/widgets/typed_text.h).

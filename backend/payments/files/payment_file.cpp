@@ -58,7 +58,7 @@ Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refu
     here.columns.clear();
     here.header_line.reset();
     here.minor_units = false;
-    here.answers = {};
+    here.answers = {.encoding = readings.answers.encoding};
     const auto same_payment = [](const PaymentOrder& a, const PaymentOrder& b) {
         return a.amount == b.amount && a.creditor.account == b.creditor.account && a.refs == b.refs && a.execution_date == b.execution_date;
     };

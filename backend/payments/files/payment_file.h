@@ -13,7 +13,9 @@
 #include "base/result.h"
 #include "base/text.h"
 #include "events/payment.h"
+#include "payments/files/encoding_choices.h"
 #include "payments/files/ignored_parts.h"
+#include "payments/files/misreadings.h"
 
 namespace indoubt::workload {
 
@@ -44,6 +46,8 @@ struct PaymentOrder {
     std::string debtor_exact = {}, creditor_exact = {};  // exact_account(), for a participant with external accounts
     // The latest date in CsvHeader::due. It cannot become the execution date, because that would change the keys of imported files.
     std::string unused_due_date = {};
+    std::vector<base::Doubt> doubts = {};
+    std::shared_ptr<const events::References> written_refs = nullptr;  // before their accents were composed; null if they are in ASCII
 };
 
 struct Batch {  // one PmtInf; a CSV file is one batch
@@ -83,6 +87,7 @@ struct PaymentFile {
     std::vector<IgnoredPart> ignored = {};
     std::string layout = {};  // a digest of the column names, and of the titles that name a unit
     std::shared_ptr<const PaymentFile> unmapped = nullptr;  // the same file without the user's mapping, if it then has other payments
+    std::vector<Misreading> misreadings = {};
 };
 
 struct MappedColumn {
@@ -114,11 +119,12 @@ std::string_view word(Readings::Dates order);  // "day-first"; empty: unsaid
 
 // What the file leaves open and no other row of it decides: who pays, or which of two readings is meant.
 struct Question {
-    enum class About : std::uint8_t { payer, dates, decimal, sheet } about = About::payer;
+    enum class About : std::uint8_t { payer, dates, decimal, sheet, encoding } about = About::payer;
     std::string column, written;  // "Datum", "03/04/2026"
     std::string first, second;    // as it reads with either answer: "2026-04-03", "2026-03-04"; with a point and with a comma
     Readings::Dates first_dates = Readings::Dates::unsaid, second_dates = Readings::Dates::unsaid;  // the answers, about dates
     std::vector<std::string> sheets = {};  // the answers, about the sheet
+    std::vector<EncodingChoice> encodings = {};
 };
 
 // Why a file was refused, for its status report: an ISO 20022 reason code and what was known of the file by then.
@@ -131,6 +137,7 @@ struct FileRefusal {
     TableSample sample = {};
     std::string sheet = {};  // as in PaymentFile
     std::vector<std::string> sheets = {};
+    std::string layout = {};  // as far as the header and the titles above it show it
 };
 
 // `refusal` is filled when the result is an error. `name` only serves messages and references.

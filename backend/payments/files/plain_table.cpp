@@ -8,9 +8,13 @@
 #include "base/plain_text.h"
 #include "base/shell_command.h"
 #include "base/spelling.h"
+#include "payments/files/column_map.h"
+#include "payments/files/csv_evidence.h"
 #include "payments/files/csv_footers.h"
+#include "payments/files/currency_words.h"
 #include "payments/files/execution_time.h"
 #include "payments/files/further_cells.h"
+#include "payments/files/letters.h"
 #include "payments/files/row_widths.h"
 #include "payments/files/sheet_choice.h"
 #include "payments/files/table_numbers.h"
@@ -22,17 +26,51 @@ namespace {
 
 using Need = TableColumn::Need;
 
-std::vector<std::string> column_keys(const CsvRow& header) {
+bool has_field(const TableFormat& format, const std::string& field) {
+    return std::ranges::contains(format.columns, field, &TableColumn::name);
+}
+
+// The position of the column in the header, or the header's width.
+std::size_t position_of(const MappedColumn& mapped, const CsvRow& header) {
+    if (mapped.position != 0) return std::min(mapped.position - 1, header.fields.size());
+    return static_cast<std::size_t>(std::ranges::find(header.fields, comparable_name(mapped.name), comparable_name) -
+                                    header.fields.begin());
+}
+
+std::vector<std::string> column_keys(const CsvRow& header, const TableFormat& format, const TableAnswers& answers) {
     std::vector<std::string> keys;
     for (const std::string& field : header.fields)
         std::ranges::replace_if(
             keys.emplace_back(base::spelled(base::plain_text(field))), [](char c) { return c == ' ' || c == '-'; }, '_');
+    std::vector<std::string> chosen(keys.size());
+    for (const MappedColumn& mapped : answers.columns) {
+        const std::size_t at = position_of(mapped, header);
+        if (at == keys.size() || (mapped.field != ignored_field && !has_field(format, mapped.field))) continue;
+        std::ranges::replace(keys, mapped.field, "");
+        chosen[at] = mapped.field;
+    }
+    for (std::size_t at = 0; at < keys.size(); ++at)
+        if (!chosen[at].empty()) keys[at] = chosen[at];
     return keys;
 }
 
-HeaderSearch search_format(TableSource source, const TableFormat& format) {
-    return search_header(source, [&format](const CsvRow& row) {
-        const auto keys = column_keys(row);
+Result<> check_mapping(const CsvRow& header, const TableFormat& format, const TableAnswers& answers) {
+    if (format.shares_mapping) return base::Ok{};
+    for (const MappedColumn& mapped : answers.columns) {
+        if (mapped.field != ignored_field && !has_field(format, mapped.field))
+            return base::invalid_argument(
+                msg("unknown field \"%1\"; the fields are %2", fitted(mapped.field, 60),
+                    base::join(format.columns, ", ", [](const TableColumn& one) { return std::string(one.name); })));
+        if (position_of(mapped, header) == header.fields.size())
+            return error_at(header.line, msg("the mapping names the column \"%1\", which the file does not have",
+                                             mapped.position != 0 ? std::to_string(mapped.position) : fitted(mapped.name, 60)));
+    }
+    return base::Ok{};
+}
+
+HeaderSearch search_format(TableSource source, const TableFormat& format, const TableAnswers& answers) {
+    return search_header(source, [&](const CsvRow& row) {
+        const auto keys = column_keys(row, format, answers);
         HeaderFit fit{true, 0};
         for (const TableColumn& column : format.columns) {
             const bool named = std::ranges::contains(keys, column.name);
@@ -44,16 +82,22 @@ HeaderSearch search_format(TableSource source, const TableFormat& format) {
 }
 
 // The position of each column of the format. For an absent one, it is the width of the header.
-Result<std::vector<std::size_t>> column_positions(const HeaderSearch& found, const TableFormat& format) {
+Result<std::vector<std::size_t>> column_positions(const HeaderSearch& found, const TableFormat& format, TableFile& file) {
     if (!found.whole && found.broken) return *found.broken;
-    const CsvRow header = found.header.value_or(CsvRow{found.first ? found.first->line : 1, {}});
-    const auto keys = column_keys(header);
+    const CsvRow header = found.header.value_or(found.first.value_or(CsvRow{1, {}}));
+    if (auto fits = check_mapping(header, format, file.answers); !fits) return fits.error();
+    const auto keys = column_keys(header, format, file.answers);
     std::string required;
     for (const TableColumn& column : format.columns)
         if (column.need != Need::none) (required += required.empty() ? "" : ", ") += column.name;
     std::vector<std::size_t> positions;
     for (const TableColumn& column : format.columns) {
-        if (const auto count = std::ranges::count(keys, column.name); count > 1 || (count == 0 && column.need != Need::none))
+        const auto count = std::ranges::count(keys, column.name);
+        const bool is_missing = count == 0 && column.need != Need::none;
+        for (std::size_t at = 0; is_missing && at < keys.size(); ++at)
+            if (const std::string name = tidy(header.fields[at]); !name.empty() && !has_field(format, keys[at]))
+                offer_mapping(file, name, column.name, base::command_text("--map COLUMN={}", column.name));
+        if (count > 1 || is_missing)
             return error_at(header.line, msg("the header must have one column \"%1\"; the required columns are %2", column.name, required));
         positions.push_back(static_cast<std::size_t>(std::ranges::find(keys, column.name) - keys.begin()));
     }
@@ -129,6 +173,13 @@ class PlainTableReader final : public TableRow {
     }
 
     Result<> check_titles() {
+        const auto is_by_position = [&](const TableColumn& column) {
+            return column.need == Need::none || std::ranges::any_of(m_file.answers.columns, [&](const MappedColumn& one) {
+                       return one.field == column.name && one.position != 0;
+                   });
+        };
+        if (std::ranges::all_of(m_format.columns, is_by_position) && is_like_a_row(*m_found.header))
+            return error_at(m_found.header->line, msg("the table has no header; add a line that names its columns, and map them by name"));
         if (m_sheet_cells)
             if (auto checked = m_sheet_cells->check_titles(m_found.header->line); !checked) return checked;
         for (const CsvRow& title : m_found.above)
@@ -235,13 +286,17 @@ class PlainTableReader final : public TableRow {
         for (std::size_t at = 0; at < m_names.size(); ++at) {
             if (m_roles[at] != CellRole::unused) continue;
             const std::string value = base::plain_text(row.fields[at]);
-            if (auto added = m_further.add_cell(at, {m_names[at], value, false, absent, ends_number(row, at)}, at >= m_named); !added)
+            if (auto added = m_further.add_cell(at, {m_names[at], value, false, absent, ends_number(row, at)}, m_line, at >= m_named);
+                !added)
                 return added;
         }
         for (std::size_t i = 0; i < m_cells.size(); ++i) {
             const TableColumn& column = m_format.columns[i];
             const std::string& written = m_cells[i].written;
             if (written.empty() && column.need == Need::value) return base::invalid_argument(msg("%1: the value is missing", column.name));
+            if (const std::string_view code = is_numeric(column.role) || column.name == "currency" ? minor_unit_code(written) : "";
+                !code.empty() && m_minor_unit.empty())
+                m_minor_unit = at_line(m_line, other_unit_text(code));
             if (is_numeric(column.role))
                 m_numbers.add(m_cells[i], m_line);
             else if (column.role == CellRole::date || (column.role == CellRole::time && may_be_local_time(written)))
@@ -271,10 +326,18 @@ class PlainTableReader final : public TableRow {
             return surveyed ? surveyed : error_at(m_line, surveyed.error().message);
         });
         if (done && count == 0) return error_at(m_found.header->line, msg("the file has no rows below its header"));
-        if (done) m_further.report_columns();
-        if (done) done = widths.finish(m_file.warnings);
+        const auto shifted = done ? widths.finish(m_file.notes, true) : done.error();
+        if (!shifted) return shifted.error();
+        std::vector<base::Doubt> doubts;
+        if (!shifted->empty())
+            doubts.push_back({base::DoubtKind::shifted_cells, at_line(shifted->begin()->first, shifted->begin()->second)});
+        if (!m_minor_unit.empty()) doubts.push_back({base::DoubtKind::minor_units, m_minor_unit});
         for (const auto& [column, lines] : m_zeros)
-            m_file.warnings.push_back(msg("%1: %2 is 0, which a spreadsheet may have written for an empty cell", lines.text(), column));
+            doubts.push_back(
+                {base::DoubtKind::zeros, msg("%1: %2 is 0, which a spreadsheet may have written for an empty cell", lines.text(), column)});
+        for (const base::Doubt& doubt : doubts)
+            if (auto answered = m_file.raise(doubt); !answered) return answered;
+        done = m_further.finish();
         return done ? m_numbers.check_marks() : done;
     }
 
@@ -329,6 +392,7 @@ class PlainTableReader final : public TableRow {
     DateOrders m_dates;
     FurtherCells m_further;
     std::map<std::string_view, LineList> m_zeros;
+    Text m_minor_unit;                     // the first evidence
     std::optional<base::Error> m_shifted;  // for the first short row that ends with an optional value
     bool m_writes_empty_cells = false;     // A row ends with an empty cell, so short rows are not the habit of this file.
     std::size_t m_line = 0;
@@ -336,7 +400,7 @@ class PlainTableReader final : public TableRow {
 };
 
 Result<> read_found_table(const HeaderSearch& found, TableFile& file, const TableFormat& format, const TakeRow& take) {
-    auto positions = column_positions(found, format);
+    auto positions = column_positions(found, format, file);
     return positions ? PlainTableReader(file, format, found, std::move(*positions)).read(take) : positions.error();
 }
 
@@ -347,31 +411,35 @@ Result<> read_table_in_workbook(std::string_view bytes, TableFile& file, const T
     const auto required =
         format.columns.size() - static_cast<std::size_t>(std::ranges::count(format.columns, Need::none, &TableColumn::need));
     SheetChoice choice{file.answers.sheets,
-                       [&](const workbook::Sheet& sheet) { return search_format(sheet, format).known + 1 >= required; }};
+                       [&](const workbook::Sheet& sheet) { return search_format(sheet, format, file.answers).known + 1 >= required; }};
     const auto sheet = choose_sheet(book, choice);
     for (const std::string& name : choice.candidates)
         file.offer(msg("Read \"%1\"", name), base::command_text("--sheet {}", name)).sheets = {name};
     if (!sheet) return sheet.error();
     if (!choice.others.empty())
-        file.warnings.push_back(msg("read the sheet \"%1\"; not imported: %2", sheet->name, sheet_list(choice.others)));
-    const auto read = read_found_table(search_format(sheet->values, format), file, format, take);
+        file.notes.push_back(msg("read the sheet \"%1\"; not imported: %2", sheet->name, sheet_list(choice.others)));
+    const auto read = read_found_table(search_format(sheet->values, format, file.answers), file, format, take);
     return read ? read : in_sheet(sheet->name, read.error());
 }
 
 }  // namespace
 
 Result<> read_plain_table(TableFile& file, const TableFormat& format, const TakeRow& take) {
-    file.warnings.clear();
+    file.notes.clear();
     file.choices.clear();
     auto bytes = base::read_file(file.path, format.bytes_max);
     if (!bytes) return bytes.error();
     if (auto readable = check_file_kind(*bytes); !readable) return readable;
     if (is_workbook(*bytes)) return read_table_in_workbook(*bytes, file, format, take);
-    auto text = decode_table(std::exchange(*bytes, {}));
-    if (!text) return text.error();
-    if (!text->remark.empty()) file.warnings.push_back(text->remark);
-    if (!search_format(text->rows(), format).whole) text->utf8 = with_plain_separators(text->utf8);
-    return read_found_table(search_format(text->rows(), format), file, format, take);
+    auto text = decode_table(*bytes, file.answers.encoding, file.notes);
+    if (!text) {
+        for (const auto& [name, preview] : encoding_choices(*bytes))
+            file.offer(msg("%1 (%2)", preview, name), "--encoding NAME, such as windows-1252 or gb18030").encoding = name;
+        return text.error();
+    }
+    *bytes = {};
+    if (!search_format(without_end_mark(*text), format, file.answers).whole) *text = with_plain_separators(*text);
+    return read_found_table(search_format(without_end_mark(*text), format, file.answers), file, format, take);
 }
 
 }  // namespace indoubt::workload

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads a table with a fixed set of columns, in any order, from a CSV file or a workbook. It shares its rules with payment files: what is
-// ambiguous is refused with its line, and nothing is ignored without a warning.
+// ambiguous is refused with its line, and nothing is ignored without a note.
 #pragma once
 #include <functional>
 #include <string>
@@ -29,8 +29,9 @@ struct FurtherCell {
 struct TableFormat {
     std::vector<TableColumn> columns;
     std::size_t rows_max = 0, bytes_max = 16U << 20;
-    std::function<bool(const FurtherCell&)> changes_row = {};  // Without it, every value in a further column is assumed to.
-    bool is_history = false;  // Its rows move no money, so a title's status or currency and an ID of 0 are ordinary.
+    std::function<bool(const FurtherCell&)> changes_row = {};  // evidence in addition to that of payment files
+    bool is_history = false;      // Its rows move no money, so no further column is in doubt, and an ID of 0 is ordinary.
+    bool shares_mapping = false;  // The user's mapping is also for another file.
 };
 
 // The columns are named as in the format. The cells of a column that the file lacks are empty.

@@ -88,7 +88,7 @@ base::Result<> SheetCells::fill_merged(CsvRow& row) const {
 AmountReadings SheetCells::amount_of(const workbook::Cell& number, bool chinese, bool currency_stated) const {
     const std::string decimal(m_sheet.text(number)), unit = base::plain_text(number.style->format.unit);
     if (unit.empty()) return {decimal, decimal, {}, {}};
-    const base::Currency shown = currency_named(unit, chinese);
+    const base::Currency shown = minor_unit_code(unit).empty() ? currency_named(unit, chinese) : base::Currency();
     // These signs need a stated currency. Any other unit could be a factor, such as "TEUR".
     const bool local_sign = unit == "¥" || unit == "￥" || unit == "kr" || unit == "Kč" || unit == "Ft" || unit == "lei" || unit == "R";
     if (!shown.empty() || (local_sign && currency_stated)) return {decimal, decimal, shown, {}, unit == "$"};

@@ -3,7 +3,7 @@
 
 #include <chrono>
 
-#include "payments/files/charset.h"
+#include "base/charset.h"
 #include "payments/files/column_map.h"
 #include "payments/files/text.h"
 
@@ -67,15 +67,12 @@ base::Result<> check_file_kind(std::string_view bytes) {
 }
 
 // DOS programs end a file with Ctrl+Z.
-std::string_view TableText::rows() const { return std::string_view(utf8).substr(0, utf8.size() - (utf8.ends_with('\x1a') ? 1 : 0)); }
+std::string_view without_end_mark(std::string_view text) { return text.substr(0, text.size() - (text.ends_with('\x1a') ? 1 : 0)); }
 
-base::Result<TableText> decode_table(std::string_view bytes) {
-    auto text = decode_guessed(bytes);
-    if (!text) return text.error();
-    TableText decoded{std::move(text->utf8)};
-    if (!text->guessed_by.empty())
-        decoded.remark = msg("the file does not declare an encoding; read as %1, based on \"%2\"", text->encoding, text->guessed_by);
-    return decoded;
+base::Result<std::string> decode_table(std::string_view bytes, const std::string& encoding, std::vector<Text>& notes) {
+    auto text = base::decode_text(bytes, encoding);
+    if (text && !encoding.empty() && !base::decode_text(bytes)) notes.push_back(msg("the file is read as %1", encoding));
+    return text;
 }
 
 std::string with_plain_separators(std::string_view text) {

@@ -18,13 +18,9 @@ std::string local_date();  // today's, which shows where a year of two digits st
 base::Result<> check_file_kind(std::string_view bytes);
 bool is_workbook(std::string_view bytes);
 
-struct TableText {
-    std::string utf8;
-    Text remark = {};  // if the encoding was guessed
-
-    std::string_view rows() const;
-};
-base::Result<TableText> decode_table(std::string_view bytes);
+// `encoding` applies only if the file is not in Unicode, and a note then says so.
+base::Result<std::string> decode_table(std::string_view bytes, const std::string& encoding, std::vector<Text>& notes);
+std::string_view without_end_mark(std::string_view text);
 
 // Replaces the fullwidth separators that a Chinese keyboard types, except within quotes.
 std::string with_plain_separators(std::string_view text);

@@ -5,10 +5,9 @@
 #include <charconv>
 #include <cstdint>
 
+#include "base/charset.h"
 #include "base/strings.h"
 #include "base/utf8.h"
-#include "payments/files/charset.h"
-#include "payments/files/encoding_guess.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -32,28 +31,13 @@ std::string declared_encoding(std::string_view bytes) {
     return std::string(head.substr(open + 1, close == head.npos ? 0 : close - open - 1));
 }
 
-// Bytes that are UTF-8, whatever the first line says: editors save a file anew and leave that line as it was, and some programs declare the
-// encoding that they use in memory. Letters of one byte each make no well-formed UTF-8 by chance. Chinese and Japanese ones of two bytes may,
-// for a word or two, but hardly as sequences of three.
-bool is_utf8_for_certain(std::string_view bytes, std::string declared) {
-    constexpr std::string_view others[] = {"gb", "big5", "shift", "sjis", "euc", "ks", "cp9", "windows-31", "hz", "utf-7"};
-    if (!base::valid_utf8(bytes)) return false;
-    declared = base::lower(declared);
-    if (std::none_of(std::begin(others), std::end(others), [&](std::string_view name) { return declared.starts_with(name); })) return true;
-    const auto has = [&](int bits, int mask) { return std::any_of(bytes.begin(), bytes.end(), [=](char c) { return (c & mask) == bits; }); };
-    return has(0xe0, 0xf0) && !has(0xc0, 0xe0);
-}
-
 Result<std::string> decoded(std::string_view bytes) {
-    const std::string declared = declared_encoding(bytes);
-    auto text = decode_declared(bytes, is_utf8_for_certain(bytes, declared) ? "" : declared);
-    if (text) return std::move(text->utf8);
-    // Not what it says, or says nothing and is no UTF-8. Names of people depend on what it is instead, so nobody guesses; a hint helps.
-    const auto likely = decode_guessed(bytes);
-    if (!likely || likely->guessed_by.empty()) return text.error();
-    const std::string word = first_word_beyond_ascii(likely->utf8, "<> \t\r\n\"'", 60);
-    return invalid_argument(msg("%1. The encoding is probably %2, in which the file contains the word \"%3\". Save it as UTF-8, or "
-                                "declare that encoding in the first line", text.error().message, likely->encoding, word));
+    using namespace std::string_view_literals;
+    // Appendix F of the XML specification recognises UTF-16 without a mark by the first characters.
+    const std::string declared = bytes.starts_with("<\0"sv) ? "UTF-16LE" : bytes.starts_with("\0<"sv) ? "UTF-16BE" : declared_encoding(bytes);
+    auto text = base::decode_text(bytes, declared);
+    if (text) return text;
+    return invalid_argument(msg("%1; save the file as UTF-8, or declare its encoding in the first line", text.error().message));
 }
 
 // "#233", "#xe9": a character that XML allows. pugixml decodes any number, also halves of surrogate pairs and zero, and what it

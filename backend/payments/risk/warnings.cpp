@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
+#include <set>
 
 #include "events/loan.h"
 #include "payments/types/bank_books.h"
@@ -65,26 +67,56 @@ class AccountChecker {
     std::unordered_multimap<std::uint64_t, view::AccountId> m_by_number;
 };
 
+std::vector<Text> unmatchable_parts(const Rule& rule, const types::Book& types, const events::ClusterShape& shape,
+                                    AccountChecker& accounts) {
+    std::vector<Text> parts;
+    const Outline& outline = rule.outline;
+    if (!outline.impossible_field.empty()) parts.push_back(msg("it cannot match any possible value of %1", outline.impossible_field));
+    for (const std::string& type : outline.types) parts.push_back(type_warning(types, type));
+    for (const std::string& party : outline.parties)
+        if (std::ranges::any_of(shape.members, [&](const auto& member) { return is_internal(member.node, party); }))
+            parts.push_back(msg("an internal account is never the payer or the payee; write account:%1", party));
+    for (const std::string& account : outline.accounts) parts.push_back(accounts.warning(account));
+    std::erase(parts, Text());
+    return parts;
+}
+
+bool is_enforced(const Rule& rule) { return !rule.hit.shadow; }
+
 }  // namespace
 
 std::vector<Text> warnings_for(const RuleSet& rules, const types::Book& types, const view::View& view, const events::ClusterShape& shape) {
     std::vector<Text> warnings;
     AccountChecker accounts(view, shape);
     for (const Rule& rule : rules.rules) {
-        std::size_t count = 0;
-        const auto add = [&](const Text& warning) {
-            if (!warning.empty() && ++count <= rule_warnings_max) warnings.push_back(msg("rule %1: %2", rule.hit.rule, warning));
-        };
-        const Outline& outline = rule.outline;
-        if (!outline.impossible_field.empty()) add(msg("it cannot match any possible value of %1", outline.impossible_field));
-        for (const std::string& type : outline.types) add(type_warning(types, type));
-        for (const std::string& party : outline.parties)
-            if (std::ranges::any_of(shape.members, [&](const auto& member) { return is_internal(member.node, party); }))
-                add(msg("an internal account is never the payer or the payee; write account:%1", party));
-        for (const std::string& account : outline.accounts) add(accounts.warning(account));
-        if (count > rule_warnings_max) warnings.push_back(msg("rule %1 has %2 warnings in all", rule.hit.rule, count));
+        const auto parts = unmatchable_parts(rule, types, shape, accounts);
+        for (const Text& part : parts | std::views::take(rule_warnings_max)) warnings.push_back(msg("rule %1: %2", rule.hit.rule, part));
+        if (parts.size() > rule_warnings_max) warnings.push_back(msg("rule %1 has %2 warnings in all", rule.hit.rule, parts.size()));
     }
     return warnings;
+}
+
+Text lifted_control(const RuleSet& in_force, const RuleSet& next, const types::Book& types, const view::View& view,
+                    const events::ClusterShape& shape) {
+    AccountChecker accounts(view, shape);
+    std::set<std::string_view> blocked;
+    for (const Rule& rule : next.rules)
+        if (is_enforced(rule) && rule.filter.empty()) blocked.insert(rule.outline.accounts.begin(), rule.outline.accounts.end());
+    for (const Rule& old : in_force.rules | std::views::filter(is_enforced)) {
+        const auto successor =
+            std::ranges::find_if(next.rules, [&](const Rule& rule) { return is_enforced(rule) && rule.hit.rule == old.hit.rule; });
+        const auto is_blocked = [&](const std::string& account) { return blocked.contains(account); };
+        if (successor == next.rules.end()) {
+            if (old.filter.empty() && !std::ranges::all_of(old.outline.accounts, is_blocked))
+                return msg("the block list %1 would no longer be enforced", old.hit.rule);
+            continue;
+        }
+        const auto known = std::ranges::to<std::set>(unmatchable_parts(old, types, shape, accounts));
+        for (const Text& part : unmatchable_parts(*successor, types, shape, accounts))
+            if (!known.contains(part)) return msg("rule %1 would be replaced by one that cannot match as written: %2", old.hit.rule, part);
+    }
+    const bool ends_control = std::ranges::any_of(in_force.rules, is_enforced) && std::ranges::none_of(next.rules, is_enforced);
+    return ends_control ? msg("no rule would be enforced any more") : Text();
 }
 
 }  // namespace indoubt::risk

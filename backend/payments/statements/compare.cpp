@@ -79,6 +79,33 @@ Entry stored_form(Entry entry) {
     return entry;
 }
 
+// The statement's entry, with the account that the bank has paid and the one that the ledger has instead.
+Entry paid_elsewhere(const Entry& stated, const ProbableMatch& match, const LedgerStatement& ledger) {
+    const Entry& posted = ledger.entries[match.ledger.front()];
+    const std::string paid =
+        stated.party_account.empty() ? stated.party_aliases.substr(0, stated.party_aliases.find('\n')) : stated.party_account;
+    const auto cut = [](const std::string& text) { return std::string(base::beginning(text, stored_name_bytes)); };
+    const bool is_batch = match.ledger.size() > 1;
+    return {.day = stated.day,
+            .minor = stated.minor,
+            .xid = is_batch ? base::Xid() : posted.xid,
+            .end_to_end_id = cut(stated.end_to_end_id),
+            .reference = cut(stated.reference),
+            .party = cut(stated.party),
+            .party_account = cut(paid),
+            .party_aliases = is_batch ? "" : cut(posted.party_account)};
+}
+
+// Resolving such a difference confirms that the two numbers are one account.
+std::set<std::pair<std::string, std::string>> confirmed_accounts(std::span<const DifferenceRow> stored) {
+    std::set<std::pair<std::string, std::string>> pairs;
+    for (const auto& row : stored)
+        if (const Entry& entry = row.difference.entry;
+            row.difference.kind == DifferenceKind::other_account && row.state == DifferenceState::resolved && !entry.party_aliases.empty())
+            pairs.emplace(entry.party_account, entry.party_aliases);
+    return pairs;
+}
+
 }  // namespace
 
 std::string difference_id(const events::Reconciliation& of, const Difference& difference) {
@@ -89,6 +116,7 @@ std::string difference_id(const events::Reconciliation& of, const Difference& di
         .add(difference.entry_key)
         .add(difference.entry.day);
     hasher.add(static_cast<std::uint64_t>(difference.statement_minor)).add(static_cast<std::uint64_t>(difference.ledger_minor));
+    if (difference.kind == DifferenceKind::other_account) hasher.add(difference.entry.party_account);
     return base::hex_lowest_first(hasher.value(), 14);
 }
 
@@ -115,6 +143,13 @@ Comparison compare(const Statement& statement, const LedgerStatement& ledger, st
     };
     for (const auto& [i, k] : matching.other_amounts)
         add(DifferenceKind::amount, ledger.entries[k], statement.entries[i].minor, ledger.entries[k].minor, ledger_keys[k]);
+    const auto confirmed = confirmed_accounts(stored);
+    for (ProbableMatch& match : matching.probable) {
+        if (!match.other_account) continue;
+        const Entry entry = paid_elsewhere(statement.entries[match.statement], match, ledger);
+        match.other_account = !confirmed.contains({entry.party_account, entry.party_aliases});
+        if (match.other_account) add(DifferenceKind::other_account, entry, entry.minor, entry.minor, statement_keys[match.statement]);
+    }
     std::unordered_set<std::uint64_t> paired;
     for (std::size_t i = 0; i < statement.entries.size(); ++i) {
         if (matching.statement[i])

@@ -142,6 +142,11 @@ NameCheck check_name(std::string_view name, std::string_view holder) {
     return agreement == Agreement::similar || mistyped ? NameCheck::close_match : NameCheck::no_match;
 }
 
+Text other_name_text(std::string_view name, std::string_view holder) {
+    constexpr std::size_t bytes_shown = 70;
+    return msg("the account belongs to %1, not to %2", base::beginning(holder, bytes_shown), base::beginning(name, bytes_shown));
+}
+
 std::string_view word(NameCheck check) {
     constexpr std::array words{translatable("not checked"), translatable("match"), translatable("close match"), translatable("no match")};
     return words.at(static_cast<std::size_t>(check));

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 
+#include "base/text.h"
 #include "payments/statements/words.h"
 
 namespace indoubt::statements {
@@ -48,6 +49,7 @@ class PartyName {
 // Compares the name of a payee with the holder of the account.
 enum class NameCheck : std::uint8_t { unchecked, match, close_match, no_match };
 NameCheck check_name(std::string_view name, std::string_view holder);
-std::string_view word(NameCheck check);  // for base::term()
+std::string_view word(NameCheck check);                                // for base::term()
+Text other_name_text(std::string_view name, std::string_view holder);  // the evidence of the doubt
 
 }  // namespace indoubt::statements

@@ -84,7 +84,8 @@ void DifferenceBook::close_offsetting(events::Reconciliation& change, bool mirro
     } statement, ledger;
     for (const DifferenceRow* row : rows_of(change)) {
         const DifferenceKind kind = row->difference.kind;
-        if (row->state != DifferenceState::open || kind == DifferenceKind::amount || kind == DifferenceKind::balance) continue;
+        if (row->state != DifferenceState::open || (kind != DifferenceKind::only_in_statement && kind != DifferenceKind::only_in_ledger))
+            continue;
         Side& side = kind == DifferenceKind::only_in_statement ? statement : ledger;
         side.entries.push_back(row->difference.entry);
         side.ids.push_back(row->difference.id);

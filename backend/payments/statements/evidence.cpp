@@ -70,6 +70,15 @@ bool banks_differ(const Entry& stated, const Entry& posted) {
                                 [&](std::string_view one) { return one.starts_with(bank); });
 }
 
+// An IBAN can end in the posting's domestic number by chance or by design, so it must be from the country of the posting's bank.
+bool is_abroad(const PartyAccount& account, const PartyAccount& ours, const Entry& posted) {
+    constexpr std::size_t country_in_bic = 4;
+    return account.is_iban() && !ours.is_iban() &&
+           std::ranges::none_of(base::split_terminated(posted.party_banks, '\n'), [&](std::string_view bic) {
+               return bic.size() > country_in_bic && base::lower(bic.substr(country_in_bic, 2)) == account.number().substr(0, 2);
+           });
+}
+
 Agreement compare_accounts(const Item& stated, const Item& posted) {
     if (stated.accounts.empty() || posted.accounts.empty()) return Agreement::unknown;
     const PartyAccount& account = stated.accounts.front();
@@ -79,6 +88,10 @@ Agreement compare_accounts(const Item& stated, const Item& posted) {
                               stated.narrative.letters().find(account.number()) != std::string::npos;
         return repeated ? Agreement::doubtful : account.compare(posted.accounts.front());
     }
+    const auto is_tied = [&](const PartyAccount& one) {
+        return account.compare(one) == Agreement::same && !is_abroad(account, one, *posted.entry);
+    };
+    if (std::ranges::none_of(posted.accounts, is_tied)) return Agreement::doubtful;
     if (account.is_iban() || !banks_differ(*stated.entry, *posted.entry)) return Agreement::same;
     return Agreement::different;
 }
@@ -243,7 +256,8 @@ bool pays_other_account(const Item& stated, const Item& posted, bool mirror) {
     if (mirror || stated.minor >= 0 || goes_back(stated)) return false;
     const auto is_ours = [&](const PartyAccount& account) {
         return std::ranges::any_of(posted.accounts, [&](const PartyAccount& one) {
-            return account.is_surely(one) && (account.number() == one.number() || !banks_differ(*stated.entry, *posted.entry));
+            return account.is_surely(one) && !is_abroad(account, one, *posted.entry) &&
+                   (account.number() == one.number() || !banks_differ(*stated.entry, *posted.entry));
         });
     };
     if (stated.accounts.empty()) {

@@ -87,8 +87,18 @@ constexpr std::string_view kind_name(DifferenceKind kind) {
             return translatable("different amount");
         case DifferenceKind::balance:
             return translatable("opening balance");
+        case DifferenceKind::other_account:
+            return translatable("other account");
     }
     return {};
+}
+
+inline Text other_account_text(const Difference& difference) {
+    const Entry& entry = difference.entry;
+    if (entry.party_aliases.empty())
+        return msg("The bank paid %1, which the ledger does not name. Confirm that account with the payee.", entry.party_account);
+    return msg("The bank paid %1, but the ledger has %2. Confirm that account with the payee: resolving this accepts it from now on.",
+               entry.party_account, entry.party_aliases);
 }
 
 inline const std::string& shown_reference(const Entry& entry) { return entry.reference.empty() ? entry.end_to_end_id : entry.reference; }

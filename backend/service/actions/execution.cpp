@@ -80,7 +80,7 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
         sent.push_back(send(host, of_step, transaction, step, proofs));
     }
     std::vector<OrderStep> done;
-    Text refused, warning;
+    Text refused;
     std::optional<base::Error> worst;
     std::vector<NodeId> missed = plan.missed;
     const auto until = host.clock().now() + order_answer_most;
@@ -90,7 +90,6 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
             msg("node %1 accepted the action but has not responded; check the result before retrying", one.step.node.name())};
         const auto outcome = one.delivery ? await_answer(one.answer, until - host.clock().now(), late) : Result<Text>(one.delivery.error());
         if (outcome) {
-            if (view::is_xa(transaction.xid) && warning.empty()) warning = *outcome;
             done.push_back(one.step);
             continue;
         }
@@ -111,7 +110,6 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     ActionReply reply = executed_reply(action, done, missed);
     if (!refused.empty()) reply.text = msg("%1; %2", reply.text, refused);
     if (!logged.evidence.empty()) reply.text = msg("%1; the evidence was incomplete: %2", reply.text, logged.evidence);
-    if (!warning.empty()) reply.text = msg("%1; %2", reply.text, warning);
     return reply;
 }
 

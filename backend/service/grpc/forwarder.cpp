@@ -31,7 +31,7 @@ bool is_broken_forward(const grpc::Status& status) {
 
 base::Error lost_primary(const std::string& address) {
     return base::unavailable(msg("the primary gateway at %1 did not respond, so it is unknown whether the "
-                                 "request took effect; repeat the request to get its result",
+                                 "request took effect; repeat it with the same idempotency key to get its result",
                                  address),
                              base::ReasonCode::primary_lost);
 }

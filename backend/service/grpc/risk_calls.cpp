@@ -39,7 +39,8 @@ grpc::Status load_risk_rules(RiskControl& control, const v1::LoadRiskRulesReques
     auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     const auto replaces = request.has_replaces() ? std::optional(request.replaces()) : std::nullopt;
-    if (const auto loaded = control.load(request.text(), replaces, std::move(by).value()); !loaded) return to_status(loaded.error());
+    if (const auto loaded = control.load(request.text(), replaces, std::move(by).value(), request.allow_weaker_rules()); !loaded)
+        return to_status(loaded.error());
     return get_risk_rules(control, reply);
 }
 

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A row with a corrected amount or date is not a duplicate (duplicates.h), so it is paid in addition to the original. The import shows a
-// remark beside the row, because only the operator knows whether both are due. Internal to operator.
+// Finds the rows of a payment file that may correct an earlier payment of the same payer, and would be paid in addition to it. This is a
+// pure function over values.
+//
+//   paid before          - the same UETR, accounts and amount, at any time
+//   suspected duplicate  - the same UETR, at any time
+//                        - the same end-to-end id within 5 days, unless one of the two files gives it to several payees
+//                        - the same payee and reference within 5 days, unless the two have different execution dates. If they have
+//                          no reference, or different ids and a reference without a number, the file must also repeat the earlier one.
 #pragma once
-#include <vector>
-
-#include "base/text.h"
-#include "service/hub/hub.h"
-#include "service/payments/file_import.h"
+#include "service/payments/duplicates.h"
 
 namespace indoubt::operators {
 
-// For each new row, describes a scheduled or recently paid payment with the same accounts and reference. The text is empty if there is
-// none, or if other rows are duplicates of all such payments.
-std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<events::Likeness>& file, const std::vector<Judged>& judged,
-                                   events::Day today);
+// `verdicts` is the result of find_duplicates(). Only rows that may be paid get a new one, from payments that no row has matched.
+void find_corrections(std::span<const events::Likeness> rows, std::span<const events::EarlierPayment> paid, events::Day today,
+                      std::vector<Verdict>& verdicts);
 
 }  // namespace indoubt::operators

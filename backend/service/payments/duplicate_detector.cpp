@@ -7,7 +7,6 @@
 
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
-#include "service/payments/corrected_rows.h"
 #include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
@@ -197,14 +196,11 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
         return unknown != found.unknown.end();
     });
     for (const FileRow& row : file) import.rows.looked_up(row.like.money, payer_of(*row.payment));
-    const std::vector<Likeness> likes = likes_of(file);
-    const auto judged = import.rows.judge_file(likes, std::move(found.earlier), m_host.today(), remapped);
-    const auto replaced = perhaps_replaced(m_host.hub(), likes, judged, m_host.today());
+    const auto judged = import.rows.judge_file(likes_of(file), std::move(found.earlier), m_host.today(), remapped);
     std::vector<Progress> answers(file.size());
     std::vector<PreviewedRow> payable;
     for (std::size_t i = 0; i < file.size(); ++i) {
         answers[i] = booked_answer_of(m_host, judged[i]);
-        if (!replaced[i].empty()) answers[i].text = replaced[i];
         const PreviewedRow row{file[i].payment, &answers[i]};
         if (judged[i].repeat == DuplicateKind::none || judged[i].repeat == DuplicateKind::tried_before || row.is_suspected())
             payable.push_back(row);

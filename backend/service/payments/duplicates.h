@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the rows of a payment file that duplicate earlier payments. This is a pure function over values.
 //
-// The ids are the end-to-end id and the instruction id. Only payments with the same accounts and amount are compared.
+// The ids are the end-to-end id and the instruction id. Only payments with the same accounts and amount are compared; the
+// others are in corrected_rows.h.
 //   paid before          - the same row of the same file
 //                        - the same ids and execution date
 //                        - the same ids, one of the dates is missing, and paid within 5 days

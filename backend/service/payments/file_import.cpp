@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/file_import.h"
 
+#include "service/payments/corrected_rows.h"
 #include "service/payments/submission.h"
 
 namespace indoubt::operators {
@@ -78,7 +79,8 @@ Progress answer_of(const Judged& judged) {
 
 std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Earlier&& earlier, events::Day today,
                                            const Earlier& remapped) {
-    const auto verdicts = find_duplicates(file, earlier, today, m_repeated_files);
+    auto verdicts = find_duplicates(file, earlier, today, m_repeated_files);
+    find_corrections(file, earlier, today, verdicts);
     m_whole_file = true;
     for (const EarlierPayment& one : earlier) is_news(one);
     std::unordered_map<std::uint32_t, const EarlierPayment*> by_row;

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "base/reason_code.h"
 #include "base/strings.h"
 #include "events/notes.h"
 #include "net/security/files.h"
@@ -317,13 +318,21 @@ Result<RiskControl::Status> RiskControl::status() {
                   risk::warnings_for(current->rules, book ? *book : types::built_in(), m_host.hub().snapshot(), m_host.facts().shape)};
 }
 
-Result<> RiskControl::load(const std::string& text, const std::optional<std::string>& replaces, events::OperatorNote by) {
+Result<> RiskControl::load(const std::string& text, const std::optional<std::string>& replaces, events::OperatorNote by,
+                           bool allow_weaker) {
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to change the risk rules"));
     auto rules = risk::read_rules(text);
     if (!rules) return rules.error();
     const std::lock_guard lock(m_load_mutex);
     if (replaces && *replaces != loaded()->text)
         return base::failed_precondition(msg("another operator has changed the risk rules; read them again before you change them"));
+    if (!allow_weaker) {
+        m_host.hub().refresh();
+        const auto book = m_payment_types();
+        const Text lifted =
+            risk::lifted_control(loaded()->rules, *rules, book ? *book : types::built_in(), m_host.hub().snapshot(), m_host.facts().shape);
+        if (!lifted.empty()) return base::failed_precondition(lifted, base::ReasonCode::weaker_rules);
+    }
     const std::string names = base::join(rules->rules, ", ", [](const risk::Rule& rule) { return rule.hit.rule; });
     by.action = names.empty()
                     ? msg("remove the risk rules")

@@ -45,7 +45,7 @@ class RiskControl {
     Result<Status> status();
     Text holding();  // why payments are held for missing history; empty if none is
     // These wait for a node's disk.
-    Result<> load(const std::string& text, const std::optional<std::string>& replaces, events::OperatorNote by);
+    Result<> load(const std::string& text, const std::optional<std::string>& replaces, events::OperatorNote by, bool allow_weaker = false);
     void reload();  // reads the file again
     Result<> mark(const Xid& xid, events::FraudLabel label, const events::OperatorNote& by);
     Result<> mark_rejected(const std::string& key, events::FraudLabel label, events::OperatorNote by);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Scheduled payments, for the duplicate check of payment files. A payment that is still scheduled is not accepted twice, and one that an
-// operator has withdrawn is not accepted without a warning. Internal to operator.
+// operator has withdrawn is a suspected duplicate. Internal to operator.
 #pragma once
 #include <mutex>
 #include <span>
@@ -25,7 +25,8 @@ class ScheduledLookalikes {
 
     std::mutex m_mutex;
     std::uint64_t m_version = 0;
-    std::unordered_map<std::string, std::vector<events::EarlierPayment>> m_by_money;
+    std::vector<events::EarlierPayment> m_payments;
+    std::unordered_map<std::string, std::vector<std::size_t>> m_by_key;  // by Likeness::money, and by events::CorrectionKeys
 };
 
 }  // namespace indoubt::operators

@@ -17,6 +17,7 @@ using events::Likeness;
 
 // A search beyond the 5-day window needs only this many more candidates than there are rows, because each payment matches one row.
 constexpr std::size_t spare_candidates = 16;
+constexpr std::size_t spare_originals = 2;    // of a correction, which follows its original within days
 constexpr std::size_t window_most = 100'000;  // between two accounts, of one amount, within eleven days
 
 // A payment's terms begin with that of its accounts and amount, so the index stores this part once. For most rows of a file, that term
@@ -39,6 +40,8 @@ std::string mapping_term(const Likeness& like) {
     return table_term(like) + std::to_string(static_cast<std::uint32_t>(like.source.mapping));
 }
 
+std::string correction_term(const std::string& key) { return term_of(key) + 'c'; }
+
 bool asks_for_table(const Likeness& row) { return row.money.empty() && row.source.table != 0; }
 
 // A lost record that was logged again is dated by the evidence from which it was recovered. The hybrid clock is not used, because it
@@ -54,10 +57,22 @@ std::string window_query(const std::string& money, Day day) {
     return query;
 }
 
-// The records of the payments that the rows could duplicate.
-base::Result<std::set<std::uint64_t>> candidates(IndexFile& index, std::span<const Likeness> rows, Day today) {
+using CorrectionCounts = std::unordered_map<std::string, std::size_t>;  // the number of rows with each key
+
+CorrectionCounts count_correction_keys(std::span<const Likeness> rows) {
+    CorrectionCounts counts;
+    for (const Likeness& row : rows)
+        for (const std::string* key : events::correction_keys(row).all())
+            if (!key->empty()) ++counts[*key];
+    return counts;
+}
+
+// The records of the payments that the rows could duplicate or correct.
+base::Result<std::set<std::uint64_t>> candidates(IndexFile& index, std::span<const Likeness> rows, const CorrectionCounts& keys,
+                                                 Day today) {
     std::map<std::string, std::size_t> queries;  // and how many of the newest results each needs
     std::unordered_map<std::string, bool> paid;
+    for (const auto& [key, count] : keys) queries[correction_term(key)] = count + spare_originals;
     for (const Likeness& row : rows) {
         if (asks_for_table(row)) queries[table_term(row) + " NOT " + mapping_term(row)] = IndexFile::Range().most;
         if (row.money.empty()) continue;
@@ -97,6 +112,8 @@ std::string likeness_terms(const events::Event& event) {
     if (like.has_ids()) terms += ids_term(money, like, like.date.has_value()) + ' ';
     // A row is found by its ids and its date, or else by its key.
     if (!like.has_ids() || events::made_before_dates(like.key)) terms += key_term(money, like) + ' ';
+    for (const std::string* key : events::correction_keys(like).all())
+        if (!key->empty()) terms += correction_term(*key) + ' ';
     if (like.source.table != 0) terms += table_term(like) + ' ' + mapping_term(like) + ' ';
     return terms;
 }
@@ -106,7 +123,8 @@ base::Result<std::vector<events::EarlierPayment>> payments_like(IndexFile& index
     // These are read first, so that a payment which commits meanwhile is in at least one of the two lists.
     const auto undecided = index.undecided();
     if (!undecided) return undecided.error();
-    const auto paid = candidates(index, rows, today);
+    const CorrectionCounts keys = count_correction_keys(rows);
+    const auto paid = candidates(index, rows, keys, today);
     if (!paid) return paid.error();
     std::unordered_set<std::string_view> money;
     for (const Likeness& row : rows) money.insert(row.money);
@@ -119,7 +137,9 @@ base::Result<std::vector<events::EarlierPayment>> payments_like(IndexFile& index
         const events::PaymentPtr& payment = event->record()->payment;
         if (!payment) return base::Ok{};
         Likeness like = events::likeness_of(*payment);
-        if (money.contains(like.money) || (table != rows.end() && like.source.is_remapped_by(table->source)))
+        const auto is_shared = [&](const std::string* key) { return keys.contains(*key); };
+        if (money.contains(like.money) || std::ranges::any_of(events::correction_keys(like).all(), is_shared) ||
+            (table != rows.end() && like.source.is_remapped_by(table->source)))
             payments.push_back({event->xid, std::move(like), payment->refs.file, day_paid(*event), decided});
         return base::Ok{};
     };

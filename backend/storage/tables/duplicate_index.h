@@ -18,8 +18,8 @@ namespace indoubt::storage {
 // The terms under which the payment of this record is found, each followed by a blank.
 std::string likeness_terms(const events::Event& event);
 
-// Returns each payment that one of the rows could duplicate once, and the prepared ones. `today` is the date of rows that have none. A row
-// that has only a source selects the payments that were read from its table with another mapping.
+// Returns each payment that one of the rows could duplicate or correct once, and the prepared ones. `today` is the date of rows that have
+// none. A row that has only a source selects the payments that were read from its table with another mapping.
 base::Result<std::vector<events::EarlierPayment>> payments_like(IndexFile& index, Connection& log, std::span<const events::Likeness> rows,
                                                                 events::Day today);
 

@@ -16,7 +16,7 @@
 namespace indoubt::storage {
 namespace {
 
-constexpr int index_version = 3;        // Increment it when a table or a term changes.
+constexpr int index_version = 4;        // Increment it when a table or a term changes.
 constexpr std::uint64_t run_xids = 64;  // the XIDs that share a row of `places`
 
 // One connection does everything, so the write-ahead log needs no shared memory.

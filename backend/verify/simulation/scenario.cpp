@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "base/bounded_read.h"
+#include "base/charset.h"
 #include "base/text.h"
 #include "verify/simulation/scenario_plan.h"
 #include "verify/simulation/scenario_run.h"
@@ -61,8 +62,10 @@ base::Result<ScenarioResult> run_scenario(std::string_view textproto, const std:
 
 base::Result<ScenarioResult> run_scenario_file(const std::string& path, const ScenarioOptions& options) {
     constexpr std::size_t scenario_bytes_max = std::size_t{4} << 20;
-    const auto text = base::read_file(path, scenario_bytes_max);
-    if (!text) return text.error();
+    const auto bytes = base::read_file(path, scenario_bytes_max);
+    if (!bytes) return bytes.error();
+    const auto text = base::decode_unicode(*bytes);
+    if (!text) return base::invalid_argument(msg("%1: %2", path, text.error().message));
     return run_scenario(*text, path.substr(path.find_last_of('/') + 1), options);
 }
 

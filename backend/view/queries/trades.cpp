@@ -58,9 +58,14 @@ base::Result<base::Amount> trade_cash(const events::Payment& request, base::Deci
     const auto product = price ? base::product_of(quantity, *price) : price;
     if (!product) return product.error();
     const auto cash = base::exact_amount(*product, account.currency);
-    if (!cash)
+    if (!cash && has_amount) {  // The parties have agreed on the rounding.
+        const auto lower =
+            base::exact_amount(base::rounded(*product, account.currency.minor_digits(), base::Rounding::down), account.currency);
+        if (lower && given.minor > 0 && (given.minor == lower->minor || given.minor - 1 == lower->minor)) return given;
         return base::invalid_argument(
-            msg("quantity times price: %1; specify the agreed amount instead of the price", cash.error().message));
+            msg("quantity times price is %1, but the amount is %2", base::exact_text(*product), base::text(given, true)));
+    }
+    if (!cash) return base::invalid_argument(msg("quantity times price: %1; specify the agreed amount too", cash.error().message));
     if (has_amount && given != *cash)
         return base::invalid_argument(
             msg("quantity times price is %1, but the amount is %2", base::text(*cash, true), base::text(given, true)));

@@ -125,7 +125,7 @@ class ImporterTest : public QObject {
         QCOMPARE(cluster.seen.size(), std::size_t{1});
         QVERIFY(!cluster.allows_duplicates);
 
-        options.allow_duplicates = true;
+        options.answered = {base::DoubtKind::duplicate};
         const auto second = import_payments(cluster, file, Mapping(FakeCluster::shape()), options);
         QVERIFY(second.ok() && cluster.allows_duplicates);
         QVERIFY(second->suspected == 0 && second->rejected == 0 && second->committed == 1);

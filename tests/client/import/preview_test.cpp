@@ -147,7 +147,7 @@ class PreviewTest : public QObject {
             Mapping mapping(FakeCluster::shape());
             if (seed % 2 == 0) QVERIFY(mapping.read("default=refuse").ok());
             ImportOptions options = options_for_preview();
-            options.allow_duplicates = seed % 3 == 0;
+            if (seed % 3 == 0) options.answered = {base::DoubtKind::duplicate};
             if (seed % 5 == 0) options.open_accounts = "10.00";
             options.open_payees = seed % 4 == 0;
 

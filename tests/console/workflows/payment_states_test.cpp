@@ -80,7 +80,7 @@ class PaymentStatesTest : public QObject {
     void requestsAndFollowUps() {
         client::OperatorClient& client = m_cluster.client();
         const char* rules = "review 50\nreject 100\nrule check 50 amount:500..599EUR\nrule stop 100 amount:600..699EUR\n";
-        QVERIFY(client.risk().load(rules, {"chen", "test"}, std::nullopt).ok());
+        QVERIFY(client.risk().load(rules, {"chen", "test"}, std::nullopt, false).ok());
         const auto later = [](events::Payment& one) {
             one.execution_date = QDate::currentDate().addDays(9).toString(Qt::ISODate).toStdString();
         };

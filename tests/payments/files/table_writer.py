@@ -10,7 +10,7 @@ from payments.workbook.writers import by_openpyxl, by_xlsxwriter
 CONVENTIONS = {
     "container": ["csv", "openpyxl", "xlsxwriter", "1904", "sheet of texts"],
     "separator": [",", ";", "\t", "|", "，", "sep=;"],
-    "encoding": ["utf-8", "utf-8-sig", "utf-16", "utf-16-be", "cp1252", "gbk"],
+    "encoding": ["utf-8", "utf-8-sig", "utf-16", "windows-1252", "gb18030"],
     "ending": ["\n", "\r\n", "\r"],
     "quoting": [csv.QUOTE_MINIMAL, csv.QUOTE_ALL],
     "row end": ["full", "trimmed", "separator", "separator, not in the header"],
@@ -40,7 +40,7 @@ def as_text(value, convention):
 
 def answers(convention):
     """The options with which the writer of the file would answer the reader's questions."""
-    return {"--decimal": "point" if convention["number"][0] == "." else "comma",
+    return {"--encoding": convention["encoding"], "--decimal": "point" if convention["number"][0] == "." else "comma",
             "--dates": "month-first" if convention["date"].startswith("%m") else "day-first"}
 
 
@@ -53,7 +53,7 @@ def as_csv(lines, convention):
         csv.writer(text, delimiter=separator, quoting=quoting, lineterminator=convention["ending"]).writerow(line)
     first = "sep=;" + convention["ending"] if convention["separator"] == "sep=;" else ""
     try:
-        return (first + text.getvalue()).encode("utf-8" if separator == "，" and convention["encoding"] == "gbk" else convention["encoding"])  # It is guessed from words.
+        return (first + text.getvalue()).encode(convention["encoding"])
     except UnicodeEncodeError:
         return (first + text.getvalue()).encode()
 

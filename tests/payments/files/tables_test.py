@@ -11,6 +11,7 @@ from decimal import Decimal
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
+from payments.files.encoded_lists import LISTS, list_text, open_payees, saved_forms
 from payments.files.table_writer import CLEAN, CONVENTIONS, answers, any_convention, write_table
 from payments.series.bank import run
 from payments.workbook.writers import by_openpyxl, openpyxl
@@ -85,7 +86,7 @@ def outcome(bank, command, convention):
         done = bank.run("--json", *arguments, codes=(0, 2))
         reply = done.json
         error = reply.get("error", {}).get("message", "")
-        asked = [option for option, word in answers(convention).items() if f"{option} {word}" in error and option not in arguments]
+        asked = [option for option, word in answers(convention).items() if f"{option} {word * (option != '--encoding')}" in error and option not in arguments]
         if not asked:
             return reply, "\n".join([error, *reply.get("warnings", []), *reply.get("remarks", []), done.messages])
         arguments += [asked[0], answers(convention)[asked[0]]]
@@ -140,13 +141,59 @@ def a_damaged_cell_is_harmless_or_named(bank):
                     content, first = write_table(header, rows, convention, chance, lambda index, cells: edit(cells, column) if index == row else cells)
                     (bank.directory / name).write_bytes(content)
                     reply, messages = outcome(bank, command, convention)
-                    verdict = "refused" if "error" in reply else "equal" if result(reply) == expected else "flagged"
-                    rejected = "rows" in reply and reply["rows"][row]["code"] == "AC01"  # A payment file can also reject a single row.
+                    rejected = "rows" in reply and reply["rows"][row]["fate"] == "refused"  # A payment file can also reject a single row.
+                    verdict = "refused" if "error" in reply or rejected else "equal" if result(reply) == expected else "misread"
                     named = rejected or first + row in named_lines(messages)
-                    assert verdict == "equal" or named, (name, first + row, edit(rows[row], column), convention, readable(content), messages, reply)
+                    assert verdict == "equal" or (verdict == "refused" and named), (name, first + row, edit(rows[row], column), convention, readable(content), messages, reply)
                     verdicts[verdict] += 1
     report(str(dict(verdicts)))
-    equal(set(verdicts), {"equal", "refused", "flagged"})
+    equal(set(verdicts), {"equal", "refused"})
+
+
+def a_flag_column_is_a_doubt_under_any_heading(bank):
+    """A column of free text under the same heading is only a note."""
+    report(f"INDOUBT_ROTATION={NEW_SEED}")
+    chance = random.Random(NEW_SEED)
+    flags = ["yes", "no"], ["x", None], ["J", "N"], ["是", "否"], ["ok", "stop"], ["1", "0"], ["no", "no"], ["2056-05-01", None], ["USD", "GBP"]
+    for name, header, rows, command, result, expected in each_table(bank, chance):
+        if name == "labelled":  # It moves no money, and its further columns are its model's features.
+            continue
+        for values in [*flags, None]:
+            heading = "".join(chance.choices("bcdfgklmprvz", k=chance.randint(5, 9))).title()
+            cells = [values[at % 2] if values else f"Spoke to colleague {'ABCDEFGH'[at]} about it" for at in range(len(rows))]
+            convention = any_convention(chance, header=str)
+            content, _ = write_table([*header, heading], [[*row, cell] for row, cell in zip(rows, cells)], convention, chance)
+            (bank.directory / name).write_bytes(content)
+            reply, messages = outcome(bank, command, convention)
+            if values:
+                assert reply.get("error", {}).get("doubt") == "column" and heading in messages, (name, readable(content), messages)
+                reply, messages = outcome(bank, f"{command} --ignore {heading}", convention)
+            assert "error" not in reply and result(reply) == expected, (name, readable(content), messages)
+
+
+def a_list_is_paid_once_however_it_is_saved(bank):
+    report(f"INDOUBT_ROTATION={NEW_SEED}")
+    chance = random.Random(NEW_SEED)
+    for number, (legacy, rows) in enumerate(LISTS.items()):
+        open_payees(bank, number, rows)
+        forms = saved_forms(list_text(number, rows, chance.random() < 0.5), legacy)
+        for content, options in chance.sample(forms, len(forms)):
+            (bank.directory / "list").write_bytes(content)
+            if options:
+                matches("line 2: .*--encoding", bank.error("import", "list"))
+            equal([row["name_check"] for row in bank("import", "list", *options)["results"]], ["match", "match"])
+        bank.expect_balances({f"PAYEE-{number}-{row}": 100 * (10 * number + row + 1) for row in (0, 1)})
+        paid = bank("tx", "list", "--filter", f"account:PAYEE-{number}-0")["transactions"]
+        equal([(one["creditor"]["name"], one["refs"]["reference"]) for one in paid], rows[:1])
+
+
+def every_table_takes_a_mapping(bank):
+    chance = random.Random(NEW_SEED)
+    for name, header, rows, command, result, expected in each_table(bank, chance):
+        at = chance.choice([at for at in range(len(header)) if all(row[at] is not None for row in rows) and header[at] != "team"])
+        (bank.directory / name).write_bytes(write_table([*header[:at], "Qwz", *header[at + 1:]], rows, CLEAN, chance)[0])
+        reply, messages = outcome(bank, f"{command} --map Qwz={header[at]}", CLEAN)
+        assert "error" not in reply and result(reply) == expected, (name, header[at], messages)
 
 
 def an_unquoted_number_is_named(bank):
@@ -162,7 +209,7 @@ def an_unquoted_number_is_named(bank):
                                          lambda index, cells: [*cells[:column], *halves, *cells[column + 1:len(cells) - dropped]] if index == row else cells)
             (bank.directory / name).write_bytes(content)
             reply, messages = outcome(bank, command, CLEAN)
-            assert first + row in named_lines(messages) and ("error" in reply or name == "prices"), (content, messages)
+            assert first + row in named_lines(messages) and "error" in reply, (content, messages)
 
 
 def accounts_of(bank, content, *options):
@@ -190,11 +237,11 @@ def one_file_has_one_decimal_mark(bank):
 
 def further_columns_and_titles_never_change_an_account(bank):
     header = "account,holder,bank,currency,balance"
-    for column, value in ("Email", "ida@example.org"), ("Status", "active"), ("Frozen", "no"), ("Opened on", "2020-01-05"), ("Customer no", "4711"):
+    for column, value in ("Email", "ida@example.org"), ("Status", "active"), ("Department", "North"), ("Customer no", "4711"):
         equal(accounts_of(bank, f"Opening balances 2056\n{header},{column}\nN,Ida,A,EUR,5,{value}\n"), [500])
     matches('skipped the title on line 1.*ignored column: \\\\"Customer no', json.dumps(bank("account", "import", "list", "--dry-run")["warnings"]))
     matches("line 1: the title", bank.error("account", "import", "list", "--dry-run", "--strict"))
-    for column, value in [("Status", "pending review"), ("Remark", "frozen since May"), ("Frozen", "yes"), ("Overdraft limit", "500"), ("Unit", "cents"),
+    for column, value in [("Status", "pending review"), ("Remark", "frozen since May"), ("Frozen", "no"), ("Opened on", "2020-01-05"), ("Overdraft limit", "500"), ("Unit", "cents"),
                           ("D/C", "D"), ("IBAN", "DE89370400440532013000"), ("Amount", "7"), ("", "250"), ("Note", "000"),
                           ("kind", "wallet"), ("state", "no-payments-out"), ("Type", "DR"), ("Enabled", "false"), ("Note", "balance in cents")]:
         content = f"{header},{column}\nN,Ida,A,EUR,5,{value}\n"
@@ -252,14 +299,15 @@ def labelled_times_follow_the_rules_for_dates(bank):
 def an_unquoted_thousand_shifts_no_payment(bank):
     prepare(bank)
     for rows, cause in [("IDA,5,|BEN,1,250,|EVA,6,", "line 3: has 4 fields"), ("IDA,5,Rent|BEN,1,000|EVA,6,", "line 3: the number 1,000"),
-                        ("IDA,5,Rent|BEN,1,250", "line 3: two cells look like one"), ("IDA,5.50,4711|BEN,2.50,4712,|EVA,6,4713", "line 3: the number of fields is 4")]:
+                        ("IDA,5,Rent|BEN,1,250", "line 3: two cells look like the one"), ("IDA,5.50,4711|BEN,2.50,4712,|EVA,6,4713", "line 3: the number of fields is 4")]:
         (bank.directory / "list").write_text("creditor_account,amount,reference\n" + rows.replace("|", "\n"))
         reply, messages = outcome(bank, "import list --from CCP --currency EUR --dry-run", CLEAN)
-        matches(cause, messages)
-        equal("error" in reply, "has 4" in cause or "1,000" in cause)
+        matches(cause if "error" in reply else cause.partition(": ")[2], messages if "error" in reply else reply["rows"][1]["reason"])
+        assert "error" in reply or reply["rows"][1]["doubt"] == "shifted-cells", reply
 
 
 if __name__ == "__main__":
-    run(__doc__, [every_convention_gives_the_same_result, a_damaged_cell_is_harmless_or_named, an_unquoted_number_is_named, one_file_has_one_decimal_mark,
+    run(__doc__, [every_convention_gives_the_same_result, a_damaged_cell_is_harmless_or_named, a_flag_column_is_a_doubt_under_any_heading,
+                  a_list_is_paid_once_however_it_is_saved, every_table_takes_a_mapping, an_unquoted_number_is_named, one_file_has_one_decimal_mark,
                   further_columns_and_titles_never_change_an_account, workbooks_hide_nothing, labelled_times_follow_the_rules_for_dates,
                   an_unquoted_thousand_shifts_no_payment])

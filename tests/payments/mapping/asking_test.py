@@ -1,16 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Imports files with ignored columns, titles and wrong names, as a script and at a terminal. INDOUBT_SEED selects other random files."""
 import os
-import pty
 import random
 import re
-import select
 import sys
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from payments.series.bank import run
-from support.checks import PATIENCE_S, equal, matches
+from support.checks import equal, matches
+from support.terminal import converse
 
 IMPORT = "import", "list.csv", "--from", "PAYER", "--currency", "EUR"
 WORDS = "Team Zone Batch Status Approved Flag Kostenstelle 部门 Lot Hold".split()
@@ -29,23 +28,16 @@ def balance(bank):
     return bank("account", "show", "PAYEE")["posted_minor"]
 
 
-def at_a_terminal(bank, answer):
+def at_a_terminal(bank, answer, *options):
     """Calls answer(part, value) for each question, with the value None for a question about the whole part. Returns the questions."""
-    ours, theirs = pty.openpty()
-    child = bank.begin([bank.ctl_program, *IMPORT], stdin=theirs, stderr=theirs)
-    os.close(theirs)
-    shown, questions = b"", []
-    with os.fdopen(ours, "r+b", buffering=0) as terminal:
-        while select.select([terminal], [], [], PATIENCE_S)[0]:
-            try:
-                shown += terminal.read(4096)
-            except OSError:  # The program has ended.
-                break
-            if shown.endswith(b"/quit] "):
-                value = re.search(r'rows with "(.*)"\?.*$', shown.decode())
-                questions.append((re.findall(r'(?:Column|Title) "(.*?)"', shown.decode())[-1], value and value[1]))
-                terminal.write(f"{answer(*questions[-1])}\n".encode())
-    child.communicate(timeout=PATIENCE_S)
+    questions = []
+
+    def reply(shown):
+        value = re.search(r'rows with "(.*)"\?.*$', shown)
+        questions.append((re.findall(r'(?:Column|Title) "(.*?)"', shown)[-1], value and value[1]))
+        return answer(*questions[-1])
+
+    converse(bank, [*IMPORT, *options], reply)
     return questions
 
 
@@ -69,9 +61,10 @@ def nothing_is_paid_unacknowledged(bank):
             equal(to_pay(bank, "--strict", *options, "--save-map", "saved.map"), expected)
             equal(to_pay(bank, "--strict", "--map-file", "saved.map"), expected)
             if not answered:
-                at_a_terminal(bank, lambda part, value: "")
+                at_a_terminal(bank, lambda part, value: "", "--ask-again")
             equal(balance(bank), paid)
-            asked = at_a_terminal(bank, lambda part, value: "ignore" if part not in columns else "values" if value is None else "ny"[pays[part, value]])
+            asked = at_a_terminal(bank, lambda part, value: "ignore" if part not in columns else "values" if value is None else "ny"[pays[part, value]],
+                                  *["--ask-again"] * (not answered))
             parts = [] if answered else [(part, None) for part in [*columns, *(f"{title} {month}" for title in titles)]]
             equal(set(asked) - {(column, None) for column in columns if answered}, {*parts, *values} - answered)
             answered.update(asked)
@@ -80,11 +73,11 @@ def nothing_is_paid_unacknowledged(bank):
 
 
 def an_answer_covers_only_what_was_seen(bank):
-    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30,30,,March")
-    equal(len(at_a_terminal(bank, lambda part, value: "ignore")), 2)
-    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30,24,,April", "PAYEE,50,40,Disputed,Bonus")
+    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,30.00,,March")
+    equal(len(at_a_terminal(bank, lambda part, value: "ignore", "--ask-again")), 2)
+    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,24.00,,April", "PAYEE,50.00,40.00,Disputed,Bonus")
     at_a_terminal(bank, lambda part, value: {"Take home": "amount", "Gross pay": "ignore", "Flag": "values", "": "y", "Disputed": "n"}[part if value is None else value])
-    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30,25,,May")
+    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,25.00,,May")
     equal(at_a_terminal(bank, None), [])
     for rows in ["PAYEE,7,2056-01-10", "PAYEE,1,"], ["PAYEE,9,2056-01-11"]:
         write(bank, "Account,Amount,Date de règlement", *rows)
@@ -100,9 +93,9 @@ def a_script_is_refused_on_evidence(bank):
         write(bank, f"Account,Amount,{column}", f"PAYEE,30.00,{value}")
         matches(f'line 2: .*("{column}"|another unit)', bank.error(*IMPORT))
         equal(to_pay(bank, "--ignore", column), [3000])
-    write(bank, "Account,end_to_end_id,Gross pay,Deductions,Yours", "PAYEE,W-1,30,6,24")
-    matches('"Yours" is 24', bank.error(*IMPORT))
-    equal(to_pay(bank, "--map", "Yours=amount"), [2400])
+    write(bank, "Account,end_to_end_id,Gross pay,Deductions,Yours", "PAYEE,W-1,30.00,6.00,24")
+    matches('"Yours" is 24', bank.error(*IMPORT, "--ignore", "Deductions"))
+    equal(to_pay(bank, "--map", "Yours=amount", "--ignore", "Deductions", "--ignore", "Gross pay"), [2400])
     write(bank, "Account,Amount,Date de règlement", "PAYEE,7,2056-01-10", "PAYEE,2,")
     matches("may have been paid", bank.error(*IMPORT))
     write(bank, "Paid invoices, December", "Account,Amount,Gross", "PAYEE,7,9")
@@ -116,15 +109,14 @@ def a_script_is_refused_on_evidence(bank):
 
 
 def ordinary_files_need_no_answer(bank):
-    write(bank, "Thousand Oaks Ltd: bonus of 5 per cent (Hartford CT) (12'000.00 EUR)", "Account,Amount,Status,Approved by,State,Marital status,Account type,VAT,Hours,On hold,Home phone,Confirmation email,Unit",
-          *(f"PAYEE,{amount},Open,Ana,CA,single,Savings,1.90,8,no,5550100,a@b.c,miles" for amount in (10, 20, 30)), "合计（大写）,60")
-    rows = bank(*IMPORT, "--dry-run")["rows"]
-    equal([(row["fate"], "sum of the rows" in row["remark"]) for row in rows], [("now", False), ("now", False), ("now", True)])
+    write(bank, "Thousand Oaks Ltd: bonus of 5 per cent (Hartford CT) (12'000.00 EUR)", "Staff no,Account,Amount,Status,Approved by,State,Department,VAT,Pay period,On hold,Home phone,Confirmation email,Remarks,Reference",
+          *(f"{100 + amount},PAYEE,{amount},Open,Ana,{state},Sales,1.90,2056-01,no,5550100,a@b.c,new,INV-{amount}" for amount, state in ((10, "CA"), (20, "NY"), (30, "TX"))), ",合计（大写）,60")
+    equal(to_pay(bank), [1000, 2000, 3000])
 
 
 def a_paid_row_never_becomes_new(bank):
     """With the added title, the stored source row no longer leads to the payment. The first releases stored none."""
-    table = "Account,Payment ID,Gross pay,Take home", "PAYEE,W-17,30,24"
+    table = "Account,Payment ID,Gross pay,Take home", "PAYEE,W-17,30.00,24"
     write(bank, *table)
     bank(*IMPORT, "--ignore", "Take home")
     for titles in [], ["Wages"]:
@@ -136,13 +128,13 @@ def a_paid_row_never_becomes_new(bank):
 def names_are_compared_with_holders(bank):
     for account, holder in ("IDA", "Ida Berg"), ("OMAR", "Omar Haddad"), ("ZS", "张三"), ("ZSF", "张三丰"):
         bank("account", "open", account, "--node", "B", "--holder", holder)
-    cases = {"IDA,BERG IDA": ("match", ""), "IDA,I. Berg": ("close match", ""), "OMAR,Omar Hadad": ("close match", ""), "IDA,Quill Ltd": ("no match", ""),
+    cases = {"IDA,BERG IDA": ("match", ""), "IDA,I. Berg": ("close match", ""), "OMAR,Omar Hadad": ("close match", ""), "IDA,Quill Ltd": ("no match", "BE01"),
              "IDA,": ("not checked", ""), "IDA,Omar Haddad": ("no match", "BE01"), "ZS,张三丰": ("close match", "BE01")}
     write(bank, "Account,Name,Amount", *(f"{row},{10 + number}" for number, row in enumerate(cases)))
     for rows in bank(*IMPORT, "--dry-run")["rows"], bank(*IMPORT, codes=(1,))["results"]:
         equal([(row["name_check"], row["code"]) for row in rows], list(cases.values()))
-        matches("belongs to Ida Berg", rows[3]["remark"])
-    equal(bank(*IMPORT, "--allow-other-names")["committed"], 2)
+        matches("belongs to Ida Berg", rows[3]["reason"])
+    equal(bank(*IMPORT, "--allow-other-names")["committed"], 3)
     equal(bank(*IMPORT)["duplicates"], len(cases))
 
 

@@ -116,7 +116,7 @@ def the_daemon_agrees_with_the_branches_commands(indoubt, server, other):
     expect_text(indoubt.do("tx", "deliver", "halfway", "--reason", "a trial"), f"delivered to {server.name}")
 
 
-def the_daemon_warns_of_a_namesake_with_the_opposite_outcome(indoubt, server, other):
+def the_daemon_refuses_a_namesake_with_the_opposite_outcome(indoubt, server, other):
     with server.connect() as client:
         server.sql("XA START 'twin'", "UPDATE account SET cents = 0 WHERE id = 3", "XA END 'twin'", "XA PREPARE 'twin'", client=client)
     other.sql("BEGIN; UPDATE account SET cents = 0 WHERE id = 3; PREPARE TRANSACTION 'twin'")
@@ -128,10 +128,9 @@ def the_daemon_warns_of_a_namesake_with_the_opposite_outcome(indoubt, server, ot
     first = indoubt.do("tx", "resolve", xids[other.name], "--commit", "--reason", "a trial", "--branch", other.name, "--json")
     expect_text(first, "No logged decision", False)
     expect_text(first, "warning", False)
-    second = indoubt.do("tx", "resolve", xids[server.name], "--rollback", "--reason", "a trial", "--branch", server.name)
-    expect_text(second, f"done: forced ROLLBACK at {server.name}; warning: ")
-    expect_text(second, "the opposite outcome, COMMIT")
-    expect((other.change(3), server.change(3), server.is_prepared("twin")), (-1000, 0, False), "the outcomes")
+    second = indoubt.run("tx", "resolve", xids[server.name], "--rollback", "--reason", "a trial", "--branch", server.name)
+    expect((second.exit_code, "the opposite outcome, COMMIT" in second.messages, "--allow-namesakes" in second.messages), (1, True, True), str(second))
+    expect((other.change(3), server.is_prepared("twin")), (-1000, True), "the outcomes")
 
 
 def main():
@@ -149,7 +148,7 @@ def main():
             test(Indoubt(stack, arguments.bin), server)
         for test in (an_outcome_against_the_decision_is_called_mixed,
                      the_daemon_agrees_with_the_branches_commands,
-                     the_daemon_warns_of_a_namesake_with_the_opposite_outcome,
+                     the_daemon_refuses_a_namesake_with_the_opposite_outcome,
                      ):
             with contextlib.ExitStack() as daemons:
                 test(Indoubt(daemons, arguments.bin), server, other)

@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
+from payments.doubts.table import check_doubt
 from support.cases import argument_parser
 from xa.end_to_end.programs import Indoubt, expect
 from xa.end_to_end.servers import start_servers
@@ -71,8 +72,7 @@ def main():
         for name in "payout-7", "batch":
             indoubt.do(*resolve(ids[name, source.name], "--commit"))
         expect(indoubt.do(*resolve(ids["payout-7", target.name], "--commit")).messages, "", "the warnings about the same outcome")
-        warning = indoubt.do(*resolve(ids["batch", target.name], "--rollback")).messages  # only a person at a terminal is asked
-        expect("warning" in warning and source.name in warning, True, f"a warning that names the other server ({warning})")
+        check_doubt(indoubt.run, "namesake", resolve(ids["batch", target.name], "--rollback"), lambda: not indoubt.transactions())
 
         moved = (-CENTS, CENTS)
         expect({account: (source.change(account), target.change(account)) for account in range(6)},

@@ -36,6 +36,8 @@ QString DifferenceList::differenceText(const statements::DifferenceRow& row) {
             return tr("The statement has %1, but the ledger has %2.").arg(stated, posted);
         case events::DifferenceKind::balance:
             return tr("The statement opens with %1, but the ledger and earlier differences add up to %2.").arg(stated, posted);
+        case events::DifferenceKind::other_account:
+            return feed::localized(statements::other_account_text(row.difference));
     }
     return {};
 }

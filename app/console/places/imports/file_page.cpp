@@ -9,11 +9,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/import/saved_answers.h"
 #include "feed/actions/customer_links.h"
+#include "feed/actions/doubts.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/imports/doubts_bar.h"
 #include "places/imports/file_cells.h"
 #include "places/imports/file_question.h"
 #include "places/imports/file_rows.h"
@@ -64,6 +65,7 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     outer->addWidget(m_tiles);
     outer->addWidget(m_warning);
     outer->addWidget(new NewPayeesBar(m_context, m_run, this));
+    outer->addWidget(new DoubtsBar(m_run, this));
     outer->addWidget(m_body, 1);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     outer->addWidget(m_detail);
@@ -100,7 +102,7 @@ void FilePage::makeHead() {
     m_map = widgets::namedButton("file.map", tr("Map columns"), this, true);
     connect(m_map, &QPushButton::clicked, this, [this] { setMapping(!m_mapping); });
     m_answers = widgets::namedButton("file.answers", tr("Ask again"), this, true);
-    m_answers->setToolTip(tr("Discards your answers about the ignored columns and titles."));
+    m_answers->setToolTip(tr("Discards your answers for this layout, and asks about every unused column and title."));
     connect(m_answers, &QPushButton::clicked, &m_run, &FileRun::forgetAnswers);
     for (QPushButton* button : {m_answers, m_map, m_next, m_other, m_close}) m_head->addRight(button);
     connect(m_other, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.file")); });
@@ -141,8 +143,6 @@ QWidget* FilePage::makeFoot() {
     auto* foot = m_foot = new QWidget(this);
     foot->setFixedHeight(foot_height);
     m_all = widgets::checkBox("file.all", {}, foot);
-    m_otherNames = widgets::checkBox("file.otherNames", tr("Also pay rows that name another holder"), foot);
-    connect(m_otherNames, &QCheckBox::clicked, &m_run, &FileRun::allowOtherNames);
     m_note = widgets::elidedLabel("file.note", theme::TextRole::Body, widgets::Ink::Muted, foot);
     m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_progress = new QProgressBar(foot);
@@ -159,7 +159,6 @@ QWidget* FilePage::makeFoot() {
     m_pay->setObjectName(QStringLiteral("file.pay"));
     auto* row = theme::padded<QHBoxLayout>(foot, {grid::pad, 0, grid::pad, 0}, 12);
     row->addWidget(m_all);
-    row->addWidget(m_otherNames);
     row->addWidget(m_note, 1);
     for (QWidget* one : std::initializer_list<QWidget*>{m_progress, m_stop, m_again, m_report, m_pay}) row->addWidget(one);
     connect(m_all, &QCheckBox::clicked, this, [this] { m_run.allowAll(m_all->checkState() != Qt::Unchecked); });
@@ -261,7 +260,8 @@ void FilePage::showHead() {
     m_head->setRight(waiting.isEmpty()
                          ? QString()
                          : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file queued"), tr("%1 more files queued")));
-    m_answers->setVisible(m_run.canMap() && m_run.file() && std::ranges::any_of(m_run.file()->ignored, &workload::IgnoredPart::covered));
+    m_answers->setVisible(m_run.canMap() && m_run.file() && m_run.stage() != Stage::Uncovered &&
+                          (!m_run.file()->ignored.empty() || !m_run.readings().answers.encoding.empty()));
     m_map->setVisible(m_run.canMap() && !m_run.needsSheet());
     m_map->setText(m_mapping ? tr("Cancel mapping") : tr("Map columns"));
     m_next->setVisible(!waiting.isEmpty());
@@ -284,7 +284,7 @@ void FilePage::showMessage() {
             break;
         case Stage::Uncovered:
             m_body->setCurrentWidget(m_ignored);
-            return m_ignored->ask(workload::uncovered_parts(*m_run.file()));
+            return m_ignored->ask(m_run.uncovered());
         case Stage::Asking:
             m_message->setText(tr("Checking for earlier payments"), tr("This check makes no payments."));
             break;
@@ -308,7 +308,7 @@ void FilePage::showMessage() {
     m_body->setCurrentWidget(m_message);
 }
 
-// The warnings to read before paying: insufficient funds, and what the file parser assumed or omitted.
+// The notes to read before paying: insufficient funds, and what the file parser assumed or omitted.
 void FilePage::showWarning() {
     constexpr qsizetype lines_most = 4;
     QStringList lines;
@@ -328,6 +328,9 @@ void FilePage::showWarning() {
     }
     // These stay visible during and after the import, so that the rows below do not jump.
     if (m_run.file() && (ready || m_run.busy() || m_run.stage() == Stage::Done)) {
+        if (const auto rows = std::ranges::count_if(m_run.preview()->rows, &workload::PreviewRow::contradicts_file); rows > 0)
+            lines << tr("Rows that this file marks as not to be paid, but that are still scheduled: %1. Open each one to cancel it.")
+                         .arg(rows);
         const auto differs = [](const workload::PreviewRow& row) { return row.name_check >= statements::NameCheck::close_match; };
         if (const auto rows = static_cast<std::uint64_t>(std::ranges::count_if(m_run.preview()->rows, differs)); rows > 0)
             lines << tr("Rows whose payee differs from the holder of the account: %1").arg(feed::countText(rows));
@@ -341,7 +344,7 @@ void FilePage::showWarning() {
     m_warning->setToolTip(lines.size() > lines_most ? lines.join(u'\n') : QString());
     if (lines.size() > lines_most) {
         const auto more = static_cast<std::uint64_t>(lines.size() - lines_most + 1);
-        lines = lines.mid(0, lines_most - 1) << tr("%1 more warnings are not shown.").arg(feed::countText(more));
+        lines = lines.mid(0, lines_most - 1) << tr("%1 more notes are not shown.").arg(feed::countText(more));
     }
     m_warning->setText(lines.join(u'\n'));
 }
@@ -353,13 +356,11 @@ void FilePage::showFoot() {
     const auto suspected = in(m_run.totals(), Standing::Suspected).payments;
     m_all->setVisible(ready && suspected > 0);
     if (ready && suspected > 0) {
-        m_all->setText(feed::counted(suspected, tr("Also pay the suspected duplicate"), tr("Also pay all %1 suspected duplicates")));
+        m_all->setText(QStringLiteral("%1 (%2)").arg(feed::doubtButton(base::DoubtKind::duplicate), feed::countText(suspected)));
         const auto ticked = m_run.allowedCount();
         m_all->setTristate(ticked > 0 && ticked < suspected);
         m_all->setCheckState(ticked == 0 ? Qt::Unchecked : ticked < suspected ? Qt::PartiallyChecked : Qt::Checked);
     }
-    m_otherNames->setVisible(ready && m_run.preview()->other_names > 0);
-    m_otherNames->setChecked(m_run.allowsOtherNames());
     m_foot->setVisible(!m_mapping && (ready || busy || m_run.canReport()));
     m_stop->setVisible(busy);
     m_progress->setVisible(busy);

@@ -68,7 +68,7 @@ class FilePage : public feed::Page {
     widgets::TextLabel *m_warning, *m_detail;
     widgets::ElidedLabel* m_note;
     QWidget* m_foot;
-    QCheckBox *m_all, *m_otherNames;
+    QCheckBox* m_all;
     QProgressBar* m_progress;
     QPushButton *m_pay, *m_stop, *m_again, *m_report, *m_next, *m_map, *m_answers, *m_other, *m_close;
 };

@@ -25,8 +25,9 @@ FileQuestion::FileQuestion(const feed::Context& context, QWidget* parent)
       m_words(new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this)),
       m_first(widgets::namedButton("fileQuestion.first", {}, this)),
       m_second(widgets::namedButton("fileQuestion.second", {}, this)),
-      m_take(widgets::primaryButton(tr("Use this account"), this)),
-      m_payer(new AccountBox(tr("Debtor account"), this)) {
+      m_take(widgets::primaryButton({}, this)),
+      m_payer(new AccountBox(tr("Debtor account"), this)),
+      m_encoding(widgets::comboBox("fileQuestion.encoding", tr("Encoding"), this)) {
     setObjectName(QStringLiteral("fileQuestion"));
     m_title->setObjectName(QStringLiteral("fileQuestion.title"));
     m_take->setObjectName(QStringLiteral("fileQuestion.take"));
@@ -36,7 +37,7 @@ FileQuestion::FileQuestion(const feed::Context& context, QWidget* parent)
     outer->addWidget(m_title);
     outer->addWidget(m_words);
     auto* row = theme::tight<QHBoxLayout>(nullptr, 8);
-    for (QWidget* one : std::initializer_list<QWidget*>{m_first, m_second, m_payer, m_take}) row->addWidget(one);
+    for (QWidget* one : std::initializer_list<QWidget*>{m_first, m_second, m_payer, m_encoding, m_take}) row->addWidget(one);
     row->addStretch(1);
     outer->addSpacing(4);
     outer->addLayout(row);
@@ -44,7 +45,15 @@ FileQuestion::FileQuestion(const feed::Context& context, QWidget* parent)
     setTabOrder(m_payer, m_take);  // Enter in the field moves to this button
     connect(m_first, &QPushButton::clicked, this, [this] { read(true); });
     connect(m_second, &QPushButton::clicked, this, [this] { read(false); });
-    connect(m_take, &QPushButton::clicked, this, &FileQuestion::choosePayer);
+    connect(m_take, &QPushButton::clicked, this, [this] {
+        if (m_question.about == Question::About::payer) return choosePayer();
+        Readings readings = m_said;
+        readings.answers.encoding = m_encoding->currentData().toString().toStdString();
+        emit answered(readings);
+    });
+    connect(m_encoding, &QComboBox::currentIndexChanged, this, [this](int index) { m_take->setEnabled(index >= 0); });
+    m_encoding->setPlaceholderText(tr("Choose..."));
+    m_encoding->setMinimumWidth(420);
     const auto review = [this] { m_take->setEnabled(!m_payer->currentText().trimmed().isEmpty()); };
     connect(m_payer, &QComboBox::editTextChanged, this, review);
     connect(m_payer, &QComboBox::currentIndexChanged, this, review);
@@ -54,9 +63,13 @@ void FileQuestion::ask(const Question& question, const Readings& said) {
     m_question = question;
     m_said = said;
     const bool payer = question.about == Question::About::payer;
-    for (auto* button : {m_first, m_second}) button->setVisible(!payer);
+    const bool encoding = question.about == Question::About::encoding;
+    for (auto* button : {m_first, m_second}) button->setVisible(!payer && !encoding);
     m_payer->setVisible(payer);
-    m_take->setVisible(payer);
+    m_encoding->setVisible(encoding);
+    m_take->setVisible(payer || encoding);
+    m_take->setText(payer ? tr("Use this account") : tr("Use this encoding"));
+    if (encoding) return askEncoding();
     if (payer) {
         constexpr std::size_t most = 500;  // enough for scrolling; any other account can be typed
         m_accounts = m_context.feed->newest().accounts(most);
@@ -87,6 +100,19 @@ void FileQuestion::ask(const Question& question, const Readings& said) {
     m_first->setText(reading(question.first));
     m_second->setText(reading(question.second));
     m_first->setFocus();
+}
+
+void FileQuestion::askEncoding() {
+    m_title->setText(tr("Which text is correct?"));
+    m_words->setText(
+        tr("The file is not in Unicode. Choose the encoding that shows its text correctly. Your answer is kept for files with the same "
+           "columns."));
+    m_encoding->clear();
+    for (const auto& [name, preview] : m_question.encodings)
+        m_encoding->addItem(QStringLiteral("%1  (%2)").arg(qs(preview), qs(name)), qs(name));
+    m_encoding->setCurrentIndex(-1);
+    m_take->setEnabled(false);
+    m_encoding->setFocus();
 }
 
 void FileQuestion::read(bool first) {

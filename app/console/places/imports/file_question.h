@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks the user to resolve an ambiguity in a payment file: two buttons with both readings of a date or an amount, or a field for the
-// payer's account.
+// Asks the user to resolve an ambiguity in a payment file: two buttons with both readings of a date or an amount, a field for the
+// payer's account, or a list of encodings.
 #pragma once
 #include <QWidget>
 
@@ -8,6 +8,7 @@
 #include "payments/files/payment_file.h"
 #include "ui/widgets/fwd.h"
 
+class QComboBox;
 class QPushButton;
 
 namespace indoubt::console::imports {
@@ -27,6 +28,7 @@ class FileQuestion : public QWidget {
   private:
     void read(bool first);
     void choosePayer();
+    void askEncoding();
     feed::Context m_context;
     workload::Question m_question;
     workload::Readings m_said;
@@ -34,6 +36,7 @@ class FileQuestion : public QWidget {
     widgets::TextLabel *m_title, *m_words;
     QPushButton *m_first, *m_second, *m_take;
     AccountBox* m_payer;
+    QComboBox* m_encoding;
 };
 
 }  // namespace indoubt::console::imports

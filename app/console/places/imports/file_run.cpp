@@ -35,12 +35,15 @@ struct Read {
 
 // New answers are saved only if the file can be read with them.
 Read readFile(const std::string& path, workload::Readings readings, const std::optional<workload::Readings>& answers) {
+    workload::Readings chosen;
+    chosen.answers.encoding = readings.answers.encoding;
     workload::FileRefusal refusal;
     if (answers) workload::add_answers(readings, *answers);
     auto file =
         answers ? workload::read_payment_file(path, &refusal, readings) : workload::read_with_saved_answers(path, refusal, readings);
     if (!file) return {file.error(), refusal, readings};
-    const auto saved = answers ? workload::save_answers(file->layout, *answers) : base::Ok{};
+    if (answers) workload::add_answers(chosen, *answers);
+    const auto saved = answers || !chosen.answers.encoding.empty() ? workload::save_answers(file->layout, chosen) : base::Ok{};
     return {std::make_shared<const workload::PaymentFile>(std::move(*file)), refusal, readings, saved};
 }
 
@@ -110,7 +113,8 @@ void FileRun::forget() {
     m_standings.clear();
     m_totals = {};
     m_allowed.clear();
-    m_opensPayees = m_otherNames = false;
+    m_opensPayees = false;
+    m_answered.clear();
     m_refusal = {};
     m_error = {};
     m_done = m_uncertain = 0;
@@ -126,6 +130,7 @@ void FileRun::open(const QStringList& paths) {
     }
     m_waiting = paths.mid(1) + m_waiting;
     m_path = paths.first();
+    m_asksAll = false;
     m_given = m_readings = {};
     read();
     emit opened();
@@ -145,12 +150,16 @@ void FileRun::forgetAnswers() {
     if (!m_file || !canMap()) return;
     workload::forget_answers(m_file->layout);
     m_given.answers = {};
+    m_asksAll = true;
     answer(m_given);
 }
 
-void FileRun::allowOtherNames(bool pay) {
-    if (m_stage == Stage::Ready && std::exchange(m_otherNames, pay) != pay) ask();
+void FileRun::answerDoubt(base::DoubtKind kind, bool pay) {
+    if (m_stage != Stage::Ready) return;
+    if (pay ? m_answered.insert(kind).second : m_answered.erase(kind) > 0) ask();
 }
+
+std::vector<workload::IgnoredPart> FileRun::uncovered() const { return workload::uncovered_parts(*m_file, m_asksAll); }
 
 void FileRun::read(const std::optional<workload::Readings>& answers) {
     forget();
@@ -174,17 +183,17 @@ void FileRun::read(const std::optional<workload::Readings>& answers) {
 
 void FileRun::ask() {
     if (!m_file || busy()) return;
-    if (!workload::check_ignored(*m_file, true)) return setStage(Stage::Uncovered);
+    if (!uncovered().empty()) return setStage(Stage::Uncovered);
     ++m_round;
     letGo(std::exchange(m_report, nullptr));
     setStage(Stage::Asking);
     using Answer = base::Result<std::shared_ptr<const workload::Preview>>;
-    auto work = [file = m_file, opensPayees = m_opensPayees, otherNames = m_otherNames](client::OperatorClient& client) -> Answer {
+    auto work = [file = m_file, opensPayees = m_opensPayees, answered = m_answered](client::OperatorClient& client) -> Answer {
         const auto mapping = workload::mapping_of(client);
         if (!mapping) return mapping.error();
         workload::ImportOptions options;
         options.open_payees = opensPayees;
-        options.allow_other_names = otherNames;
+        options.answered = answered;
         options.now_ns = nowNs();
         auto preview = workload::preview_file(client, *file, *mapping, options);
         if (!preview) return preview.error();
@@ -297,7 +306,7 @@ void FileRun::pay() {
     options.actor = m_context.session->actor();
     options.now_ns = nowNs();
     options.open_payees = m_opensPayees;
-    options.allow_other_names = m_otherNames;
+    options.answered = m_answered;
     options.stop = m_stop.get_token();
     for (const std::size_t i : m_allowed) options.allowed.insert(m_file->orders[i].position);
     options.progress = [hand = m_hand, file = m_file](const workload::PaymentOrder& order, const workload::OrderResult& result) {
@@ -371,6 +380,7 @@ void FileRun::close() {
     if (busy()) return;
     forget();
     m_path.clear();
+    m_asksAll = false;
     m_given = m_readings = {};
     if (m_waiting.isEmpty()) return setStage(Stage::None);
     m_path = m_waiting.takeFirst();

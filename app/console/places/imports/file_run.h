@@ -22,7 +22,7 @@ enum class Stage {
     None,  // no file is open
     Reading,
     Refused,    // unreadable or ambiguous: error(), refusal()
-    Uncovered,  // the file has ignored columns or titles that no answer covers
+    Uncovered,  // the file has ignored columns or titles that need an answer
     Asking,     // the cluster is previewing the rows
     NoAnswer,   // the cluster could not be queried: error()
     Ready,      // preview()
@@ -41,9 +41,9 @@ class FileRun : public QObject {
     void answer(const workload::Readings& readings);  // rereads the file with an answer or a new mapping
     void cover(const workload::Readings& answers);    // rereads it with answers about its ignored parts, and saves them
     void forgetAnswers();
-    void allowOtherNames(bool pay);           // previews again
-    void ask();                               // previews again; after an import, for the remaining rows
-    void allow(std::size_t order, bool pay);  // pays a suspected duplicate anyway
+    void answerDoubt(base::DoubtKind kind, bool pay);  // previews again
+    void ask();                                        // previews again; after an import, for the remaining rows
+    void allow(std::size_t order, bool pay);           // pays a suspected duplicate anyway
     void allowAll(bool pay);
     void openPayees(bool open);  // Whether the import opens empty accounts for payees that have none. Previews again.
     void pay();
@@ -76,7 +76,8 @@ class FileRun : public QObject {
     const std::optional<client::EarlierPayment>& earlier(std::size_t order) const;
     bool allowed(std::size_t order) const { return m_allowed.contains(order); }
     std::size_t allowedCount() const { return m_allowed.size(); }
-    bool allowsOtherNames() const { return m_otherNames; }
+    const base::Answered& answered() const { return m_answered; }
+    std::vector<workload::IgnoredPart> uncovered() const;  // those to ask about
     bool opensPayees() const { return m_opensPayees; }
 
     const Totals& totals() const { return m_totals; }
@@ -130,7 +131,9 @@ class FileRun : public QObject {
     QTimer m_drain;
     std::uint64_t m_toDo = 0, m_done = 0;
     std::uint64_t m_uncertain = 0;  // rows that are submitted although their result cannot be predicted
-    bool m_comparing = false, m_opensPayees = false, m_otherNames = false;
+    bool m_comparing = false, m_opensPayees = false;
+    bool m_asksAll = false;  // also about the ignored parts that raise no doubt
+    base::Answered m_answered;
     int m_round = 0;  // answers from an earlier round are stale
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/account_number.h"
 #include "client/import/saved_answers.h"
+#include "feed/actions/doubts.h"
 #include "feed/text/wording.h"
 #include "places/imports/mapping_box.h"
 #include "ui/theme/metrics.h"
@@ -58,7 +59,7 @@ QComboBox* IgnoredEditor::makeUseBox(const IgnoredPart& part, QWidget* parent) {
     box->setAccessibleName(feed::qs(part.name));
     box->setPlaceholderText(tr("Choose..."));
     box->setFixedWidth(240);
-    box->addItem(tr("Ignore"), Ignore);
+    box->addItem(feed::doubtButton(part.doubt_kind()), Ignore);
     if (!part.is_title) {
         box->addItem(tr("Pay only the ticked values"), ByValue);
         box->addItem(tr("Use as the amount"), AsAmount);

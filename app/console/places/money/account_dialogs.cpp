@@ -36,10 +36,10 @@ QString listedReferences(const std::vector<std::string>& references) {
 
 }  // namespace
 
-base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency) {
+base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency, bool isLimit) {
     const std::string text = field->text().trimmed().toStdString();
     if (text.empty()) return std::int64_t{0};
-    const auto amount = base::typed_amount(text, currency);
+    const auto amount = isLimit ? base::typed_limit(text, currency) : base::typed_amount(text, currency);
     return amount ? base::Result<std::int64_t>(amount->minor) : amount.error();
 }
 
@@ -130,8 +130,8 @@ base::Result<events::AccountSettings> ChangeAccountDialog::wanted() const {
     const auto state = std::array{AccountState::open, AccountState::no_payments_out,
                                   AccountState::frozen}[static_cast<std::size_t>(m_state->currentIndex())];
     if (state != m_row.state) settings.state = state;
-    const auto credit = typedMinor(m_credit, m_row.currency), ceiling = typedMinor(m_ceiling, m_row.currency),
-               dayLimit = typedMinor(m_dayLimit, m_row.currency);
+    const auto credit = typedMinor(m_credit, m_row.currency), ceiling = typedMinor(m_ceiling, m_row.currency, true),
+               dayLimit = typedMinor(m_dayLimit, m_row.currency, true);
     const auto limit = m_paymentLimit->text().trimmed().isEmpty() ? std::int64_t{-1} : typedMinor(m_paymentLimit, m_row.currency);
     for (const auto* one : {&credit, &ceiling, &dayLimit, &limit})
         if (!*one) return one->error();

@@ -11,7 +11,7 @@ class QCheckBox;
 namespace indoubt::console::money {
 
 // The amount in a field, in minor units. An empty field is 0.
-base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency);
+base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency, bool isLimit = false);
 
 class AccountDialog : public widgets::DialogFrame {
     Q_OBJECT

@@ -88,7 +88,7 @@ void ImportAccountsDialog::preview() {
                                       {feed::qs(node.name())},
                                       {feed::amountText(line.posted_minor, line.currency)}}};
         showRows(rows, rows.isEmpty() ? QString() : tr("Open the accounts"));
-        showOutcome(files().front().warnings, {}, feed::localized(workload::plan_text(planned)));
+        showOutcome(files().front().notes, {}, feed::localized(workload::plan_text(planned)));
     });
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/choice_bar.h"
 
+#include <QComboBox>
+#include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <utility>
@@ -18,6 +20,19 @@ ChoiceBar::ChoiceBar(QWidget* owner) : QWidget(owner), m_owner(owner) {
 }
 
 void ChoiceBar::offer(const workload::TableFile& file, const std::function<void(const workload::TableAnswers&)>& chosen) {
+    constexpr std::size_t buttons_max = 3;
+    if (file.choices.size() > buttons_max) {
+        auto* list = widgets::comboBox(qPrintable(m_owner->objectName() + QStringLiteral(".choices")),
+                                       QCoreApplication::translate("ChoiceBar", "Answer"), this);
+        list->setPlaceholderText(QCoreApplication::translate("ChoiceBar", "Choose an answer..."));
+        list->setMinimumWidth(420);
+        for (const workload::TableChoice& choice : file.choices) list->addItem(feed::localized(choice.label));
+        m_buttons << list;
+        layout()->addWidget(list);
+        connect(list, &QComboBox::activated, this,
+                [chosen, choices = file.choices](int index) { chosen(choices.at(static_cast<std::size_t>(index)).answers); });
+        return show();
+    }
     for (const workload::TableChoice& choice : file.choices) {
         auto* button = widgets::secondaryButton(widgets::buttonText(feed::localized(choice.label)), this);
         m_buttons << button;

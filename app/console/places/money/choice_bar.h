@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A row of buttons with the possible answers about a table that was refused as ambiguous. It is hidden while it has none.
+// The possible answers about a table that was refused, as buttons or, if there are many, as a list. It is hidden while it has none.
 #pragma once
 #include <QWidget>
 #include <functional>

@@ -67,7 +67,7 @@ base::Result<events::AccountLine> OpenAccountDialog::wanted() const {
     line.kind = m_kind->currentIndex() == 1 ? AccountKind::wallet : AccountKind::current;
     for (const auto& [field, minor] :
          {std::pair{m_credit, &line.floor_minor}, {m_ceiling, &line.ceiling_minor}, {m_dayLimit, &line.day_limit_minor}}) {
-        const auto typed = typedMinor(field, *currency);
+        const auto typed = typedMinor(field, *currency, field != m_credit);
         if (!typed) return typed.error();
         *minor = *typed;
     }

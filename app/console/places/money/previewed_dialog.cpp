@@ -5,6 +5,7 @@
 #include <QFormLayout>
 #include <QGridLayout>
 #include <memory>
+#include <utility>
 
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
@@ -54,6 +55,7 @@ void PreviewedDialog::addPreview(widgets::CellsModel* rows, int height, view::Pe
         if (!why.isEmpty()) return showResult(why, true);
         const bool previewed = m_previewed;
         showRows({}, {});  // After an error or a cancellation, a part may be done, so the preview is no longer true.
+        for (workload::TableFile& file : m_files) file.answers.answered.clear();  // They applied to the figures that were shown.
         previewed ? carryOut() : preview();
     });
 }
@@ -66,11 +68,11 @@ void PreviewedDialog::showRows(const QList<widgets::CellRow>& rows, const QStrin
     showResult({});
 }
 
-void PreviewedDialog::showOutcome(const std::vector<Text>& warnings, const QStringList& problems, const QString& summary,
+void PreviewedDialog::showOutcome(const std::vector<Text>& notes, const QStringList& problems, const QString& summary,
                                   bool needsAttention) {
     constexpr int shown = 5;
     QStringList lines;
-    for (const Text& warning : warnings) lines << feed::localized(warning);
+    for (const Text& note : notes) lines << feed::localized(note);
     lines << problems.mid(0, shown);
     if (problems.size() > shown) lines << tr("and %1 more").arg(problems.size() - shown);
     needsAttention = needsAttention || !lines.isEmpty();
@@ -80,7 +82,8 @@ void PreviewedDialog::showOutcome(const std::vector<Text>& warnings, const QStri
 
 // The answers about a file apply only to that file.
 bool PreviewedDialog::readPaths() {
-    for (std::size_t i = 0; i < m_files.size(); ++i) {
+    if (m_paths.isEmpty() && !m_files.empty()) m_files.front() = {{}, m_files.front().answers};
+    for (std::size_t i = 0; std::cmp_less(i, m_paths.size()); ++i) {
         QLineEdit* field = m_paths[static_cast<qsizetype>(i)];
         const std::string path = typedPath(field);
         m_files[i] = {path, path == m_files[i].path ? m_files[i].answers : workload::TableAnswers{}};

@@ -17,12 +17,13 @@ class PreviewedDialog : public feed::JobDialog {
     using Files = std::vector<workload::TableFile>;  // in the order of their fields
     using JobDialog::JobDialog;
 
+    void addForm() { m_files.emplace_back(); }  // instead of a file, it takes the doubts about typed fields
     AccountField* addAccount(const char* name, const QString& label);
     void addFile(const char* name, const QString& label, const QString& columns);
     void addPreview(widgets::CellsModel* rows, int height, view::Permission permission = &view::Person::submit);  // after the fields
     // `action` is the label of the button that carries these rows out; if it is empty, they are a result.
     void showRows(const QList<widgets::CellRow>& rows, const QString& action);
-    void showOutcome(const std::vector<Text>& warnings, const QStringList& problems, const QString& summary, bool needsAttention = false);
+    void showOutcome(const std::vector<Text>& notes, const QStringList& problems, const QString& summary, bool needsAttention = false);
     const Files& files() const { return m_files; }
     virtual void preview() = 0;
     virtual void carryOut() = 0;

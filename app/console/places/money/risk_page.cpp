@@ -9,9 +9,11 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include "base/reason_code.h"
 #include "client/api/operator_client.h"
 #include "client/api/risk_calls.h"
 #include "client/import/risk_files.h"
+#include "feed/actions/doubts.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -201,7 +203,7 @@ void RiskPage::runBacktest(const QString& csvFile, const workload::TableAnswers&
         m_tested = risk::with_thresholds(text, {});
         m_resultHead->setRight(QFileInfo(csvFile).fileName());
         m_fileWarnings.clear();
-        for (const Text& warning : file->warnings) m_fileWarnings += u'\n' + feed::localized(warning);
+        for (const Text& note : file->notes) m_fileWarnings += u'\n' + feed::localized(note);
         m_choices->offer(*file, [this, csvFile](const workload::TableAnswers& chosen) { runBacktest(csvFile, chosen); });
         showResult(result);
     };
@@ -280,7 +282,18 @@ void RiskPage::confirmLoad() {
                   .arg(m_thresholds.reject));
     auto* reason = dialog->addField(tr("Reason"));
     dialog->setActButton(tr("Load rules"), false);
-    const auto done = [this, text](const base::Result<client::RiskRules>& answer) {
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, text] {
+        load(text, {m_context.session->actor(), reason->text().trimmed().toStdString(), {}}, false);
+        dialog->accept();
+    });
+    dialog->open();
+}
+
+void RiskPage::load(const std::string& text, const client::By& by, bool allowWeaker) {
+    const auto done = [this, text, by](const base::Result<client::RiskRules>& answer) {
+        if (!answer && answer.error().reason == base::ReasonCode::weaker_rules)
+            return feed::askDoubt(m_context, {base::DoubtKind::weaker_rules, answer.error().message}, this,
+                                  [this, text, by] { load(text, by, true); });
         if (answer && draft() == text) m_editor->document()->setModified(false);
         m_inForce = answer ? std::optional(answer->text) : std::nullopt;
         if (answer && !answer->warnings.empty())
@@ -290,14 +303,10 @@ void RiskPage::confirmLoad() {
             m_context.navigator->say(answer ? tr("The risk rules are in force.") : feed::errorText(answer.error()), !answer);
         readRulesInForce();
     };
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, text, done] {
-        const client::By by{m_context.session->actor(), reason->text().trimmed().toStdString(), {}};
-        m_context.executor->run(
-            this, tr("load the risk rules"),
-            [text, by, replaces = m_inForce](client::OperatorClient& c) { return c.risk().load(text, by, replaces); }, done);
-        dialog->accept();
-    });
-    dialog->open();
+    m_context.executor->run(
+        this, tr("load the risk rules"),
+        [text, by, allowWeaker, replaces = m_inForce](client::OperatorClient& c) { return c.risk().load(text, by, replaces, allowWeaker); },
+        done);
 }
 
 }  // namespace indoubt::console::money

@@ -4,6 +4,7 @@
 #pragma once
 #include <optional>
 
+#include "client/api/risk_calls.h"
 #include "feed/stream/place.h"
 #include "payments/files/table_file.h"
 #include "payments/risk/backtest.h"
@@ -39,6 +40,7 @@ class RiskPage : public feed::Page {
     void showResult(const base::Result<risk::Backtest>& result);
     void showFigures();
     void confirmLoad();
+    void load(const std::string& text, const client::By& by, bool allowWeaker);
 
     const feed::Context m_context;
     std::optional<std::string> m_inForce;  // the cluster's text, once it is known

@@ -46,6 +46,7 @@ TradesDialog::TradesDialog(const feed::Context& context, client::Connection clus
 }
 
 void TradesDialog::addTerms() {
+    addForm();
     auto* id = addLine("id", tr("Trade ID"), tr("the same ID never settles twice"));
     auto* date = addLine("date", tr("Settlement date"), tr("YYYY-MM-DD; empty for today"));
     auto* instrument = addLine("instrument", tr("ISIN or code"));
@@ -65,7 +66,8 @@ void TradesDialog::addTerms() {
 
 void TradesDialog::preview() {
     const auto plan = [order = m_order ? m_order() : securities::TradeOrder{}](client::OperatorClient& client, Files& read) {
-        return read.empty() ? securities::plan_trade(client, order) : securities::plan_trade_file(client, read.front());
+        return read.front().path.empty() ? securities::plan_trade(client, order, read.front())
+                                         : securities::plan_trade_file(client, read.front());
     };
     startPreview(&m_cluster, plan, [this](const securities::Trades& trades) {
         showTrades(trades, feed::counted(trades.size(), tr("Settle the trade"), tr("Settle %1 trades")));
@@ -98,7 +100,7 @@ void TradesDialog::showTrades(const securities::Trades& trades, const QString& a
         if (trade.needs_attention()) problems << tr("%1: %2").arg(id, trade.detail.empty() ? state : feed::localized(trade.detail));
     }
     showRows(rows, action);
-    showOutcome(files().empty() || action.isEmpty() ? std::vector<Text>() : files().front().warnings, problems, {});
+    showOutcome(action.isEmpty() ? std::vector<Text>() : files().front().notes, problems, {});
 }
 
 MarginDialog::MarginDialog(const feed::Context& context, client::Connection cluster, QWidget* parent)
@@ -150,7 +152,7 @@ void MarginDialog::showRun(const securities::MarginRun& run, bool isPreview) {
                                  line.detail.empty() ? widgets::RowTint::None : widgets::RowTint::Blocked};
     }
     showRows(rows, !isPreview || run.is_settled() ? QString() : run.corrects ? tr("Pay the correction") : tr("Collect and pay"));
-    showOutcome(isPreview ? run.warnings() : std::vector<Text>(), problems, feed::localized(run.summary()),
+    showOutcome(isPreview ? run.day.notes : std::vector<Text>(), problems, feed::localized(run.summary()),
                 run.corrects || (!isPreview && !run.is_settled()));
 }
 

@@ -8,6 +8,7 @@
 #include "base/written_amount.h"
 #include "client/api/operator_client.h"
 #include "events/clearing_leg.h"
+#include "feed/actions/doubts.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"
@@ -295,17 +296,31 @@ void SettlementActs::settle(const clearing::Standing& standing) {
     box->open();
 }
 
-void SettlementActs::order(client::SettleOrder wanted) {
+void SettlementActs::order(client::SettleOrder wanted, const std::string& answeredKey) {
+    using Answer = feed::Noted<client::SettleResult>;
     wanted.actor = m_context.session->actor();
-    m_context.executor->run(
-        this, tr("settle"), [wanted](client::OperatorClient& client) { return client::settle(client, wanted); },
-        [this, wanted](const base::Result<client::SettleResult>& answer) {
-            if (answer.ok())
-                tell(wanted, *answer);
-            else
-                m_context.navigator->say(feed::errorText(answer.error()), true);
-            emit done();
-        });
+    const std::string prefix = client::key_prefix_of(wanted.action);
+    if (!prefix.empty() && wanted.idempotency_key.empty()) wanted.idempotency_key = feed::newKey();
+    const auto work = [wanted, prefix, answeredKey](client::OperatorClient& client) -> base::Result<Answer> {
+        const auto send = [&] { return client::settle(client, wanted); };
+        const auto isDecided = [](const client::SettleResult& result) {
+            return !std::ranges::contains(result.payments, events::Outcome::none, &client::SettlementPayment::outcome);
+        };
+        if (!prefix.empty())
+            return feed::sendNoted<client::SettleResult>(
+                client, {client::request_text(wanted), wanted.idempotency_key, prefix, answeredKey}, send, isDecided);
+        const auto result = send();
+        return result ? base::Result<Answer>(Answer{{}, *result}) : result.error();
+    };
+    m_context.executor->run(this, tr("settle"), work, [this, wanted](const base::Result<Answer>& answer) {
+        if (const std::string key = answer ? answer->earlier : ""; !key.empty())
+            return feed::askDoubt(m_context, client::unfinished_request(key), m_parent, [this, wanted, key] { order(wanted, key); });
+        if (answer.ok())
+            tell(wanted, answer->reply);
+        else
+            m_context.navigator->say(feed::errorText(answer.error()), true);
+        emit done();
+    });
 }
 
 void SettlementActs::tell(const client::SettleOrder& wanted, const client::SettleResult& result) {

@@ -43,7 +43,7 @@ class SettlementActs : public QObject {
     };
     void askAmount(widgets::DialogFrame* dialog, const Question& question);
     QString capText(base::NodeId bank, std::int64_t cap_minor, base::Currency currency) const;
-    void order(client::SettleOrder order);
+    void order(client::SettleOrder order, const std::string& answeredKey = {});
     void tell(const client::SettleOrder& order, const client::SettleResult& result);
     QString title(base::NodeId bank) const;
     feed::Context m_context;

@@ -153,21 +153,22 @@ void ReconcileDialog::showRun(const books::Reconciled& run, bool recorded) {
         const statements::Difference& one = row.difference;
         const bool stated = one.kind != statements::DifferenceKind::only_in_ledger,
                    posted = one.kind != statements::DifferenceKind::only_in_statement;
-        rows << widgets::CellRow{{{feed::localized(base::term(statements::kind_name(one.kind)))},
-                                  {qs(one.entry.day)},
-                                  {entryText(one.entry)},
-                                  {stated ? amount(one.statement_minor) : QString()},
-                                  {posted ? amount(one.ledger_minor) : QString()}}};
+        rows << widgets::CellRow{
+            {{feed::localized(base::term(statements::kind_name(one.kind)))},
+             {qs(one.entry.day)},
+             {entryText(one.entry)},
+             {stated ? amount(one.statement_minor) : QString()},
+             {posted ? amount(one.ledger_minor) : QString()}},
+            one.kind == statements::DifferenceKind::other_account ? widgets::RowTint::Blocked : widgets::RowTint::None};
     }
     for (const statements::ProbableMatch& match : run.probable) {
         const statements::Entry& entry = statement.entries[match.statement];
-        rows << widgets::CellRow{{{match.other_account ? tr("other account") : tr("probable match"),
-                                   match.other_account ? widgets::Tone::Text : widgets::Tone::Muted},
+        if (match.other_account) continue;  // It is listed as a difference.
+        rows << widgets::CellRow{{{tr("probable match"), widgets::Tone::Muted},
                                   {qs(entry.day)},
                                   {entryText(entry)},
                                   {amount(entry.minor)},
-                                  {amount(entry.minor)}},
-                                 match.other_account ? widgets::RowTint::Blocked : widgets::RowTint::None};
+                                  {amount(entry.minor)}}};
     }
     m_rows->setRows(rows);
     setRowVisible(m_table, !rows.isEmpty());
@@ -182,10 +183,10 @@ void ReconcileDialog::showRun(const books::Reconciled& run, bool recorded) {
                       : tr("Differences: %1. Nothing is recorded yet.").arg(feed::countText(run.open.rows.size())));
     if (!run.recorded.gap_after.empty()) text << tr("A statement may be missing after %1.").arg(qs(run.recorded.gap_after));
     if (!run.open.incomplete.empty()) text << feed::localized(run.open.incomplete);
-    const std::vector<Text> warnings = books::other_account_warnings(run);
-    if (!warnings.empty()) text << feed::localized(warnings.front());
-    if (warnings.size() > 1) text << tr("Entries with another account: %1.").arg(feed::countText(warnings.size()));
-    showResult(text.join(u' '), !run.open.rows.empty() || !warnings.empty());
+    const auto other =
+        std::ranges::find(run.open.rows, statements::DifferenceKind::other_account, [](const auto& row) { return row.difference.kind; });
+    if (other != run.open.rows.end()) text << feed::localized(statements::other_account_text(other->difference));
+    showResult(text.join(u' '), !run.open.rows.empty());
     m_stage = recorded ? Stage::Recorded : Stage::Previewed;
     setSafeButton(tr("Close"));
     setActButton(recorded ? tr("Show the differences on the Desk") : tr("Record the result"), !recorded);

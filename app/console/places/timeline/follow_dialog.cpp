@@ -8,6 +8,7 @@
 
 #include "base/written_amount.h"
 #include "client/api/operator_client.h"
+#include "feed/actions/doubts.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/types/request_limits.h"
@@ -76,7 +77,7 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     setActButton(feed::localized(types::title(m_type.name)));
     for (QLineEdit* field : {m_amount, m_code})
         if (field) connect(field, &QLineEdit::textChanged, this, &FollowDialog::review);
-    connect(this, &DialogFrame::acted, this, &FollowDialog::carryOut);
+    connect(this, &DialogFrame::acted, this, [this] { carryOut(); });
     review();
 }
 
@@ -143,17 +144,24 @@ void FollowDialog::review() {
                   m_code);
 }
 
-void FollowDialog::carryOut() {
+void FollowDialog::carryOut(const std::string& answeredKey) {
     const auto payment = wanted();
     if (!payment) return;
     setBusy(true, tr("Submitting"));
     m_context.executor->run(
         this, tr("submit the payment"),
-        [one = *payment](client::OperatorClient& c) { return c.submit(one, std::nullopt, client::Wait::decided); },
-        [this](const base::Result<client::SubmitReply>& answer) {
+        [one = *payment, answeredKey](client::OperatorClient& c) {
+            return feed::sendNoted<client::SubmitReply>(
+                c, {client::request_text(one), one.idempotency_key, {}, answeredKey},
+                [&] { return c.submit(one, std::nullopt, client::Wait::decided); }, [](const auto&) { return true; });
+        },
+        [this](const base::Result<feed::Noted<client::SubmitReply>>& noted) {
             setBusy(false);
             emit answered();
-            if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
+            if (!noted.ok()) return setBlockedWhy(feed::errorText(noted.error()));
+            if (const std::string key = noted->earlier; !key.empty())
+                return feed::askDoubt(m_context, client::unfinished_request(key), this, [this, key] { carryOut(key); });
+            const client::SubmitReply* answer = &noted->reply;
             if (answer->outcome == events::Outcome::abort) return setBlockedWhy(feed::localized(answer->text));
             if (answer->duplicate) m_context.navigator->say(tr("This payment was already submitted. No duplicate was created."));
             m_context.selection->selectPayment(answer->xid);

@@ -27,7 +27,7 @@ class FollowDialog : public widgets::DialogFrame {
     base::Result<events::Payment> wanted() const;  // without legs, as it is submitted
     std::optional<types::Account> accountOf(const events::Party& party) const;
     void review();
-    void carryOut();
+    void carryOut(const std::string& answeredKey = {});
 
     feed::Context m_context;
     client::ChainedPayment m_before;

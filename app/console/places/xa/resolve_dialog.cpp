@@ -12,6 +12,7 @@
 #include <set>
 #include <utility>
 
+#include "feed/actions/doubts.h"
 #include "feed/text/wording.h"
 #include "places/xa/fact_list.h"
 #include "ui/theme/metrics.h"
@@ -35,8 +36,7 @@ ResolveDialog::ResolveDialog(Monitor& monitor, const std::vector<const recovery:
       m_summary(new FactList("resolve.summary", this)),
       m_rows(new widgets::CellsModel(
           {{"id", tr("id"), 96}, {"global", tr("global id"), 170}, {"outcome", tr("outcome"), 130}, {"remark", tr("remark"), -1}}, this)),
-      m_namesakes(
-          new QCheckBox(tr("Allow opposite outcomes for transactions with the same name. I have checked that they are unrelated."), this)),
+      m_namesakes(new QCheckBox(feed::doubtButton(base::DoubtKind::namesake), this)),
       m_bar(new QProgressBar(this)) {
     setObjectName(QStringLiteral("xa.resolveDialog"));
     setAttribute(Qt::WA_DeleteOnClose);

@@ -14,6 +14,7 @@
 #include "engine/runtime/external_accounts.h"
 #include "engine/runtime/faults.h"
 #include "engine/runtime/impossible_faults.h"
+#include "feed/actions/doubts.h"
 #include "feed/text/days.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -549,16 +550,26 @@ void NewPaymentDialog::submit() {
     const auto payment = actButton()->property("payment").value<std::shared_ptr<events::Payment>>();
     if (!payment) return;
     payment->by = m_context.session->actor();
+    const std::string name = m_payeeName->text().trimmed().toStdString(), holder = chosen(m_to).holder;
+    if (m_payeeName->isHidden() || isExternal(m_to) || statements::check_name(name, holder) != statements::NameCheck::no_match) return send(payment, {});
+    feed::askDoubt(m_context, {base::DoubtKind::other_name, statements::other_name_text(name, holder)}, this, [this, payment] { send(payment, {}); });
+}
+
+void NewPaymentDialog::send(const std::shared_ptr<events::Payment>& payment, const std::string& answered) {
     showResult({});
     setBusy(true, tr("Paying"));
     std::optional<events::ProtocolChoice> protocol;
     if (const QString chosen = m_protocol->currentData().toString(); !chosen.isEmpty()) protocol = events::ProtocolChoice{chosen.toStdString(), m_usual.cooperative};
-    m_context.executor->run(this, tr("pay"), [payment, protocol](client::OperatorClient& c) -> base::Result<client::SubmitReply> {
-                                return c.submit(*payment, protocol, client::Wait::none);
+    m_context.executor->run(this, tr("pay"), [payment, protocol, answered](client::OperatorClient& c) {
+                                return feed::sendNoted<client::SubmitReply>(c, {client::request_text(*payment), payment->idempotency_key, {}, answered},
+                                    [&] { return c.submit(*payment, protocol, client::Wait::none); }, [](const auto&) { return true; });
                             },
-                            [this, payment](const base::Result<client::SubmitReply>& answer) {
+                            [this, payment](const base::Result<feed::Noted<client::SubmitReply>>& noted) {
                                 setBusy(false);
-                                if (!answer.ok()) return showResult(feed::errorText(answer.error()), true);
+                                if (!noted.ok()) return showResult(feed::errorText(noted.error()), true);
+                                if (const std::string key = noted->earlier; !key.empty())
+                                    return feed::askDoubt(m_context, client::unfinished_request(key), this, [this, payment, key] { send(payment, key); });
+                                const client::SubmitReply* answer = &noted->reply;
                                 if (answer->xid.empty() && answer->outcome == events::Outcome::abort)
                                     return showResult(feed::errorText(base::failed_precondition(answer->text)), true);
                                 if (answer->held) {

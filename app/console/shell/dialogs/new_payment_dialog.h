@@ -68,6 +68,7 @@ class NewPaymentDialog : public widgets::DialogFrame {
     void showNameCheck();
     void review();
     void submit();
+    void send(const std::shared_ptr<events::Payment>& payment, const std::string& answered);
     feed::Context m_context;
     events::ProtocolChoice m_usual;
     std::vector<view::AccountRow> m_accounts;

@@ -69,7 +69,7 @@ class DeskStoryTest : public QObject {
         m_console->context().navigator->openPayment("desk", xid);
         QTRY_VERIFY2(customer().contains("may pay again"), qPrintable(customer()));
 
-        QVERIFY(client.risk().load("rule large-amount 60 amount>=10\n", {"chen", "test"}, std::nullopt).ok());
+        QVERIFY(client.risk().load("rule large-amount 60 amount>=10\n", {"chen", "test"}, std::nullopt, false).ok());
         payment.idempotency_key = "another key";
         QVERIFY(client.submit(payment, std::nullopt, client::Wait::none).value().held);
         QTRY_VERIFY2(customer().contains("is being checked: please do not pay again"), qPrintable(customer()));
@@ -133,7 +133,7 @@ class DeskStoryTest : public QObject {
 
     void opening_a_stuck_payment_replaces_the_review_queue() {
         client::OperatorClient& client = m_console->client();
-        QVERIFY(client.risk().load("rule large-amount 60 amount>=500\n", {"chen", "test"}, std::nullopt).ok());
+        QVERIFY(client.risk().load("rule large-amount 60 amount>=500\n", {"chen", "test"}, std::nullopt, false).ok());
         QVERIFY(client.submit(tests::story_payment("HELD", 50'000), std::nullopt, client::Wait::none).value().held);
         m_console->context().navigator->open("desk");
         QTRY_COMPARE(m_console->text("caseReference"), QString("HELD"));

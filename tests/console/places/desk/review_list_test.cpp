@@ -20,7 +20,7 @@ class ReviewListTest : public QObject {
     void payments_of_others_are_released_or_rejected() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        QVERIFY(console.client().risk().load("rule large-amount 60 amount>=10\n", {"chen", "test"}, std::nullopt).ok());
+        QVERIFY(console.client().risk().load("rule large-amount 60 amount>=10\n", {"chen", "test"}, std::nullopt, false).ok());
         for (const std::string reference : {"GOOD", "BAD", "MINE"}) {
             auto payment = tests::story_payment(reference, 1200);
             payment.by = reference == "MINE" ? console.context().session->actor() : "another clerk";

@@ -29,7 +29,7 @@ class MoneyRiskTest : public QObject {
         const auto large = ui.client().submit(tests::story_payment("R-2", 5000), std::nullopt, client::Wait::applied);
         QVERIFY(large.ok() && ui.client().risk().mark(large->xid, events::FraudLabel::fraud, ana).ok());
         const std::string rules = "rule any 30 *\nrule large 30 amount>20\n";
-        QVERIFY(ui.client().risk().load(rules, ana, std::nullopt).ok());
+        QVERIFY(ui.client().risk().load(rules, ana, std::nullopt, false).ok());
         ui.context().navigator->run(QStringLiteral("money.risk"));
         QTRY_COMPARE_WITH_TIMEOUT(ui.text(QStringLiteral("risk.precision")), QStringLiteral("100.0 %"), patience_ms);
 
@@ -47,7 +47,7 @@ class MoneyRiskTest : public QObject {
         QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("more reviews"));
         dialog->actButton()->click();
         QTRY_COMPARE_WITH_TIMEOUT(ui.client().risk().rules()->text, "review 30\nreject 100\n" + rules, patience_ms);
-        QVERIFY(!ui.client().risk().load({}, ana, rules).ok());  // This change rests on the earlier text.
+        QVERIFY(!ui.client().risk().load({}, ana, rules, false).ok());  // This change rests on the earlier text.
 
         ui.find<QPlainTextEdit>(QStringLiteral("risk.editor"))->insertPlainText(QStringLiteral("rule broken"));
         QVERIFY(ui.text(QStringLiteral("risk.hint")).contains(QStringLiteral("points from 0 to")));
@@ -73,7 +73,7 @@ class MoneyRiskTest : public QObject {
         constexpr int patience_ms = 30'000;
         tests::ConsoleUnderTest ui(false);
         QVERIFY(ui.untilLive());
-        QVERIFY(ui.client().risk().load("rule all 60 *\nrule typo 5 type:withdrawl\n", {"ana", "a test", {}}, std::nullopt).ok());
+        QVERIFY(ui.client().risk().load("rule all 60 *\nrule typo 5 type:withdrawl\n", {"ana", "a test", {}}, std::nullopt, false).ok());
         ui.context().navigator->run(QStringLiteral("money.risk"));
         QTRY_VERIFY_WITH_TIMEOUT(ui.text(QStringLiteral("risk.hint")).contains(QStringLiteral("no payment type \"withdrawl\"")),
                                  patience_ms);

@@ -85,7 +85,10 @@ class WatchDayTest : public QObject {
         const tests::MiddayZone zone;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        QVERIFY(console.client().risk().load("rule large 60 amount>=10\nrule huge 60 amount>=20\n", {"chen", "test"}, std::nullopt).ok());
+        QVERIFY(console.client()
+                    .risk()
+                    .load("rule large 60 amount>=10\nrule huge 60 amount>=20\n", {"chen", "test"}, std::nullopt, false)
+                    .ok());
         for (const auto& [reference, minor] : {std::pair{"REJECTED", 2000}, {"HELD", 1000}})
             QVERIFY(console.client().submit(tests::story_payment(reference, minor), std::nullopt, client::Wait::none).ok());
         const auto reported = [&] {
