@@ -114,8 +114,8 @@ bool convert_text(std::string_view bytes, const char* from, const char* to, std:
 // three bytes.
 bool is_saved_as_utf8(std::string_view bytes, const Encoding& declared) {
     if (bytes.contains('\0') || !valid_utf8(bytes)) return false;
-    const auto has = [&](int bits, int mask) { return std::ranges::any_of(bytes, [=](char c) { return (c & mask) == bits; }); };
-    return !"GB18030 BIG5-HKSCS CP932 EUC-JP CP949"sv.contains(declared.iconv) || (has(0xe0, 0xf0) && !has(0xc0, 0xe0));
+    const auto begins_three_bytes = [](char c) { return (c & 0xf0) == 0xe0; };
+    return !"GB18030 BIG5-HKSCS CP932 EUC-JP CP949"sv.contains(declared.iconv) || std::ranges::any_of(bytes, begins_three_bytes);
 }
 
 std::string normalised(std::string_view text, utf8proc_option_t form) {

@@ -4248,8 +4248,8 @@
         <translation>%1该日已按其他数据结算过，因此本次为更正，只收付差额。</translation>
     </message>
     <message>
-        <source>every amount equals that of %1; check that the prices are not an old file with a new date</source>
-        <translation>所有金额都与 %1 相同；请确认这不是只改了日期的旧价格文件</translation>
+        <source>the prices or all amounts equal those of %1; check that the prices are not an old file with a new date</source>
+        <translation>价格或所有金额与 %1 的相同；请检查价格文件是否只是改了日期的旧文件</translation>
     </message>
     <message>
         <source>%1 was already run with other figures; to pay the differences, confirm it as a correction (--correct)</source>
@@ -11813,11 +11813,11 @@
     </message>
     <message>
         <source>The bank paid %1, which the ledger does not name. Confirm that account with the payee.</source>
-        <translation>银行向 %1 付款，而账本未记载该账户。请与收款人核实该账户。</translation>
+        <translation>银行向 %1 付款，而账本未记载该账户。请与收款方核实该账户。</translation>
     </message>
     <message>
         <source>The bank paid %1, but the ledger has %2. Confirm that account with the payee: resolving this accepts it from now on.</source>
-        <translation>银行向 %1 付款，但账本记载的是 %2。请与收款人核实该账户：处理此差异后，该账户今后将被接受。</translation>
+        <translation>银行向 %1 付款，但账本记载的是 %2。请与收款方核实该账户：处理此差异后，该账户今后将被接受。</translation>
     </message>
     <message>
         <source>no leg debits the account of the debtor, %1</source>
@@ -15005,11 +15005,15 @@
     </message>
     <message>
         <source>the same payer and id within 5 days, with another amount or account</source>
-        <translation>5 天内付款人和 ID 相同，但金额或账户不同</translation>
+        <translation>5 天内付款方和 ID 相同，但金额或账户不同</translation>
     </message>
     <message>
         <source>the same accounts and reference within 5 days, with another amount</source>
         <translation>5 天内账户和附言相同，但金额不同</translation>
+    </message>
+    <message>
+        <source>the same id or reference, and that payment is still scheduled for another date</source>
+        <translation>ID 或附言相同，且那笔支付仍预约于另一日期执行</translation>
     </message>
     <message>
         <source>the daily total is unknown while a bank is unreachable; try again</source>

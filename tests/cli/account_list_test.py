@@ -22,7 +22,7 @@ def counts(reply):
 
 def a_list_opens_its_accounts_once(daemon):
     saved = "Holder;Account;Currency;Bank;Balance;\r\nJörg Müller;de89 3704 0044 0532 0130 00;eur;Hafenbank;1.250,50;\r\nYuki;007;JPY;BLACLUL0;900;\r\n;;;;;\r\n"
-    arguments = command(daemon, saved.encode("cp1252"))
+    arguments = command(daemon, saved.encode("utf-16"))
     matches("New accounts: 2.*1,250.50 EUR, 900 JPY", daemon.ctl(*arguments[:-1], codes=(2,)))
     equal(daemon.client.balances(), {})
     equal(counts(daemon.json(*arguments)), (2, 0))

@@ -121,7 +121,7 @@ def every_list_writes_a_file(daemon):
             file.unlink(missing_ok=True)
             if daemon.run(*path, "--output", file, "--raw", codes=(0, 2)).exit_code == 0 and file.stat().st_size:
                 written[path[0]] = rows_of(file.read_bytes().decode())
-            assert file.exists() or path[0] == "branches", path  # No server is attached.
+            assert file.exists() or path[0] in ("branches", "database"), path  # No server is attached.
     equal(len(written["node"]), 1 + len(daemon.json("node", "list")["nodes"]))
     scheduled = {cell for row in written["scheduled"] for cell in row}
     assert "'=planted(1)" in scheduled and "=planted(1)" not in scheduled and "2099-01-01" in scheduled, scheduled

@@ -66,7 +66,7 @@ class ImportCheckTest : public QObject {
         const auto at = [&](const char* text) { return words.out.indexOf(text); };
         QVERIFY2(at("110.00 EUR") > 0 && at("110.00 EUR") < at("I-4") && at("I-4") < at("first.csv") && at("first.csv") < at("I-3"),
                  words.text());
-        QVERIFY2(words.out.contains("1 may already have been paid") && words.out.contains("use --open-accounts 0"), words.text());
+        QVERIFY2(words.out.contains("1 row in doubt and not paid (AM05)") && words.out.contains("use --open-accounts 0"), words.text());
 
         const Answer done = daemon.json({"import", path});
         const auto rows = said.json().value("rows").toArray(), results = done.json().value("results").toArray();

@@ -37,8 +37,9 @@ class TerminalTextTest : public QObject {
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
         for (const auto& [reference, name] :
              {std::pair(QString("T-1"), steering), {"T-2", chinese}, {"T-3", QStringLiteral("Zoe\u0308")}}) {
-            const Answer paid = m_daemon->json({"submit", "--from", "DE37900000010000471108", "--to", "LU289990000000471200", "--amount",
-                                                "1.00", "--to-name", name, "--reference", reference, "--wait", "applied"});
+            const Answer paid =
+                m_daemon->json({"submit", "--from", "DE37900000010000471108", "--to", "LU289990000000471200", "--amount", "1.00",
+                                "--to-name", name, "--allow-other-names", "--reference", reference, "--wait", "applied"});
             QVERIFY2(paid.code == 0, paid.text());
         }
     }

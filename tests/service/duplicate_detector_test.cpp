@@ -293,11 +293,11 @@ class DuplicateDetectorTest : public QObject {
             while (answers.words().contains('-')) QTest::qWait(1);
             return answers.words() + ": " + answers.text();
         };
-        QCOMPARE(delivered({of("Invoice 17", 5700, "2023-11-14", "corrected.csv")}),
-                 QString("new: in addition to 75.00 EUR for the same account and reference, paid on 2023-11-14"));
-        QCOMPARE(delivered({of("Rent", 21000, "2023-11-28", "corrected.csv")}),
-                 QString("new: in addition to 200.00 EUR for the same account and reference, scheduled for 2023-11-28. Cancel that payment "
-                         "if this one replaces it"));
+        for (const auto& row : {of("Invoice 17", 5700, "2023-11-14", "corrected.csv"), of("Rent", 21000, "2023-11-28", "corrected.csv")}) {
+            const QString answer = delivered({row});
+            QVERIFY2(answer.startsWith("suspected: ") && answer.contains("from first.csv") && answer.endsWith("with another amount"),
+                     qPrintable(answer));
+        }
         QCOMPARE(delivered({of("Invoice 18", 5700, "2023-11-14", "corrected.csv")}), QString("new: "));
         // The earlier payment belongs to another row, so it is not replaced.
         QCOMPARE(delivered({of("Invoice 17", 7500, "2023-11-14", "longer.csv"), of("Invoice 17", 5700, "2023-11-14", "longer.csv")}),

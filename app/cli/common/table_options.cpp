@@ -99,7 +99,7 @@ bool answer_refusal(Context& context, base::Error error, std::initializer_list<w
     // One of them may be the cause.
     for (const workload::TableFile* file : files)
         for (const Text& note : file->notes) tell("note: {}{}\n", file->path.empty() ? "" : file->path + ": ", note);
-    if (!options.empty()) error.message = error.message.english() + "; to proceed without changes, specify " + join(options, " or ");
+    if (!options.empty()) error.message = error.message.english() + "; if the input is correct, specify " + join(options, " or ");
     context.fail(error, details);
     return false;
 }

@@ -284,16 +284,17 @@ void submit(Context& context, SubmitOptions options) {
     if (!client || ((!options.on.empty() || !options.every.empty()) && !context.use_cluster_time_zone())) return;
     events::Payment& payment = options.payment;
     payment.by = workload::fitted(context.actor, base::limits::text_bytes_max);  // a long name refuses no payment
-    if (options.of.empty() && !context.take(key_by_uetr(*client, payment))) return;
     const bool has_key = !payment.idempotency_key.empty(), names_payee = !payment.creditor.name.empty();
     if (!has_key && options.of.empty()) payment.idempotency_key = Context::new_key();
     if (!context.take(complete(context, *client, options)) || (names_payee && !accept_payee(context, *client, payment))) return;
+    const auto repeatable = key_by_uetr(*client, payment, has_key);
+    if (!context.take(repeatable)) return;
     std::optional<events::ProtocolChoice> protocol;
     if (!options.protocol.empty() || options.cooperative)
         protocol = events::ProtocolChoice{options.protocol.empty() ? "2pc-pa" : options.protocol, options.cooperative};
 
     NotedRequest request(context, client::request_text(payment));
-    if (!has_key && !options.first && !request.may_pay(*client)) return;
+    if (!*repeatable && !options.first && !request.may_pay(*client)) return;
     const auto send = [&] {
         request.use(payment.idempotency_key);
         return client->submit(payment, protocol, *wait);

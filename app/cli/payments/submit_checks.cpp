@@ -12,22 +12,22 @@
 
 namespace indoubt::cli {
 
-base::Result<> key_by_uetr(client::OperatorClient& client, events::Payment& payment) {
+base::Result<bool> key_by_uetr(client::OperatorClient& client, events::Payment& payment, bool has_key) {
     const std::string uetr = events::likeness_of(payment).uetr;
-    if (uetr.empty() || uetr.find_first_not_of("0123456789abcdef-") != std::string::npos) return base::Ok{};
+    if (uetr.empty() || !payment.follows.empty() || uetr.find_first_not_of("0123456789abcdef-") != std::string::npos) return has_key;
+    if (!has_key) payment.idempotency_key = "uetr-" + uetr;
     const auto earlier =
         client.page({.filter = "uetr:" + uetr, .wanted = client::PageRequest::Wanted::rows, .scope = view::Scope::payments});
     if (!earlier) return earlier.error();
     for (const view::TransactionPtr& one : earlier->transactions) {
         if (!one->payment || !one->payment->follows.empty() || view::ended_unpaid(*one)) continue;
         const std::string& key = one->payment->idempotency_key;
-        if (payment.idempotency_key.empty() && key == "uetr-" + uetr) break;
-        if (key != payment.idempotency_key)
+        const bool is_same = one->payment->amount == payment.amount && one->payment->creditor.account == payment.creditor.account;
+        if (key != payment.idempotency_key || !is_same)
             return base::failed_precondition("this UETR belongs to an earlier payment, and is not paid again; see `" +
                                              base::command_text("indoubtctl payment show {}", key) + "`");
     }
-    if (payment.idempotency_key.empty()) payment.idempotency_key = "uetr-" + uetr;
-    return base::Ok{};
+    return true;
 }
 
 bool accept_payee(Context& context, client::OperatorClient& client, const events::Payment& payment) {
@@ -36,6 +36,8 @@ bool accept_payee(Context& context, client::OperatorClient& client, const events
     const std::string name = events::account_name(payment.creditor.account, payment.creditor.bic);
     for (const view::AccountRow& row : found->accounts) {
         if (row.account != name && row.account != payment.creditor.account) continue;
+        if (!payment.legs.empty() && payment.legs.at(1).node != row.node)
+            continue;  // The debit comes first. Typed payments have no legs yet.
         const statements::NameCheck check = statements::check_name(payment.creditor.name, row.holder);
         if (check == statements::NameCheck::close_match) context.message("note: the account belongs to " + row.holder + " (close match)");
         if (check == statements::NameCheck::no_match)

@@ -148,11 +148,11 @@ base::Result<> find_still_scheduled(client::OperatorClient& client, const Paymen
     if (!waiting) return waiting.error();
     std::multimap<std::string, const client::ParkedPayment*> scheduled;
     for (const client::ParkedPayment& one : waiting->payments)
-        if (one.payment) scheduled.emplace(purpose_of(*one.payment), &one);
+        if (one.payment && !one.payment->recurrence) scheduled.emplace(purpose_of(*one.payment), &one);
     const auto take = [&](const Payment& payment) -> const client::ParkedPayment* {
         const auto [from, to] = scheduled.equal_range(purpose_of(payment));
         auto found = std::find_if(from, to, [&](const auto& one) { return one.second->due == payment.execution_date; });
-        if (found == to && !payment.legs.empty()) return nullptr;
+        if (found == to && (!payment.legs.empty() || !payment.execution_date.empty())) return nullptr;
         return from == to ? nullptr : scheduled.extract(found == to ? from : found).mapped();
     };
     for (const auto& payment : plan.payments)  // The file still wants these.

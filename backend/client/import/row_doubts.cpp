@@ -13,8 +13,9 @@ namespace {
 using base::DoubtKind;
 
 // Rows that share one of these may be the same payment.
-std::vector<std::string> repetition_keys(const PaymentOrder& order, const events::Payment& payment) {
-    const events::References& refs = order.refs;
+std::vector<std::string> repetition_keys(const PaymentOrder& order, const events::Payment& payment, bool is_remark) {
+    events::References refs = order.refs;
+    if (is_remark && refs.reference.find_first_of("0123456789") == std::string::npos) refs.reference.clear();
     std::string accounts;
     for (const events::Leg& leg : payment.legs) {
         const view::AccountId id = view::identity_of(leg);
@@ -45,7 +46,7 @@ void doubt_repeated_rows(const PaymentFile& file, const std::vector<bool>& is_ne
         for (std::size_t i = 0; i < file.orders.size(); ++i) {
             if (!plan.payments[i] || is_new[i] != of_new_rows) continue;
             const PaymentOrder* twin = nullptr;
-            for (std::string& key : repetition_keys(file.orders[i], *plan.payments[i])) {
+            for (std::string& key : repetition_keys(file.orders[i], *plan.payments[i], file.references_are_remarks)) {
                 const bool is_uetr = key.starts_with('u');
                 const auto [place, is_first] = latest.try_emplace(std::move(key), i);
                 if (is_first) continue;

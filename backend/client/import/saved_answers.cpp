@@ -95,6 +95,7 @@ Result<PaymentFile> read_with_saved_answers(const std::string& path, FileRefusal
     auto saved = load_map(answers_file(file->layout));
     if (!saved) return file;
     if (std::ranges::count(readings.columns, own_name(amount), &MappedColumn::field) > 0) saved->columns.clear();
+    saved->answers.encoding.clear();  // If this file needs it, `readings` has it by now.
     Readings own;
     own.answers = std::exchange(readings.answers, {});
     add_answers(readings, *saved);

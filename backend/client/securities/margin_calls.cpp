@@ -4,6 +4,8 @@
 #include <set>
 
 #include "base/check.h"
+#include "base/encoding.h"
+#include "base/hash.h"
 #include "base/instrument.h"
 #include "payments/files/plain_table.h"
 #include "payments/files/row_widths.h"
@@ -78,6 +80,7 @@ class MarginCalculator {
         if (auto balanced = check_contracts(); !balanced) return in_margin_file(m_positions, balanced.error());
         if (auto called = add_calls(rounding); !called) return called.error();
         add_doubts();
+        digest_prices();
         return m_day;
     }
 
@@ -200,6 +203,15 @@ class MarginCalculator {
 
     void add_doubt(base::DoubtKind kind, const workload::TableFile& file, const Text& evidence) {
         m_day.doubts.push_back({kind, msg("%1: %2", file.path, evidence)});
+    }
+
+    void digest_prices() {
+        base::Hasher hasher;
+        for (const auto& [name, contract] : m_contracts) {
+            if (contract.previous.written == contract.price.written) continue;
+            m_day.prices = base::hex_number(
+                hasher.add(name).add(base::exact_text(contract.previous.value)).add(base::exact_text(contract.price.value)).value());
+        }
     }
 
     void add_doubts() {

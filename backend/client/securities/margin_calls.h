@@ -19,6 +19,7 @@ struct MarginDay {
     view::AccountRow house;
     std::vector<MarginCall> calls;         // one for each account, sorted by it
     std::int64_t remainder_minor = 0;      // what the clearing house gains by rounding; with it, the calls sum to zero
+    std::string prices = {};               // a digest of the prices that have moved; empty if none has
     std::vector<Text> notes = {};          // those of both files, each with its path
     std::vector<base::Doubt> doubts = {};  // about prices that are possible, but implausible
 };

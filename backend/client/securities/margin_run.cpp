@@ -88,11 +88,13 @@ void withhold_from_defaulters(const MarginHistory& history, MarginRun& run) {
     }
 }
 
-// The date of the run before this one, if it had the same amounts.
+// The date of the run before this one, if it had the same amounts or the same prices.
 std::string repeated_date(const MarginHistory& history, const MarginDay& day) {
     const auto last = history.last_by_date();
     const auto later = last.lower_bound(day.date);
-    return later != last.begin() && std::prev(later)->second->figures == figures_digest(day) ? std::prev(later)->first : std::string();
+    if (later == last.begin()) return {};
+    const auto& [date, payment] = *std::prev(later);
+    return payment->figures == figures_digest(day) || (!day.prices.empty() && payment->prices == day.prices) ? date : std::string();
 }
 
 // An overdraft is not the house's own money, and neither is what it owes for other days.
@@ -187,6 +189,7 @@ events::Payment margin_payment(const MarginDay& day, const MarginLine& line, con
     payment.legs = {view::leg_on(payer, events::LegKind::debit, payment.amount.minor),
                     view::leg_on(payee, events::LegKind::credit, payment.amount.minor)};
     payment.metadata = {{view::margin_date_entry, day.date}, {view::margin_figures_entry, figures}};
+    if (!day.prices.empty()) payment.metadata.push_back({view::margin_prices_entry, day.prices});
     if (day.remainder_minor != 0) payment.metadata.emplace_back(view::margin_remainder_entry, std::to_string(day.remainder_minor));
     payment.by = workload::fitted(actor, base::limits::text_bytes_max);
     return payment;
@@ -278,7 +281,8 @@ Result<MarginRun> plan_margin(client::OperatorClient& client, const std::string&
     if (!run->repeated_date.empty())
         run->day.doubts.push_back(
             {base::DoubtKind::repeated_prices,
-             msg("every amount equals that of %1; check that the prices are not an old file with a new date", run->repeated_date)});
+             msg("the prices or all amounts equal those of %1; check that the prices are not an old file with a new date",
+                 run->repeated_date)});
     for (const base::Doubt& doubt : run->day.doubts)
         if (auto answered = prices.raise(doubt); !answered) return answered.error();
     run->day.notes.append_range(std::exchange(prices.notes, {}));

@@ -38,7 +38,7 @@ struct MarginRun {
     bool has_other_figures = false;    // Any of its payments was.
     bool has_these_figures = false;    // One was calculated from these, so their doubts have been answered.
     std::string next_date = {};        // of the next day that has been run
-    std::string repeated_date = {};    // of the previous one, if all its amounts were the same
+    std::string repeated_date = {};    // of the previous one, if its prices or all its amounts were the same
     base::WideSum reserved_minor = 0;  // collected for other days, and not paid out yet
     base::WideSum lacking_minor = 0;   // what the clearing house lacks to make every payout
     std::optional<MarginRelease> release = {};

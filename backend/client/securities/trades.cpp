@@ -128,7 +128,7 @@ void forecast_trades(client::OperatorClient& client, const view::FindAccount& fi
 
 // A percentage of a percentage is wrong by a factor of 100.
 bool is_far_from_par(const std::string& price) {
-    constexpr int least = 5, most = 500;
+    constexpr int least = 20, most = 200;
     const long whole = std::strtol(price.c_str(), nullptr, 10);
     return price.ends_with('%') && (whole < least || whole >= most);
 }

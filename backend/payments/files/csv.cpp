@@ -139,6 +139,7 @@ class CsvReader {
         leave_out_totals();
         for (const std::size_t row : rows_equal_to_sums(m_file.orders))
             m_file.orders[row].doubts.push_back({DoubtKind::total, msg("its amount is the sum of the rows above it, so it may be a total")});
+        m_file.references_are_remarks = std::ranges::all_of(m_header.at[reference], [this](std::size_t at) { return is_remark_column(m_header.written[at]); });
         m_ignored.finish(m_file);
         return check_answered_columns(readings.answers);
     }

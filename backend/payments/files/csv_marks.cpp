@@ -20,7 +20,8 @@ constexpr std::string_view words_cancelled =
     "geannuleerd vervallen ingetrokken verwijderd eliminada 作废 已作废 取消 已取消 撤销 已撤销 已撤回 无效 已删除 ";
 // These count only in a column that has no other meaning, because "Storno" can also be the purpose of a refund.
 constexpr std::string_view words_not_to_pay =
-    " storno stornierung cancel deleted invalid rejected declined refused onhold blocked stopped abgelehnt zuruckgewiesen gesperrt "
+    " storno stornierung cancel deleted invalid rejected declined refused onhold hold disputed duplicate blocked stopped abgelehnt "
+    "zuruckgewiesen gesperrt "
     "angehalten gestoppt refuse refusee rejete bloque suspendu rechazado bloqueado suspendido rifiutato respinto bloccato sospeso "
     "afgewezen geweigerd geblokkeerd rejeitado recusado suspenso 拒绝 已拒绝 驳回 已驳回 冻结 已冻结 暂停 paid alreadypaid bezahlt "
     "bereitsbezahlt gezahlt beglichen erledigt uberwiesen paye payee dejapaye regle pagado pagada pagato pagata saldato betaald "
@@ -79,7 +80,8 @@ bool forbids(std::string_view cell) {
 // "storniert am 12.12.2026", "paid in cash", "已取消（退货）", "on hold until January".
 bool begins_with_mark(std::string_view cell) {
     const std::string text = folded(cell), first = text.substr(0, text.find(' '));
-    return lists_word(words_cancelled, first) || lists_word(words_not_to_pay, first) || text.starts_with("on hold ");
+    return lists_word(words_cancelled, first) || lists_word(words_not_to_pay, first) || text.starts_with("on hold ") ||
+           text.starts_with("already paid");
 }
 
 // Without its accent, the French word could be "payee" or mean wages.
@@ -134,16 +136,26 @@ bool marks_as_done(const std::string& cell, std::string_view column) {
 
 }  // namespace
 
+bool is_remark_column(std::string_view name) {
+    const ColumnName meant = column_named(name);
+    return meant.column == reference && meant.rank == 1;
+}
+
 bool is_done_column(std::string_view name) { return says_only_done(name) || mentions_paid(name); }
 
 bool marks_all_rows(std::string_view title) {
     const std::string text = folded(title);
     const auto words = words_of(text);
     const bool names_rows = words.size() == 1 || (words.size() > 1 && lists_word(" payments invoices bills transfers ", words[1]));
-    const auto says_draft = [](std::string_view word) {
-        return lists_word(" draft entwurf brouillon borrador bozza rascunho ", word) || word.contains("草稿");
+    const auto says_stop = [](std::string_view word) {
+        return lists_word(" draft superseded entwurf probeabrechnung brouillon borrador bozza rascunho ", word) ||
+               lists_word(words_cancelled, word) || word.contains("草稿");
     };
-    return forbids(title) || std::ranges::any_of(words, says_draft) || (names_rows && begins_with_mark(title));
+    const auto has_phrase = [padded = " " + text + " "](std::string_view phrase) { return padded.contains(phrase); };
+    constexpr std::string_view stop_phrases[] = {" already paid ", " bereits bezahlt ", " do not use ",
+                                                 " for approval ", " test run ",        " on hold "};
+    return forbids(title) || std::ranges::any_of(stop_phrases, has_phrase) || std::ranges::any_of(words, says_stop) ||
+           (names_rows && begins_with_mark(title));
 }
 
 bool marks_row(std::string_view column, std::string_view cell) {
@@ -164,7 +176,8 @@ std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row)
         if (forbids(row.fields[i])) return i;
     for (const std::size_t i : header.at[reference])
         if (const std::string word = mark_in(row.fields[i]);
-            lists_word(words_cancelled, word) || lists_word(words_paid, word) || forbids(row.fields[i]))
+            lists_word(words_cancelled, word) || lists_word(words_paid, word) || forbids(row.fields[i]) ||
+            ((lists_word(words_not_to_pay, word) || begins_with_mark(row.fields[i])) && is_remark_column(header.written[i])))
             return i;
     for (const std::size_t i : header.unused)
         if (marks_row(header.written[i], row.fields[i])) return i;

@@ -18,4 +18,7 @@ bool marks_row(std::string_view column, std::string_view cell);
 // The column that marks the row. Returns nothing if the row is to be paid.
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row);
 
+// Without a column of references, such a column is read as one. But it does not identify a payment, and may stop its row.
+bool is_remark_column(std::string_view name);
+
 }  // namespace indoubt::workload

@@ -225,6 +225,12 @@ std::vector<RowKind> classify_rows(const std::vector<PaymentOrder>& orders, cons
     return kinds;
 }
 
+// "Invoice 17" and "Invoice 18", but not "January 2027".
+static bool are_numbered_alike(std::string one, std::string other) {
+    const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+    return std::erase_if(one, is_digit) > 0 && std::erase_if(other, is_digit) > 0 && one == other;
+}
+
 std::vector<std::size_t> rows_equal_to_sums(const std::vector<PaymentOrder>& orders) {
     std::vector<std::size_t> found;
     RowSum all, run;
@@ -235,7 +241,7 @@ std::vector<std::size_t> rows_equal_to_sums(const std::vector<PaymentOrder>& ord
         const bool is_new_payee = accounts.insert(orders[i].creditor.account).second,
                    is_new_reference = references.insert(reference).second;
         const bool is_labelled = (i > 0 && has_own_id(orders[i], orders[i - 1])) ||
-                                 (is_new_reference && reference.find_first_of("0123456789") != std::string::npos) ||
+                                 (is_new_reference && i > 0 && are_numbered_alike(reference, orders[i - 1].refs.reference)) ||
                                  (is_new_payee && (!reference.empty() || !orders[i].creditor.name.empty()));
         if (orders[i].withheld.empty() && !is_labelled && (run.equals(orders[i], 2) || all.equals(orders[i], 2))) {
             found.push_back(i);

@@ -78,7 +78,8 @@ inline constexpr Words words[] = {
      "fornecedor credor favorecido recebedor creditar credito "
      "收款人 收款方 收方 收款单位 收款企业 收款 转入 对方 供应商"},
     {payee | staff,
-     "employee =staff worker mitarbeiter arbeitnehmer salarie =employe empleado trabajador dipendente werknemer medewerker funcionario "
+     "employee =staff staffmember worker mitarbeiter arbeitnehmer salarie =employe empleado trabajador dipendente werknemer medewerker "
+     "funcionario "
      "colaborador 员工 职工"},
     {account,
      "account acct =acc =ac coordinatebancarie datosbancarios konto konten kto bankverbindung compte =cpte =rib cuenta =cta =ccc conto "
@@ -86,7 +87,8 @@ inline constexpr Words words[] = {
      "clabe 账号 账户 卡号 户号 银行卡"},
     {iban, "iban"},
     {name,
-     "name names holder owner company =party inhaber firma firmen =nom titulaire denomination intitule societe raison social =sociale "
+     "name names fullname holder owner company =party inhaber firma firmen =nom titulaire denomination intitule societe raison social "
+     "=sociale "
      "nombre "
      "titular "
      "=razon empresa "

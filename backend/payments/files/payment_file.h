@@ -88,6 +88,7 @@ struct PaymentFile {
     std::string layout = {};  // a digest of the column names, and of the titles that name a unit
     std::shared_ptr<const PaymentFile> unmapped = nullptr;  // the same file without the user's mapping, if it then has other payments
     std::vector<Misreading> misreadings = {};
+    bool references_are_remarks = false;
 };
 
 struct MappedColumn {

@@ -2,6 +2,7 @@
 #include "payments/files/row_widths.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/written_amount.h"
 #include "payments/files/csv_dates.h"
@@ -51,7 +52,7 @@ void RowWidths::look_for_split(const CsvRow& row, std::size_t at) {
         return;
     }
     if (!is_read && !as_decimals.empty() && next.size() == 1) neighbour.with_one_decimal.emplace_back(row.line, joined);
-    neighbour.has_numbers = true;
+    neighbour.widths.insert(next.size());
 }
 
 void RowWidths::look_for_moved_date(const CsvRow& row, std::size_t fields) {
@@ -72,14 +73,16 @@ void RowWidths::look_for_moved_date(const CsvRow& row, std::size_t fields) {
 
 std::map<std::size_t, Text> RowWidths::shifted_lines(std::size_t usual_width) const {
     std::map<std::size_t, Text> lines;
-    const auto add = [&lines](const auto& numbers) {
+    const auto add = [&lines](auto&& numbers) {
         for (const auto& [line, number] : numbers)
             lines.emplace(line, msg("two cells look like the one number %1; quote it, or quote both cells", number));
     };
     for (const auto& [at, neighbour] : m_neighbours) {
         // Where both columns are read, a split would leave the row one cell short.
         const bool is_read = std::ranges::contains(m_numbers, at + 1);
-        if (is_read ? m_short.size() != 0 : neighbour.has_text || !neighbour.has_numbers) add(neighbour.joined);
+        const auto is_unusual = [&](const auto& one) { return !neighbour.widths.contains(one.second.size() - one.second.rfind(',') - 1); };
+        if (is_read ? m_short.size() != 0 : neighbour.has_text) add(neighbour.joined);
+        if (!is_read) add(neighbour.joined | std::views::filter(is_unusual));
         if (neighbour.has_text || m_count == 1) add(neighbour.with_one_decimal);
     }
     for (const auto& [line, fields, side] : m_moved_dates)

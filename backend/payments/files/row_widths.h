@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,7 +49,8 @@ class RowWidths {
 
     // What follows a column of numbers.
     struct Neighbour {
-        bool has_text = false, has_numbers = false;  // Those numbers cannot continue the one before them.
+        bool has_text = false;
+        std::set<std::size_t> widths;                                                         // of its numbers that continue nothing
         std::vector<std::pair<std::size_t, std::string>> joined = {}, with_one_decimal = {};  // lines, and the numbers that they may have
     };
 

@@ -71,7 +71,8 @@ std::string_view without_end_mark(std::string_view text) { return text.substr(0,
 
 base::Result<std::string> decode_table(std::string_view bytes, const std::string& encoding, std::vector<Text>& notes) {
     auto text = base::decode_text(bytes, encoding);
-    if (text && !encoding.empty() && !base::decode_text(bytes)) notes.push_back(msg("the file is read as %1", encoding));
+    if (!text || encoding.empty()) return text;
+    if (const auto plain = base::decode_text(bytes); !plain || *plain != *text) notes.push_back(msg("the file is read as %1", encoding));
     return text;
 }
 

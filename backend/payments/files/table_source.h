@@ -18,7 +18,7 @@ std::string local_date();  // today's, which shows where a year of two digits st
 base::Result<> check_file_kind(std::string_view bytes);
 bool is_workbook(std::string_view bytes);
 
-// `encoding` applies only if the file is not in Unicode, and a note then says so.
+// `encoding` is the declaration for base::decode_text().
 base::Result<std::string> decode_table(std::string_view bytes, const std::string& encoding, std::vector<Text>& notes);
 std::string_view without_end_mark(std::string_view text);
 

@@ -22,6 +22,12 @@ bool may_be_one_account(const Likeness::Account& a, const Likeness::Account& b) 
     return a.node.empty() || b.node.empty() || a.node == b.node;
 }
 
+bool has_number(const std::string& reference) { return reference.find_first_of("0123456789") != std::string::npos; }
+
+bool have_other_ids(const Likeness& a, const Likeness& b) {
+    return events::identifies_payment(a.end_to_end_id) && events::identifies_payment(b.end_to_end_id) && a.end_to_end_id != b.end_to_end_id;
+}
+
 class CorrectionSearch {
   public:
     CorrectionSearch(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, events::Day today,
@@ -51,14 +57,18 @@ class CorrectionSearch {
         if (m_candidates.empty()) return;
         for (const Likeness& row : m_rows) note_payee(m_keys.emplace_back(events::correction_keys(row)), {}, row);
         pair(&CorrectionKeys::uetr, translatable("the same UETR"), [](std::size_t, const EarlierPayment&) { return true; });
-        pair(
-            &CorrectionKeys::id, translatable("the same payer and id within 5 days, with another amount or account"),
-            [this](std::size_t row, const EarlierPayment& one) {
-                const std::string& id = m_keys[row].id;
-                return is_recent(m_rows[row], one) && !m_shared_ids.contains({id, {}}) && !m_shared_ids.contains({id, one.like.message_id});
-            });
+        pair(&CorrectionKeys::id, translatable("the same payer and id within 5 days, with another amount or account"),
+             [this](std::size_t row, const EarlierPayment& one) { return is_recent(m_rows[row], one) && has_own_id(row, one); });
         pair(&CorrectionKeys::purpose, translatable("the same accounts and reference within 5 days, with another amount"),
              [this](std::size_t row, const EarlierPayment& one) { return has_same_purpose(m_rows[row], one); });
+        const char* moved = translatable("the same id or reference, and that payment is still scheduled for another date");
+        pair(&CorrectionKeys::id, moved,
+             [this](std::size_t row, const EarlierPayment& one) { return one.scheduled && has_own_id(row, one); });
+        pair(&CorrectionKeys::purpose, moved, [this](std::size_t row, const EarlierPayment& one) {
+            const Likeness& like = m_rows[row];
+            return one.scheduled && !one.like.message_id.empty() && has_number(like.reference) && !have_other_ids(like, one.like) &&
+                   may_be_one_account(like.payee, one.like.payee);
+        });
     }
 
   private:
@@ -70,6 +80,11 @@ class CorrectionSearch {
         if (m_payees.try_emplace({keys.id, file}, accounts).first->second != accounts) m_shared_ids.insert({keys.id, file});
     }
 
+    bool has_own_id(std::size_t row, const EarlierPayment& one) const {
+        const std::string& id = m_keys[row].id;
+        return !m_shared_ids.contains({id, {}}) && !m_shared_ids.contains({id, one.like.message_id});
+    }
+
     bool is_recent(const Likeness& row, const EarlierPayment& one) const {
         return std::abs(row.date.value_or(m_today) - one.like.date.value_or(one.paid)) <= events::repeat_days;
     }
@@ -79,10 +94,7 @@ class CorrectionSearch {
         const bool dates_differ = row.date && earlier.date && row.date != earlier.date;
         if (!is_recent(row, one) || dates_differ || row.money == earlier.money || !may_be_one_account(row.payee, earlier.payee))
             return false;
-        const bool ids_differ = events::identifies_payment(row.end_to_end_id) && events::identifies_payment(earlier.end_to_end_id) &&
-                                row.end_to_end_id != earlier.end_to_end_id;
-        const bool reference_identifies =
-            !row.reference.empty() && (!ids_differ || row.reference.find_first_of("0123456789") != std::string::npos);
+        const bool reference_identifies = !row.reference.empty() && (!have_other_ids(row, earlier) || has_number(row.reference));
         return reference_identifies || m_repeated_files.contains(earlier.message_id);
     }
 

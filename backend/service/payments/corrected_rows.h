@@ -7,6 +7,7 @@
 //                        - the same end-to-end id within 5 days, unless one of the two files gives it to several payees
 //                        - the same payee and reference within 5 days, unless the two have different execution dates. If they have
 //                          no reference, or different ids and a reference without a number, the file must also repeat the earlier one.
+//                        - the same end-to-end id, or payee and numbered reference, as a row that is still scheduled for another date
 #pragma once
 #include "service/payments/duplicates.h"
 

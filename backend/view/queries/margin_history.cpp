@@ -55,6 +55,7 @@ void MarginHistory::add(const events::Payment& payment, MarginPayment entry) {
         }
     for (const auto& [key, value] : payment.metadata) {
         if (key == margin_figures_entry) entry.figures = value;
+        if (key == margin_prices_entry) entry.prices = value;
         if (key == margin_remainder_entry) entry.remainder_minor = std::strtoll(value.c_str(), nullptr, 10);
     }
     entry.date = margin_date(payment);

@@ -13,9 +13,10 @@
 namespace indoubt::view {
 
 inline constexpr const char* margin_filter = "type:variation-margin";
-// The metadata of a margin payment: its day, a digest of the day's amounts, and the clearing house's gain from rounding if there is one.
+// The metadata of a margin payment: its day, digests of the day's amounts and prices, and the clearing house's gain from rounding if there
+// is one.
 inline constexpr const char *margin_date_entry = "margin_date", *margin_figures_entry = "margin_figures",
-                            *margin_remainder_entry = "margin_remainder_minor";
+                            *margin_prices_entry = "margin_prices", *margin_remainder_entry = "margin_remainder_minor";
 
 std::string margin_date(const events::Payment& payment);  // empty unless its metadata has a valid one
 // The idempotency keys of a member's payments on one day are this prefix and a number.
@@ -30,7 +31,7 @@ struct MarginPayment {
     Text detail = {};
     std::int64_t at_ns = 0, minor = 0, remainder_minor = 0;
     AccountId member = {};
-    std::string date = {}, figures = {};
+    std::string date = {}, figures = {}, prices = {};
 
     bool is_unpaid() const { return standing == Standing::failed || standing == Standing::spent; }
 };

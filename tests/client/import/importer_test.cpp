@@ -90,7 +90,7 @@ class ImporterTest : public QObject {
     }
 
     // Both are paid, for they may be two wages; that they may be one written twice is told.
-    void an_order_that_stands_twice_in_a_file_is_paid_twice_with_a_remark() {
+    void an_order_that_stands_twice_in_a_file_is_paid_once() {
         FakeCluster cluster;
         PaymentFile file = file_of(3);
         for (PaymentOrder& order : file.orders) order.where = "line " + std::to_string(order.position + 1);
@@ -99,11 +99,8 @@ class ImporterTest : public QObject {
         file.orders[2].where = "line 4";
         const auto report = import_payments(cluster, file, Mapping(FakeCluster::shape()), opening("1000.00"));
         QVERIFY(report.ok());
-        QCOMPARE(report->committed, std::uint64_t{3});
-        QVERIFY(report->results[0].remark.empty() && report->results[1].remark.empty());
-        QVERIFY2(report->results[2].remark.find("also paid") != std::string::npos && report->results[2].remark.ends_with("line 2"), report->results[2].remark.c_str());
-        file.orders[2].amount.minor += 1;
-        QVERIFY(import_payments(cluster, file, Mapping(FakeCluster::shape()), opening("1000.00"))->results[2].remark.empty());
+        QCOMPARE(report->committed, std::uint64_t{2});
+        QVERIFY2(report->results[2].doubt == base::DoubtKind::repeated_row && report->results[2].reason.ends_with("line 2"), report->results[2].reason.c_str());
     }
 
     void what_the_cluster_suspects_is_paid_only_where_it_is_allowed() {

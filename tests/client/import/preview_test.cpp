@@ -198,8 +198,8 @@ class PreviewTest : public QObject {
         }
         const auto preview = preview_file(cluster, file, mapping_for_preview(), options_for_preview());
         QVERIFY(preview.ok());
-        QCOMPARE(preview->rows[1].remark, std::string());
-        QVERIFY2(preview->rows[2].remark.ends_with("match line 3"), preview->rows[2].remark.c_str());
+        QVERIFY(!preview->rows[1].doubt);
+        QVERIFY2(preview->rows[2].reason.ends_with("on line 3"), preview->rows[2].reason.c_str());
     }
 
     void a_cancelled_row_that_still_waits_from_an_earlier_import_says_so() {
@@ -213,9 +213,8 @@ class PreviewTest : public QObject {
         kept->execution_date = "2026-12-03";
         cluster.waiting["earlier"] = kept;
         const auto preview = preview_file(cluster, file, mapping_for_preview(), options_for_preview());
-        QVERIFY(preview.ok() && preview->total(Fate::refused).payments == 2);
-        QCOMPARE(preview->rows[0].reason, std::string("an identical payment is scheduled and will be paid on 2026-12-03 unless you cancel "
-                                                      "it; this row is rejected: cancelled in the list"));
+        QVERIFY(preview.ok() && preview->total(Fate::refused).payments == 1);
+        QVERIFY(preview->rows[0].contradicts_file && preview->rows[0].paid_on == "2026-12-03");
         QCOMPARE(preview->rows[1].reason, std::string("cancelled in the list"));
     }
 

@@ -45,7 +45,7 @@ def check(programs, fixture):
         for date in OPENED_ON, "2091-03-15":  # within and after the time in which lookalikes are suspected
             bank.restart(date)
             for number, (legacy, rows, with_ids, _) in enumerate(CASES):
-                if not before[f"PAYEE-{number}-0"] or (date != OPENED_ON and not with_ids):
+                if not before[f"PAYEE-{number}-0"]:
                     continue
                 for content, options in saved_forms(list_text(number, rows, with_ids), legacy):
                     (bank.directory / "list.csv").write_bytes(content)

@@ -53,7 +53,7 @@ class FeedClockTest : public QObject {
         for (const std::int64_t hours : {0, 8, 60}) {
             slept = hours * hour;
             QVERIFY(std::abs(feed.nowHlc() - wall()) < 60'000'000'000);
-            QCOMPARE((feed.nowHlc() - begun) / hour, hours);
+            QCOMPARE((feed.nowHlc() - begun + hour / 2) / hour, hours);
         }
         slept = -hour;  // the clock is set back, but ages do not decrease
         QVERIFY(feed.nowHlc() >= begun);

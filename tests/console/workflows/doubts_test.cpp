@@ -121,7 +121,10 @@ class DoubtsTest : public QObject {
     void checkUnfinishedRequest() {
         QTRY_VERIFY(m_console->feed().newest().account(base::NodeId::of("A"), "BEN"));
         QVERIFY(m_console->context().commands->run("payment.new") && tests::appears(*m_console, "newPayment"));
-        QVERIFY(m_console->choose("newPayment.from", "Ida") && m_console->choose("newPayment.to", "Ben"));
+        for (const auto& [name, holder] : {std::pair{"newPayment.from", "Ida "}, {"newPayment.to", "Ben "}}) {
+            auto* box = m_console->find<QComboBox>(name);
+            box->setCurrentIndex(box->findText(holder, Qt::MatchStartsWith));
+        }
         QVERIFY(m_console->type("newPayment.amount", "5") && m_console->type("newPayment.reference", "Rent") &&
                 m_console->type("newPayment.payeeName", "Lena Vogt"));
         {

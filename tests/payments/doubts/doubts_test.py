@@ -45,7 +45,7 @@ def repeated_row(bank):
 
 
 def total(bank):
-    return paying(bank, "ALL", 7000, "Account,Amount,Currency", "ALL,10.00,EUR", "ALL,25.00,EUR", "ALL,35.00,EUR")
+    return paying(bank, "VELO", 7000, "Account,Amount,Currency", "VELO,10.00,EUR", "VELO,25.00,EUR", "VELO,35.00,EUR")
 
 
 def shifted_cells(bank):
@@ -91,7 +91,9 @@ def repeated_prices(bank):
     command, is_done = margin(bank, "R", 100, 101)
     bank(*command, "--yes")
     eventually(is_done)
-    return margin(bank, "R", 100, 101, "2056-01-11")
+    command, _ = margin(bank, "R", 100, 101, "2056-01-11")
+    write(bank, "positions.csv", "member,contract,quantity", "R-LONG,F,3", "R-SHORT,F,-3")
+    return command, lambda: balance(bank, "R-LONG") == 100_400
 
 
 def other_holder(bank):
@@ -143,6 +145,27 @@ def a_typed_name_is_checked(bank):
     bank(*command, "PAYEE")
 
 
+def near_misses_are_not_paid(bank):
+    """Each list has one row too many, or a reason not to pay its last row."""
+    plain = "Account,Amount,Currency"
+    lists = [[plain + ",Reference", "PAYEE,1.00,EUR,Invoice 17", "PAYEE,2.50,EUR,Invoice 18", "PAYEE,3.50,EUR,January 2056"],
+             ["Account,Currency,Amount,Reference", "PAYEE,EUR,5.50,4711", "PAYEE,EUR,1,250"],
+             [plain + ",Full name", "PAYEE,6.00,EUR,Lena Vogt"],
+             [plain + ",Remarks", "PAYEE,7.00,EUR,", "PAYEE,7.00,EUR,moved to IT"],
+             *([plain + ",Notes", f"PAYEE,8.00,EUR,{note}"] for note in ("on hold", "already paid by cheque", "disputed"))]
+    for lines in lists:
+        write(bank, "list.csv", *lines)
+        rows = bank("import", "list.csv", "--from", "PAYER", "--dry-run")["rows"]
+        equal((lines, [row["fate"] for row in rows]), (lines, ["now"] * (len(lines) - 2) + ["refused"]))
+    for stop in "already paid", "CANCELLED", "superseded, do not use":
+        write(bank, "list.csv", f"Payroll January - {stop}", plain, "PAYEE,9.00,EUR")
+        equal(bank("import", "list.csv", "--from", "PAYER", codes=(2,))["error"]["doubt"], "title")
+    for header, name in (HEADER, "INV-9"), (plain + ",Reference", "Invoice 10"):
+        for date, doubt in ("2056-03-01", None), ("2056-03-15", "duplicate"):
+            write(bank, "list.csv", header + ",Execution date", f"PAYEE,{len(name)}.00,EUR,{name},{date}")
+            equal(bank("import", "list.csv", "--from", "PAYER", codes=(0, 1))["results"][0]["doubt"], doubt)
+
+
 def zero_never_means_no_limit(bank):
     bank("settle", "agent", "C")
     for *command, field in (["account", "set", "PAYER", "--reason", "test", "--daily-limit", "day_limit_minor"],
@@ -166,5 +189,5 @@ def a_cancelled_row_says_that_it_is_still_scheduled(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [only_its_option_lifts_a_doubt, a_terminal_asks_about_each_doubt, a_typed_name_is_checked, zero_never_means_no_limit,
+    run(__doc__, [only_its_option_lifts_a_doubt, a_terminal_asks_about_each_doubt, near_misses_are_not_paid, a_typed_name_is_checked, zero_never_means_no_limit,
                   a_cancelled_row_says_that_it_is_still_scheduled])

@@ -141,7 +141,8 @@ class CsvDatesTest : public QObject {
         const Readings here{"", {}, {}, "2026-12-20"};
         for (const char* written : {"27-12-26", "27.12.26", "27/12/26", "271226"})
             QCOMPARE(days_of(dated({written}), here), std::string("2026-12-27"));
-        QCOMPARE(days_of(dated({"20.12.26", "30.06.26"}), here), std::string("2026-12-20 2026-06-30"));
+        QCOMPARE(days_of(dated({"20.12.26", "30.11.26"}), here), std::string("2026-12-20 2026-11-30"));
+        QVERIFY(days_of(dated({"27-07-26"}), here).contains("is ambiguous"));  // It may be next July.
         workload::FileRefusal refusal;
         QCOMPARE(days_of(dated({"26-12-28"}), here, &refusal),
                  std::string("line 2: execution_date: \"26-12-28\" is ambiguous (2028-12-26 or 2026-12-28); specify --dates day-first or "

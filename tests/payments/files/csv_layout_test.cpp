@@ -80,7 +80,9 @@ class CsvLayoutTest : public QObject {
         if (is_short) expected = with(expected, " 2026-12-18", "");
         QCOMPARE(said(bytes.toStdString()), expected);
         const std::string remarks = remarks_of(bytes.toStdString());
-        QVERIFY2(is_short ? remarks.starts_with("lines 2, 3: there are fewer fields") : remarks.empty(), remarks.c_str());
+        QVERIFY2(is_short ? remarks.starts_with("lines 2, 3: there are fewer fields")
+                          : remarks.empty() || remarks.starts_with("skipped the title"),
+                 remarks.c_str());
     }
 
     // A comma-separated file that a German Excel read as one column: lines that contain quotes are saved as one quoted cell.
@@ -105,12 +107,15 @@ class CsvLayoutTest : public QObject {
 
     void letters_come_in_several_encodings() {
         const std::string text = with(header_line + "\n" + first_row + "\n", "Velo Atelier", "M\xfcller & S\xf6hne");
-        QCOMPARE(said(text), with(first_payment, "Velo Atelier", "Müller & Söhne"));
-        QCOMPARE(remarks_of(text), std::string("the file does not declare an encoding; read as windows-1252, based on \"Müller\""));
+        const auto in = [](const char* encoding) { return workload::Readings{.from = {}, .answers = {.encoding = encoding}}; };
+        QVERIFY(said(text).starts_with("line 2: ") && said(text).contains("--encoding"));
+        QCOMPARE(said(text, in("windows-1252")), with(first_payment, "Velo Atelier", "Müller & Söhne"));
+        QCOMPARE(remarks_of(text, in("windows-1252")), std::string("the file is read as windows-1252"));
         QCOMPARE(said(with(header_line + "\n" + first_row + "\n", "Velo Atelier", "Zoe\u0308 Mu\u0308ller\u00a0AG")),
                  with(first_payment, "Velo Atelier", "Zoë Müller AG"));  // macOS, a web page
         QCOMPARE(said("\xb8\xb6\xbf\xee\xd5\xcb\xba\xc5,\xca\xd5\xbf\xee\xd5\xcb\xba\xc5,\xca\xd5\xbf\xee\xbb\xa7\xc3\xfb,"
-                      "\xbd\xf0\xb6\xee\n1001000099990001234,6222000099990001234,\xd5\xc5\xce\xb0,5000.00\n"),
+                      "\xbd\xf0\xb6\xee\n1001000099990001234,6222000099990001234,\xd5\xc5\xce\xb0,5000.00\n",
+                      in("gb18030")),
                  std::string("1001000099990001234 > 6222000099990001234 5000.00 CNY 张伟"));
     }
 
@@ -167,8 +172,8 @@ class CsvLayoutTest : public QObject {
             QVERIFY2(paid(written).find("formatted as an amount") != std::string::npos, written);
         QVERIFY(paid("12.34.56.789").starts_with(from_iban + " > 12.34.56.789 "));
         QVERIFY(paid("########").find("too narrow") != std::string::npos);
-        QVERIFY(remarks_of(header_line + "\n" + with(first_row, to_iban, "6222020200012340000") + "\n")
-                    .find("only zeros from its 16th digit") != std::string::npos);
+        const auto rounded = workload::read_csv(header_line + "\n" + with(first_row, to_iban, "6222020200012340000"), "list.csv");
+        QVERIFY(rounded && rounded->orders.at(0).doubts.at(0).kind == base::DoubtKind::zeros);
     }
 
     void references_have_140_characters_and_more_in_every_script() {

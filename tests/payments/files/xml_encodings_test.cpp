@@ -60,11 +60,11 @@ class XmlEncodingsTest : public QObject {
         QCOMPARE(payee(sample_in("GB18030", "\xc4\xa3")), QString("模"));  // two bytes are ambiguous, so the declaration decides
     }
 
-    void invalid_utf_8_is_rejected_with_the_likely_cause() {
+    void invalid_utf_8_is_rejected_with_its_line() {
         for (const std::string& text :
              {sample_in("UTF-8", "Caf\xe9 M\xfcller"), replaced_in(sample_in("UTF-8", "Caf\xe9 M\xfcller"), " encoding=\"UTF-8\"", "")}) {
             const QString why = payee(text);
-            for (const char* part : {"line 5: not valid UTF-8", "probably windows-1252", "Café", "Save it as UTF-8"})
+            for (const char* part : {"line 5: the text is not valid UTF-8", "declare its encoding"})
                 QVERIFY2(why.contains(part), qPrintable(why));
         }
     }

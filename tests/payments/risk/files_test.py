@@ -48,7 +48,7 @@ def files_read_the_same_however_they_were_saved(backtest):
         equal(backtest(change(rules), SMALL), expected)
         equal(backtest(rules, change(SMALL)), expected)
     for entry in "bob", "bob@BLACLUL0":
-        equal(backtest(f"block mules {entry}", HEADER + "2026-01-05,ANA,bob@BLACLUL0XXX,1,1\n")["rejected"]["payments"], 1)
+        equal(backtest(f"block mules {entry}", HEADER + "2026-01-05,ANA,bob@BLACLUL0XXX,1.00,1\n")["rejected"]["payments"], 1)
     equal(backtest(rules, SMALL.replace(",1\n", ",1.0\n").replace(",0\n", ",0.0\n")), expected)
     equal(backtest(rules, "Export, January\n" + SMALL.upper().replace(",", ";").replace(".", ",").replace("1250", "1.250").replace("09:00:00Z", "10:00:00+01:00")), expected)
 

@@ -163,7 +163,7 @@ def a_repayment_that_was_scheduled_before_the_payout_ends_the_collection(bank):
     bank("account", "set", "IN-EUR", "--max-balance", 1, "--reason", "test")
     bank(*terms("CAR", "EUR", 30000, "12", 3), codes=(0, 1))
     expect_loan(bank, "CAR", state="failed")
-    bank("account", "set", "IN-EUR", "--max-balance", 0, "--reason", "test")
+    bank("account", "set", "IN-EUR", "--max-balance", "none", "--reason", "test")
     bank.pay("early", 300, "--execution-date", "2056-02-10", payee="A/loan-CAR")
     bank(*terms("CAR", "EUR", 30000, "12", 3), codes=(0, 1))
     bank.expect_balances({"IN-EUR": 30000})

@@ -260,8 +260,7 @@ void FilePage::showHead() {
     m_head->setRight(waiting.isEmpty()
                          ? QString()
                          : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file queued"), tr("%1 more files queued")));
-    m_answers->setVisible(m_run.canMap() && m_run.file() && m_run.stage() != Stage::Uncovered &&
-                          (!m_run.file()->ignored.empty() || !m_run.readings().answers.encoding.empty()));
+    m_answers->setVisible(m_run.canMap() && m_run.file() && (!m_run.file()->ignored.empty() || !m_run.readings().answers.encoding.empty()));
     m_map->setVisible(m_run.canMap() && !m_run.needsSheet());
     m_map->setText(m_mapping ? tr("Cancel mapping") : tr("Map columns"));
     m_next->setVisible(!waiting.isEmpty());

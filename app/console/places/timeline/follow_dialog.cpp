@@ -153,7 +153,8 @@ void FollowDialog::carryOut(const std::string& answeredKey) {
         [one = *payment, answeredKey](client::OperatorClient& c) {
             return feed::sendNoted<client::SubmitReply>(
                 c, {client::request_text(one), one.idempotency_key, {}, answeredKey},
-                [&] { return c.submit(one, std::nullopt, client::Wait::decided); }, [](const auto&) { return true; });
+                [&] { return c.submit(one, std::nullopt, client::Wait::decided); },
+                [](const client::SubmitReply& reply) { return reply.outcome != events::Outcome::none || !reply.parked_until.empty(); });
         },
         [this](const base::Result<feed::Noted<client::SubmitReply>>& noted) {
             setBusy(false);
