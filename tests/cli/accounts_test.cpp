@@ -83,9 +83,9 @@ class AccountsTest : public QObject {
         QStringList how{"--open-accounts", "5000"};
         if (!mapping.isEmpty()) how << "--mapping" << daemon.write("banks.map", mapping.toStdString());
         const auto pay = [&](const char* message, int amount) {
-            const std::string file =
-                transfers_file(message, {{"U-1", "Ann Able", ann.toStdString(), other_number("0001234567"), amount},
-                                         {"U-2", "Bob Baker", bob.toStdString(), other_number("0001234567"), amount / 2}});
+            const std::string file = transfers_file(
+                message, {{message + std::string("-1"), "Ann Able", ann.toStdString(), other_number("0001234567"), amount},
+                          {message + std::string("-2"), "Bob Baker", bob.toStdString(), other_number("0001234567"), amount / 2}});
             return daemon.json(QStringList{"import", daemon.write("us.xml", file)} + how);
         };
         const Answer first = pay("US-1", 100);

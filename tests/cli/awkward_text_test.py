@@ -20,8 +20,8 @@ CONVERTED = ["0001234567", "-1 EUR", "12E3"]
 PAYER, PAYEE, FOREIGN = "0001234567", "shop", "4000123456789010123"
 SECRETS = "Ida Berg", "7,654.32", "7654.32"
 EXPORTS = [("payment", "list"), ("tx", "list"), ("account", "list"), ("events",), ("audit",)]
-# These would run for a long time. Each gets the text in a place where it ends the command, or a limit.
-SHORTENED = {"database drill": ["{}"], "cluster demo": ["--dir=/dev/null/{}"], "traffic": ["--count=1", "--as={}"], "bench commit": ["--protocol={}"],
+# These would run for a long time. Each gets the text in a place where it ends the command, or a limit. The drill takes no text.
+SHORTENED = {"database drill": ["--help"], "cluster demo": ["--dir=/dev/null/{}"], "traffic": ["--count=1", "--as={}"], "bench commit": ["--protocol={}"],
              "bench log": ["--events={}"], "explore": ["--protocol={}"], "cost": ["--protocol={}"]}
 
 

@@ -74,6 +74,8 @@ class ImportAccountsTest : public QObject {
         style.other_accounts = true;
         QCOMPARE(import({m_daemon->write("other.xml", tests::pain001_text({{order}}, style))}), QString("now"));
         order.amount.minor = 600;
+        order.refs.end_to_end_id = order.refs.reference = "Another-600";
+        order.refs.uetr.clear();
         std::string text = tests::pain001_text({{order}}, style);
         text = tests::replaced_in(text, "<Id><Othr><Id>phone:+4940123</Id></Othr></Id>", "<Prxy><Id>+49-40123</Id></Prxy>");
         text = tests::replaced_in(text, "<Id><Othr><Id>mail:noor@example.org</Id></Othr></Id>", "<Prxy><Id>noor@example.org</Id></Prxy>");

@@ -65,7 +65,7 @@ class Run:
 
     def load_rules(self, text):
         (self.cluster.directory / "rules.txt").write_text(text)
-        self.cluster.do("risk load rules.txt --reason test")
+        self.cluster.do("risk load rules.txt --allow-weaker-rules --reason test")
 
     def account(self, number, node, holder, minor):
         self.cluster.do(f"account open {number} --node {node} --holder {shlex.quote(holder)} --balance {decimal(minor)}")

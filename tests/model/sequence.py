@@ -39,7 +39,7 @@ def options(**values):
 
 def limit_options(floor=None, ceiling=None, day_limit=None):
     """Command-line options for the limits of the model's accounts."""
-    return options(min_balance=floor, max_balance=ceiling, daily_limit=day_limit)
+    return options(min_balance=floor, max_balance="none" if ceiling == 0 else ceiling, daily_limit="none" if day_limit == 0 else day_limit)
 
 
 class Sequence(Comparison):

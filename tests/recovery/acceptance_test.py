@@ -129,7 +129,7 @@ def a_node_with_a_truncated_write_ahead_log_acknowledges_nothing(bank):
 
 
 def the_json_lists_each_lifted_item(bank):
-    bank.ctl("risk", "load", "early.risk", *WHY)
+    bank.ctl("risk", "load", "--allow-weaker-rules", "early.risk", *WHY)
     equal(bank.submit("rent", "payer", "shop", 32, "--execution-date", "2056-03-01").exit_code, 0)
     users = outdate_the_users_file(bank)
     bank.stop()

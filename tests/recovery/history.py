@@ -28,7 +28,7 @@ FILES = {"early.risk": "block mules nobody\n", "late.risk": "block mules mule\n"
 EARLY_CONTROLS = [("settle", "agent", "C"), ("account", "freeze", "cold", *WHY), ("account", "set", "former", "--alias", PHONE, *WHY),
                   ("risk", "load", "early.risk", *WHY), ("type", "load", "early.types", *WHY), ("subscription", "add", "early"),
                   ("alert-rule", "add", "early", "--when", "count>1000"), ("user", "add", "ben", "--token-file", "ben.token")]
-LATE_SETTINGS = [("risk", "load", "late.risk", *WHY), ("type", "load", "late.types", *WHY), ("subscription", "add", "late"),
+LATE_SETTINGS = [("risk", "load", "late.risk", "--allow-weaker-rules", *WHY), ("type", "load", "late.types", *WHY), ("subscription", "add", "late"),
                  ("alert-rule", "add", "late", "--when", "count>1000"), ("user", "remove", "ben")]
 LATE_CONTROLS = [("account", "close", "closed", *WHY), ("account", "set", "limited", "--daily-limit", 10, *WHY), ("account", "set", "former", "--alias", "", *WHY),
                  ("account", "set", "owner", "--alias", PHONE, *WHY), ("settle", "cap", "A", 2000), ("account", "freeze", "frozen", *WHY)]

@@ -52,7 +52,7 @@ def a_freeze_survives_the_loss_of_a_disk_and_its_mirrors(cluster):
 
 def a_failover_needs_no_review_but_lost_settings_do(cluster):
     (cluster.directory / "rules").write_text("block mules B-000001\n")
-    cluster.retry("risk", "load", "rules", *WHY)
+    cluster.retry("risk", "load", "--allow-weaker-rules", "rules", *WHY)
     cluster.primary().kill()
     cluster.primary()
     expect_items(cluster)
@@ -65,7 +65,7 @@ def a_failover_needs_no_review_but_lost_settings_do(cluster):
     cluster.wait_until_healthy()
     expect_refusal(cluster, "B-000001", "risk.txt is missing")
     expect_items(cluster, "risk.txt")
-    cluster.retry("risk", "load", "rules", *WHY)
+    cluster.retry("risk", "load", "--allow-weaker-rules", "rules", *WHY)
     expect_items(cluster)
     expect_refusal(cluster, "B-000001", "not permitted")
     cluster.retry("submit", "--key", "valid", "--from", "B-000002", "--to", "A-000001", "--amount", 1)

@@ -165,7 +165,7 @@ def a_lost_opening_balance_is_not_called_balanced(bank):
 
 def nothing_is_approved_without_the_users_file(bank):
     (bank.directory / "holding.risk").write_text("rule odd 60 amount:77\n")
-    bank.ctl("risk", "load", "holding.risk", *WHY)
+    bank.ctl("risk", "load", "--allow-weaker-rules", "holding.risk", *WHY)
     bank.ctl("user", "add", "cy", "--permissions", "approve", "--token-file", "cy.token")
     assert bank.submit("held", "rich", "shop", 77).json["held"]
     bank.stop()

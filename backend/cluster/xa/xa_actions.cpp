@@ -29,6 +29,11 @@ recovery::Request request_for(const RecordedId& recorded, OrderKind kind) {
     return request;
 }
 
+base::Error namesake_error(const base::Error& conflict) {
+    return base::failed_precondition(msg("%1. If they are unrelated, use `indoubtctl branches resolve` with %2", conflict.message,
+                                         base::doubt_words(base::DoubtKind::namesake).option));
+}
+
 runtime::OutAnswer answer_for(const base::Xid& xid, const base::Result<>& result) {
     runtime::OutAnswer answer;
     answer.xid = xid;
@@ -56,9 +61,7 @@ base::Result<> XaHost::check_order(const base::Xid& xid, OrderKind kind, const s
     if (!outcomes) return outcomes.error();
     const recovery::Outcome& outcome = outcomes->front();
     if (!outcome.error) return base::Ok{};
-    if (outcome.namesake_conflict)
-        return base::failed_precondition(msg("%1. If they are unrelated, use `indoubtctl branches resolve` with %2", outcome.error->message,
-                                             base::doubt_words(base::DoubtKind::namesake).option));
+    if (outcome.namesake_conflict) return namesake_error(*outcome.error);
     // The error says to check the data of a vanished branch. The API has no preview, so the next request counts as having seen one.
     if (request.resolution &&
         std::ranges::count(outcome.transaction.branches, recovery::BranchState::vanished, &recovery::Branch::state) > 0) {
@@ -116,7 +119,7 @@ base::Result<> XaHost::resolve(base::NodeId node, const RecordedId& recorded, co
     request.by = {order.note->actor, order.note->reason, order.note->ticket};
     const auto outcomes = m_recovery.resolve(request);
     if (!outcomes) return outcomes.error();
-    if (const auto& error = outcomes->front().error) return *error;
+    if (const auto& error = outcomes->front().error) return outcomes->front().namesake_conflict ? namesake_error(*error) : *error;
     return base::Ok{};
 }
 

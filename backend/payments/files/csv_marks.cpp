@@ -20,12 +20,13 @@ constexpr std::string_view words_cancelled =
     "geannuleerd vervallen ingetrokken verwijderd eliminada 作废 已作废 取消 已取消 撤销 已撤销 已撤回 无效 已删除 ";
 // These count only in a column that has no other meaning, because "Storno" can also be the purpose of a refund.
 constexpr std::string_view words_not_to_pay =
-    " storno stornierung cancel deleted invalid rejected declined refused onhold hold disputed duplicate blocked stopped abgelehnt "
+    " storno stornierung cancel deleted invalid rejected declined refused onhold blocked stopped abgelehnt "
     "zuruckgewiesen gesperrt "
     "angehalten gestoppt refuse refusee rejete bloque suspendu rechazado bloqueado suspendido rifiutato respinto bloccato sospeso "
     "afgewezen geweigerd geblokkeerd rejeitado recusado suspenso 拒绝 已拒绝 驳回 已驳回 冻结 已冻结 暂停 paid alreadypaid bezahlt "
     "bereitsbezahlt gezahlt beglichen erledigt uberwiesen paye payee dejapaye regle pagado pagada pagato pagata saldato betaald "
     "partlypaid partiallypaid partpaid teilbezahlt teilweisebezahlt voldaan liquidado 已付 已支付 已付款 已打款 已转账 已发放 ";
+constexpr std::string_view words_in_remarks = " hold disputed duplicate ";
 constexpr std::string_view names_of_marks =
     " storno paid bezahlt erledigt betaald pagato 已付 已支付 已付款 ";  // column names, in addition to the first list
 // These count in any column and within any text: "cancelled by Anna, do not pay".
@@ -82,6 +83,14 @@ bool begins_with_mark(std::string_view cell) {
     const std::string text = folded(cell), first = text.substr(0, text.find(' '));
     return lists_word(words_cancelled, first) || lists_word(words_not_to_pay, first) || text.starts_with("on hold ") ||
            text.starts_with("already paid");
+}
+
+// "Paid in cash", but not "Paid leave".
+bool begins_with_clear_mark(std::string_view cell) {
+    if (!begins_with_mark(cell)) return false;
+    const std::string text = folded(cell);
+    const auto words = words_of(text);
+    return words.size() < 2 || words[0] != "paid" || lists_word(" in by on via cash ", words[1]);
 }
 
 // Without its accent, the French word could be "payee" or mean wages.
@@ -177,10 +186,13 @@ std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row)
     for (const std::size_t i : header.at[reference])
         if (const std::string word = mark_in(row.fields[i]);
             lists_word(words_cancelled, word) || lists_word(words_paid, word) || forbids(row.fields[i]) ||
-            ((lists_word(words_not_to_pay, word) || begins_with_mark(row.fields[i])) && is_remark_column(header.written[i])))
+            ((lists_word(words_not_to_pay, word) || lists_word(words_in_remarks, word) || begins_with_clear_mark(row.fields[i])) &&
+             is_remark_column(header.written[i])))
             return i;
     for (const std::size_t i : header.unused)
-        if (marks_row(header.written[i], row.fields[i])) return i;
+        if (marks_row(header.written[i], row.fields[i]) ||
+            (lists_word(words_in_remarks, mark_in(row.fields[i])) && is_remark_column(header.written[i])))
+            return i;
     return std::nullopt;
 }
 

@@ -94,7 +94,8 @@ class CorrectionSearch {
         const bool dates_differ = row.date && earlier.date && row.date != earlier.date;
         if (!is_recent(row, one) || dates_differ || row.money == earlier.money || !may_be_one_account(row.payee, earlier.payee))
             return false;
-        const bool reference_identifies = !row.reference.empty() && (!have_other_ids(row, earlier) || has_number(row.reference));
+        const bool reference_identifies = !row.reference.empty() && (!have_other_ids(row, earlier) || has_number(row.reference) ||
+                                                                     (row.date && row.date == earlier.date));
         return reference_identifies || m_repeated_files.contains(earlier.message_id);
     }
 

@@ -6,7 +6,7 @@
 //   suspected duplicate  - the same UETR, at any time
 //                        - the same end-to-end id within 5 days, unless one of the two files gives it to several payees
 //                        - the same payee and reference within 5 days, unless the two have different execution dates. If they have
-//                          no reference, or different ids and a reference without a number, the file must also repeat the earlier one.
+//                          no reference, or different ids, no date and no number in it, the file must also repeat the earlier one.
 //                        - the same end-to-end id, or payee and numbered reference, as a row that is still scheduled for another date
 #pragma once
 #include "service/payments/duplicates.h"

@@ -123,7 +123,8 @@ def check(programs, fixture):
 
         for name, content in FILES.items():
             (bank.directory / name).write_bytes(content)
-            equal((name, [row["duplicate"] for row in bank("import", name)["results"]]), (name, [True, True]))
+            encoding = ["--encoding", Path(name).stem] * name.startswith("windows")
+            equal((name, [row["duplicate"] for row in bank("import", name, *encoding)["results"]]), (name, [True, True]))
         bank.pay("same-bank", 2, "--wait", "applied", payee=f"12345678@{STORED_BANK}")
         for key in "order-1", "order-3":  # The first is a retry.
             call_as_shop(bank, key, 3000)

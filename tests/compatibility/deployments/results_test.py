@@ -5,6 +5,7 @@ That release made bank A pay 9,000.00 EUR for a payment that was closed as unpai
 longer settle in EUR.
 """
 import os
+import re
 import sys
 from pathlib import Path
 
@@ -199,7 +200,7 @@ def check(programs, fixture):
             else:
                 check_corrections(bank, check_results(bank))
             assert os.fstat(history.fileno()).st_nlink == 1, "the history file was replaced"
-        assert "is being rebuilt" not in bank.process.output(), bank.process.output()
+        assert not re.search("(?<!-index) is damaged|history.* is being rebuilt", bank.process.output()), bank.process.output()
         assert bank("log", "verify")["whole"]
 
 

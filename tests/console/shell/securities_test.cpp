@@ -123,7 +123,7 @@ class SecuritiesTest : public QObject {
         QVERIFY(answers("2026-02-03 or 2026-03-02", "margin.choice2") && answers("\"North\"", "margin.choice1"));
         QTRY_VERIFY(tests::resultOf(*m_console).contains("nothing is rounded"));
         m_console->find<QComboBox>("margin.rounding")->setCurrentText("Half up");
-        QVERIFY(tests::confirm(*m_console, "margin"));
+        QVERIFY(tests::confirm(*m_console, "margin") && answers("more than 20 percent", "margin.choice1"));
         QTRY_COMPARE(m_console->row("margin.rows", "Ida"), QString("Ida | −265.63 EUR | −265.63 EUR | to collect"));
         for (const char* shown : {"Margin of 2026-03-02", "more than 20 percent", "ignored column", "keeps 0.01 EUR"})
             QVERIFY2(tests::resultOf(*m_console).contains(shown), shown);

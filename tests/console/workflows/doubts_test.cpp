@@ -121,7 +121,7 @@ class DoubtsTest : public QObject {
     void checkUnfinishedRequest() {
         QTRY_VERIFY(m_console->feed().newest().account(base::NodeId::of("A"), "BEN"));
         QVERIFY(m_console->context().commands->run("payment.new") && tests::appears(*m_console, "newPayment"));
-        for (const auto& [name, holder] : {std::pair{"newPayment.from", "Ida "}, {"newPayment.to", "Ben "}}) {
+        for (const auto& [name, holder] : {std::pair{"newPayment.from", "A  Ida "}, {"newPayment.to", "A  Ben "}}) {
             auto* box = m_console->find<QComboBox>(name);
             box->setCurrentIndex(box->findText(holder, Qt::MatchStartsWith));
         }
@@ -129,6 +129,7 @@ class DoubtsTest : public QObject {
                 m_console->type("newPayment.payeeName", "Lena Vogt"));
         {
             const auto payment = m_console->find<QWidget>("newPayment.pay")->property("payment").value<std::shared_ptr<events::Payment>>();
+            QVERIFY(payment);
             client::KeyNote earlier(client::request_text(*payment));
             QVERIFY(earlier.unfinished(m_console->client()).ok() && earlier.write("earlier").ok());
         }

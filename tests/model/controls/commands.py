@@ -78,7 +78,7 @@ class Commands(Sequence):
     def load(self, **changes):
         self.model.file = replace(self.model.file, **changes)
         self.write_file("rules.txt", self.model.file.lines())
-        self.do("risk", "load", "rules.txt", "--reason", "test")
+        self.do("risk", "load", "--allow-weaker-rules", "rules.txt", "--reason", "test")
         self.wait_for_history()
 
     def wait_for_history(self):
@@ -121,11 +121,11 @@ class Commands(Sequence):
         self.write_file(name := self.new_name("file") + ".csv", [header, *lines])
         return name
 
-    def import_rows(self, rows, **layout):
+    def import_rows(self, rows, *options, **layout):
         """Returns the results, each with what the preview has predicted."""
         name = self.write_rows(rows, **layout)
-        preview = self.do("import", name, "--dry-run")["rows"] if "preview" in self.features else []
-        reply = self.run_command("import", name)
+        preview = self.do("import", name, "--dry-run", *options)["rows"] if "preview" in self.features else []
+        reply = self.run_command("import", name, *options)
         if "results" not in reply.json:
             raise Failure(f"the import failed with {reply}")
         self.transcript += [f"    # {row['id']}: {row['reason']}" for row in reply.json["results"] if row["reason"]]

@@ -264,8 +264,9 @@ class ControlSequence(Commands):
         for together, bic_column in product([True] if names == NAMESAKES["case and punctuation"] else [False, True], (0, 1)):
             id, request = self.new_name("ROW"), self.transfer(payer, payer)
             rows = [(id, replace(request, payee=name)) for name in self.random.sample(names, 2)]
+            options = [] if together else ["--allow-duplicates"]  # The same ID for another account may be a correction.
             for file in [rows] if together else [rows[:1], rows[1:]]:
-                self.compare_results("import", [request for _, request in file], self.import_rows(file, bic_column=bic_column))
+                self.compare_results("import", [request for _, request in file], self.import_rows(file, *options, bic_column=bic_column))
 
     def pay_iban_without_bank(self):
         """The service cannot know where an external IBAN is. It must ask for the bank, and not offer to open the account elsewhere."""

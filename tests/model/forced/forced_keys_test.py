@@ -82,7 +82,7 @@ def main():
     may_crash = arguments.protocol.startswith("2pc")  # Other protocols finish a payment without its coordinator.
     with running_service(arguments) as service:
         (service.directory / "rules").write_text("rule large 60 amount>=500\n")
-        eventually(lambda: service.do("risk", "load", service.directory / "rules", "--reason", "test"), retrying=UNAVAILABLE)
+        eventually(lambda: service.do("risk", "load", "--allow-weaker-rules", service.directory / "rules", "--reason", "test"), retrying=UNAVAILABLE)
         cases, seen = [], Counter()
         for number, (_, entry, outcomes, decision, ending) in enumerate(planned):
             crashes = may_crash and rng.random() < 0.5

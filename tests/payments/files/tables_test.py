@@ -86,7 +86,7 @@ def outcome(bank, command, convention):
         done = bank.run("--json", *arguments, codes=(0, 2))
         reply = done.json
         error = reply.get("error", {}).get("message", "")
-        asked = [option for option, word in answers(convention).items() if f"{option} {word * (option != '--encoding')}" in error and option not in arguments]
+        asked = [option for option, word in answers(convention).items() if (option if option == "--encoding" else f"{option} {word}") in error and option not in arguments]
         if not asked:
             return reply, "\n".join([error, *reply.get("warnings", []), *reply.get("remarks", []), done.messages])
         arguments += [asked[0], answers(convention)[asked[0]]]
@@ -138,6 +138,8 @@ def a_damaged_cell_is_harmless_or_named(bank):
                     keeps_empty_ends = container == "csv" and convention["row end"] != "trimmed"
                     if name == "accounts" and not keeps_empty_ends and edit(rows[row], column)[column:] in ([7, None], [250, None]):
                         continue  # The result is a clean file in which this account has a balance.
+                    if (header[column], edit(rows[row], column)[column:]) in [("balance", [0]), ("balance", [0, "North"])]:
+                        continue  # The result is a clean file in which this account is empty.
                     content, first = write_table(header, rows, convention, chance, lambda index, cells: edit(cells, column) if index == row else cells)
                     (bank.directory / name).write_bytes(content)
                     reply, messages = outcome(bank, command, convention)

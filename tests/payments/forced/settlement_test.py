@@ -189,7 +189,7 @@ def a_dismissed_repayment_is_not_repeated(bank):
     bank("settle", "fund", "A", 1000)
     xid = forced(bank, ("settle", "repay", "A", 100), "type:guarantee-repayment", "commit", "rollback", "A")
     forget(bank, xid, "A")
-    matches("book its correction", bank("settle", "repay", "A", 100, codes=(1,))["error"]["message"])
+    matches("book its correction", bank("settle", "repay", "A", 100, "--pay-again", codes=(1,))["error"]["message"])
     correct(bank, xid, "paid")
     matches("only 0.00 EUR", bank("settle", "repay", "A", 100, codes=(1,))["error"]["message"])
     bank.expect_balances({"C/for-A": 90000, "A/at-C": -90000, "A/owes-fund": 0})

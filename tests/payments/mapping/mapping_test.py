@@ -87,7 +87,7 @@ def mistakes(bank):
     rejected(bank, "direct debits", text.replace("Other", "Mandate ID"), *BY_POSITION, "--map", "3=ignore")
     equal(check(bank, text.replace("Other", "Type"), *BY_POSITION, "--map", "3=reference")["rows"][0]["code"], "DS02")
     rejected(bank, "XML", "<Document/>", "--minor-units")
-    rejected(bank, "is not a column mapping", text, *BY_POSITION, "--save-map", "list.csv")
+    rejected(bank, "is not a column mapping", text, *BY_POSITION, "--ignore", "Other", "--save-map", "list.csv")
     for saved, cause in [("[columns]\n2=amount", "units"), ("units=cents", "line 1"), ("units=minor\r\nunits=major", "line 2: units is set twice")]:
         (bank.directory / "bad.map").write_text(saved)
         rejected(bank, cause, text, "--map-file", "bad.map")
@@ -100,7 +100,7 @@ def unclear_columns(bank):
     for names, row, mapping in [("IBAN,Gross amount,Net pay", f"{IBAN},9.00,5.00", "Net pay=amount"), ("IBAN,Amount,Amount", f"{IBAN},9.00,5.00", "3=amount"),
                                 ("IBAN,Amount,Total", f"{IBAN},9.00,5.00", "Total=amount"), ("Debtor,IBAN,Amount", f"Ida,{IBAN},5.00", "IBAN=creditor_account"),
                                 ("Lieferantenkonto,Bankkonto,Betrag", f"70012,{IBAN},5.00", "2=creditor_account"),
-                                ("IBAN,Amount,Source cur,Target cur", f"{IBAN},5.00,USD,EUR", "4=currency")]:
+                                ("IBAN,Amount,Source cur,Target cur", f"{IBAN},5.00,USD,EUR", "4=currency,3=ignore")]:
         text = f"{names}\n{row}\n"
         error = check(bank, text, "--currency", "EUR", code=2)["error"]
         assert "--map" in error["message"] and error["needs_mapping"], error
@@ -144,7 +144,7 @@ def dollars_that_were_paid_as_usd(bank):
 
 def another_mapping(bank):
     def counts(columns, *options):
-        report = bank("import", "again.csv", "--map", columns, "--currency", "EUR", *options, codes=(0, 1))
+        report = bank("import", "again.csv", *(f"--ignore={name}" for name in "abcdef"), "--map", columns, "--currency", "EUR", *options, codes=(0, 1))
         return {key: report[key] for key in ("committed", "duplicates", "suspected", "parked", "unknown") if report[key]}
 
     bank.open("SECOND", "B", "0")

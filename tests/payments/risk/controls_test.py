@@ -171,12 +171,12 @@ def rules_that_cannot_match_get_warnings(bank):
     sound = ["*", "type:Withdraw", "hour>22 or hour<6", "amount>5 amount<5.02", "payee:payee", "account:A/fees", "-type:cash", "amount>5 -amount>1EUR",
              "not payer.idle>=0s", "payer.idle>400d", "payee:DE89370400440532013000", "currency:EUR,USD amount>5USD", "payer.sum-30d>10000EUR"]
     (bank.directory / "rules").write_text("".join(f"rule r{number} 1 {text}\n" for number, text in enumerate([*expected, *sound])))
-    warnings = bank("risk", "load", "rules", "--reason", "a test")["warnings"]
+    warnings = bank("risk", "load", "--allow-weaker-rules", "rules", "--reason", "a test")["warnings"]
     assert len(warnings) == len(expected), warnings
     for number, (warning, cause) in enumerate(zip(warnings, expected.values())):
         matches(f"rule r{number}: .*{cause}", warning)
     assert "r11" in rules_of(pay(bank, "assessed", 1))
-    equal(bank("risk", "load", "--default", "--reason", "a test")["warnings"], [])
+    equal(bank("risk", "load", "--allow-weaker-rules", "--default", "--reason", "a test")["warnings"], [])
 
 
 if __name__ == "__main__":

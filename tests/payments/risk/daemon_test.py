@@ -17,7 +17,7 @@ def await_history(bank):
 
 def load(bank, text):
     (bank.directory / "rules").write_text(text)
-    bank("risk", "load", "rules", "--reason", "a test")
+    bank("risk", "load", "rules", "--allow-weaker-rules", "--reason", "a test")
     await_history(bank)
 
 

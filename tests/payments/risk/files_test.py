@@ -55,7 +55,7 @@ def files_read_the_same_however_they_were_saved(backtest):
 
 def bad_input_names_the_cause(backtest):
     def error(*arguments):
-        return backtest(*arguments, codes=(2,))["error"]["message"]
+        return backtest(*arguments, "--allow-shifted-cells", codes=(2,))["error"]["message"]
 
     for rules, cause in (("\nlarge 5 amount>1", "line 2.*begins with rule"), ("rule a amount>1", "points"), ("rule a -1 *", "points"), ("rule a 5", "filter is missing"),
                          ("rule a 5 state:blocked", "cannot use .state"), ("rule a 5 large", "cannot use .large"), ("rule a 5 payer.idl>1d", "payer.idle"),

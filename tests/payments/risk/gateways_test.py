@@ -25,7 +25,7 @@ def main():
         cluster.start()
         primary, standby = cluster.primary(), cluster.standby()
         (cluster.directory / "rules").write_text(RULES)
-        ctl("risk", "load", "rules", "--reason", "a test")
+        ctl("risk", "load", "--allow-weaker-rules", "rules", "--reason", "a test")
         equal(score("one"), 2)
         ctl("tx", "mark", "one", "fraud")
         equal(score("two"), 5)
@@ -44,7 +44,7 @@ def main():
         equal((cluster.directory / "saved/risk.txt").read_text(), RULES)
 
         (cluster.directory / "rules").write_text("rule all 50 amount>0\n")
-        ctl("risk", "load", "rules", "--reason", "a test")
+        ctl("risk", "load", "--allow-weaker-rules", "rules", "--reason", "a test")
         assert ctl("submit", "--from", "A-000001", "--to", "B-000001", "--amount", "1", "--key", "mistake")["held"]
         ctl("--as", "reviewer", "review", "reject", "mistake", "--reason", "not ordered")
         ctl("tx", "mark", "mistake", "good")

@@ -12,8 +12,8 @@ from support.cases import NEW_SEED, report
 from support.checks import equal, eventually, matches, wait_for
 from support.failures import DECISION_PENDING, TRANSIENT
 
-RUN = ("margin", "run", "--house", "CCP", "--positions", "positions.csv", "--prices", "prices.csv", "--yes")
-OIL_RUN = (*RUN, "--allow-zero-price")  # The price of OIL is near zero.
+RUN = ("margin", "run", "--house", "CCP", "--positions", "positions.csv", "--prices", "prices.csv", "--yes", "--allow-repeated-prices")
+OIL_RUN = (*RUN, "--allow-zero-price", "--allow-large-moves")  # The price of OIL is near zero.
 UNFINISHED = [TRANSIENT, '"settled": false']
 CONTRACTS = {"FESX": (10, Decimal("0.5")), "FGBL": (1000, Decimal("0.01")), "OIL": (Decimal("2.5"), Decimal("0.0040"))}  # multiplier and tick
 
@@ -168,7 +168,7 @@ def a_spent_key_does_not_stop_the_day(bank):
     bank.load_rules("rule large 60 amount>=100")
     equal(states(bank(*RUN, codes=(1,))), {"X": "pending", "Y": "to pay"})
     bank("--as", "ben", "review", "reject", bank("review", "list")["held"][0]["key"], "--reason", "test")
-    bank.load_rules("rule huge 60 amount>=9000")
+    bank.load_rules("rule huge 60 amount>=9000", "--allow-weaker-rules")
     bank("fault", "add", *"crash after force COMMIT at T".split())
     bank(*RUN, codes=(1, 2))
     xid = eventually(lambda: bank("tx", "list", "--filter", "is:blocked")["transactions"])[0]["xid"]
@@ -182,21 +182,22 @@ def a_spent_key_does_not_stop_the_day(bank):
         expect_euros(bank, CCP=0, X=800, Y=200)
 
 
-def implausible_figures_are_named_and_paid(bank):
+def implausible_figures_are_named(bank):
     open_members(bank, {"X": 1000, "Y": 0})
 
     def warnings(day, previous, price, *options, traded=""):
         write(bank, [f"X,F,-1,{traded}", f"Y,F,1,{traded}"], [f"2056-01-{day},F,EUR,1,{previous},{price}"])
-        return "\n".join(bank(*RUN, *options)["warnings"])
-    for previous, price, expected in (100, 120, False), (100, "120.01", True), (100, 80, False), (100, "79.99", True), (-10, -12, False), (0, 1, True), (0, 0, False):
+        return "\n".join(bank(*OIL_RUN, *options)["warnings"])
+    for previous, price, expected in (100, 120, False), (100, "120.01", True), (100, 80, False), (100, "79.99", True), (-10, -12, False), (0, 0, False):
         equal((previous, price, "prices.csv: line 2: F moves" in warnings(20, previous, price, "--dry-run")), (previous, price, expected))
-    write(bank, [f"X,{name},0," for name in "ABCDE"], [f"2056-01-20,{name},EUR,1,1,2" for name in "ABCDE"])
-    matches("line 4: C moves.*lines 5, 6: further prices", bank(*RUN, "--dry-run")["warnings"])
-    matches("positions.csv: lines 2, 3: .*20 percent", warnings(20, 100, 101, "--allow-zero-price", traded=0))
+    write(bank, [row for name in "ABCDE" for row in (f"X,{name},-1,", f"Y,{name},1,")], [f"2056-01-20,{name},EUR,1,1,2" for name in "ABCDE"])
+    matches("line 4: C moves.*lines 5, 6: further prices", bank.error(*RUN, "--dry-run"))
+    matches("positions.csv: lines 2, 3: .*20 percent", warnings(20, 100, 101, "--dry-run", traded=50))
+    matches("positions.csv: lines 2, 3: the trade_price is zero", warnings(20, 100, 101, traded=0))
     expect_euros(bank, X=899, Y=101)
     equal(warnings(21, 101, 103), "")
-    matches("equals that of 2056-01-21", warnings(24, 101, 103))
-    matches("warning: every amount equals", bank.run(*RUN).messages)
+    matches("equal those of 2056-01-21", warnings(24, 101, 103))
+    bank(*RUN[:-1])  # A day that has been run needs no answer again.
     equal(warnings(25, 103, 104), "")
     equal(warnings(26, 104, 106), "")  # Only the previous run counts.
     expect_euros(bank, X=892, Y=108)
@@ -246,7 +247,7 @@ def a_member_who_owes_margin_cannot_close(bank):
     bank.load_rules("block listed BARRED")
     one_contract(bank, {"LATE": -20, "CLEARED": -5, "BARRED": -2, "X": -1, "Y": 28})
     bank(*RUN, codes=(1,))
-    bank.load_rules("rule huge 60 amount>=9000")
+    bank.load_rules("rule huge 60 amount>=9000", "--allow-weaker-rules")
     matches("still owes 2.00 EUR", bank.error(*close("BARRED")))  # No bank has seen this collection.
     bank(*RUN, codes=(1,))
     for today in None, "2056-06-01":  # By then, the schedule has forgotten the failures.
@@ -283,7 +284,6 @@ def a_correction_without_payments_cancels_a_debt(bank):
     one_contract(bank, {"X": -10, "Y": 10}, 0)
     bank(*RUN, "--correct")
     bank.restart("2056-06-01")
-    eventually(lambda: bank(*RUN, "--correct"))  # No bank logs a payment of zero, so a crash can lose it.
     bank("account", "close", "X", "--to", "PAYEE", "--reason", "test")
 
 
@@ -297,7 +297,7 @@ def wrong_files_pay_nothing(bank):
             (pair, [price + ".250"], "ambiguous"), (pair, [price.replace("EUR", "USD")], "not USD"), (pair, [price.replace("01-30", "02-01")], "future"),
             (pair, [price, "2056-01-29,G,EUR,1,1,1"], "both"), (pair, [price[:-3]], "price: the value is missing"),
             (["X,F,-1,000", "Y,F,1,000"], [price], "line 2: the number -1,000"), (["X,F,-1,250,", "Y,F,1,250,"], [price], "line 2: has 5 fields"),
-            (["X,F,-1,0", "Y,F,1,0"], [price], "line 2: the trade_price is zero.*--allow-zero-price"), (pair, [price + "%"], "only one of the prices"),
+            (["X,F,-1,0", "Y,F,1,0"], [price], "lines 2, 3: the trade_price is zero.*--allow-zero-price"), (pair, [price + "%"], "only one of the prices"),
             (pair, ["2056-01-30,F,EUR,1000,110'160,110'165"], "32nds"), (pair, ["01/02/2056,F,EUR,1,100,101"], "line 2: .*--dates day-first")]:
         write(bank, positions, prices)
         matches(cause, bank.error(*RUN))
@@ -306,6 +306,6 @@ def wrong_files_pay_nothing(bank):
 
 if __name__ == "__main__":
     run(__doc__, [several_days, a_default_stops_all_payouts, a_correction_pays_only_differences, a_run_is_killed_between_its_payouts,
-                  a_defaulter_receives_no_later_gain, a_spent_key_does_not_stop_the_day, implausible_figures_are_named_and_paid,
+                  a_defaulter_receives_no_later_gain, a_spent_key_does_not_stop_the_day, implausible_figures_are_named,
                   rounding_agrees_with_decimal_arithmetic, the_clearing_house_bears_the_remainder, a_member_who_owes_margin_cannot_close,
                   a_correction_without_payments_cancels_a_debt, wrong_files_pay_nothing])

@@ -54,8 +54,7 @@ def unclear_terms_move_nothing(bank):
         matches(cause, bank.error(*command(**terms)))
     matches("in the past", settle(bank, date="2056-01-30")["detail"])
     bank.open("STRANGER", "B", "0", "EUR")
-    matches("holders differ", bank(*command(seller="STRANGER"), "--dry-run")["trades"][0]["detail"])
-    equal(bank(*command(seller="STRANGER"), codes=(2,))["trades"][0]["state"], "planned")
+    matches("holders differ.*--allow-other-holders", bank.error(*command(seller="STRANGER")))
     matches("cannot be lent", bank.error("loan", "open", "L", "--account", "IN", "--amount", 1200, "--rate", 0, "--months", 2))
     matches("only be debited", bank.error("submit", "--type", "fee", "--from", "OUT", "--amount", 1, "--currency", SAP))
     bank.expect_balances(UNTOUCHED)
@@ -171,7 +170,7 @@ def a_bond_is_priced_in_percent(bank):
     equal(settle(bank, quantity=80, price="99.875%")["state"], "settled")
     bank.expect_balances({"PAYEE": 7990, "IN": 80})
     for title, prices, cause in [("Prices in percent", [99], "line 1: the title"), ("Cancelled trades", [99], "line 1: the title"), ("Lots of 100", [99], "line 1: the title"),
-                                 ("Trades", ["99%", 99], "line 4: only some prices"), ("Trades", ["99%", "9900%"], "line 4: the price is far")]:
+                                 ("Trades", ["99%", 99], "line 4: only some prices"), ("Trades", ["99%", "9900%"], "B-21: the price is far")]:
         rows = [f"B-2{at},2056-01-31,{SAP},8,{price},{','.join(ACCOUNTS.values())}" for at, price in enumerate(prices)]
         (bank.directory / "trades.csv").write_text("\n".join([title, ",".join(header), *rows]))
         matches(cause, bank("trade", "import", "trades.csv", "--dry-run", codes=(0, 2)))

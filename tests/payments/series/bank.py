@@ -51,9 +51,9 @@ class Bank(Daemon):
     def pay(self, key, amount, *options, payer="PAYER", payee="PAYEE", codes=(0,)):
         return self("submit", "--from", payer, "--to", payee, "--key", key, "--reference", key, "--amount", amount, *options, codes=codes)
 
-    def load_rules(self, text):
+    def load_rules(self, text, *options):
         (self.directory / "rules").write_text(text)
-        self("risk", "load", "rules", "--reason", "test")
+        self("risk", "load", "rules", "--reason", "test", *options)
 
     def expect_balances(self, expected):
         eventually(lambda: equal({row["account"]: row["posted_minor"] for row in self("account", "list")["accounts"] if row["account"] in expected}, expected))

@@ -24,7 +24,7 @@ def main():
         ctl("account", "open", "PAYER", "--node", "A", "--holder", "Payer")
         ctl("account", "open", "PAYEE", "--node", "B", "--holder", "Payee")
         (cluster.directory / "rules").write_text(RULES)
-        ctl("risk", "load", "rules", "--reason", "test")
+        ctl("risk", "load", "--allow-weaker-rules", "rules", "--reason", "test")
         ctl("loan", "open", "CAR", "--account", "PAYER", "--amount", "5000", "--rate", "5", "--months", "12")
         keys = [f"rent-{number}" for number in range(6)]  # They are spread over the coordinators.
         for key in keys:
@@ -33,7 +33,7 @@ def main():
         for key in keys:
             assert ctl("submit", "--from", "PAYER", "--to", "MULE", "--amount", "100", "--key", f"mule-{key}")["held"]
         (cluster.directory / "rules").write_text(RULES + "block mules MULE\n")
-        ctl("risk", "load", "rules", "--reason", "test")
+        ctl("risk", "load", "--allow-weaker-rules", "rules", "--reason", "test")
         primary = cluster.primary()
         primary.kill()
         cluster.primary()

@@ -103,10 +103,11 @@ PROBABLE += [(INVOICE, {"name": VELO["name"], "code": "RRTN", "owner": (OWNER[0]
 
 # Invoice fraud: the name and the reference agree, but the account cannot be tied to ours.
 DOMESTIC = INVOICE | {"account": "880042"}
-SAME += [(DOMESTIC, VELO | INVOICE | {"account": "DE02500105170000880042"})]
+SAME += [(DOMESTIC, VELO | INVOICE | {"account": "NL91KSTL0000880042"})]
 OTHER_ACCOUNT = [(DOMESTIC | ids, VELO | INVOICE | ids | {"account": STRANGER["account"]})
                  for ids in ({}, {"end_to_end_id": "E9"}, {"uetr": "7c9e6679-7425-40de-944b-e07fc1f90ae7"})] + [
-    (DOMESTIC, VELO | INVOICE | written) for written in ({"account": "DE02500105170077880042"}, {"account": "DE02500105170000880042", "bic": "COBADEFF"})] + [
+    (DOMESTIC, VELO | INVOICE | written) for written in ({"account": "DE02500105170000880042"}, {"account": "DE02500105170077880042"},
+                                                       {"account": "DE02500105170000880042", "bic": "COBADEFF"})] + [
     (INVOICE, VELO | INVOICE | {"account": account}) for account in ("5400099", "DE12 **** 0099")] + [
     (INVOICE | {"end_to_end_id": "E8"}, {"end_to_end_id": "E8", "name": VELO["name"], "reference": f"INV-1 IBAN {STRANGER['account']}"})]
 PROBABLE += OTHER_ACCOUNT
@@ -131,13 +132,15 @@ def each_way_of_writing_an_entry_gets_its_verdict(daemon):
         daemon.open(verdict, "A")
         ledger, bank = ([line(-index, **(VELO | case[0] if side == 0 else case[1])) for index, case in enumerate(cases, 1)] for side in (0, 1))
         daemon.post(ledger, verdict)
-        result = daemon.reconcile(document(statement(bank)), "--bank-account", ACCOUNT, account=verdict, code=int(verdict == "different"))
+        result = daemon.reconcile(document(statement(bank)), "--bank-account", ACCOUNT, account=verdict, code=int(verdict != "same"))
         found = {row["statement"]["minor"]: "probable" for row in result["probable_matches"]}
-        found |= {row["statement_minor"]: "different" for row in result["differences"]}
+        found |= {row["statement_minor"]: "different" for row in result["differences"] if row["kind"] != "other-account"}
         wrong += [(case, found.get(-index)) for index, case in enumerate(cases, 1) if found.get(-index, "same") != verdict]
         if verdict == "probable":
             matches(rf"(?s){len(cases)} of {len(cases)} entries match \(\d+ probable\).*SEPA transfer 8837261 +INV-1, DE",
-                    daemon.ctl("reconcile", "bank.xml", "--account", verdict, "--bank-account", ACCOUNT))
+                    daemon.ctl("reconcile", "bank.xml", "--account", verdict, "--bank-account", ACCOUNT, codes=(1,)))
+            opened = {row["statement_minor"] for row in result["differences"]}
+            assert opened >= {-index for index, case in enumerate(cases, 1) if case in OTHER_ACCOUNT}, opened
     equal(wrong, [])
 
 
@@ -195,12 +198,24 @@ def a_changed_account_is_named_and_offsets_nothing(daemon):
     daemon.post([line(-500, "E9", **VELO | DOMESTIC), line(700, **VELO | DOMESTIC), *[line(-1, payment_information_id="RUN", **VELO | DOMESTIC)] * 2])
     changed = VELO | INVOICE | {"account": STRANGER["account"]}
     rows = [line(-500, "E9", **changed), line(700, **changed), line(-2, batch="RUN", **changed)]
-    result = daemon.reconcile(document(statement(rows)), "--dry-run", code=0)
+    result = daemon.reconcile(document(statement(rows)), "--dry-run", code=1)
     equal([(row["statement"]["minor"], row["other_account"]) for row in result["probable_matches"]], [(-500, True), (-2, True)])
-    matches(f"paid 5.00 EUR to {STRANGER['account']}, which cannot be tied", daemon.ctl("reconcile", "bank.xml", "--account", ACCOUNT, "--dry-run"))
+    matches(f"The bank paid {STRANGER['account']}", daemon.ctl("reconcile", "bank.xml", "--account", ACCOUNT, "--dry-run", codes=(1,)))
     daemon.reconcile(document(statement([])))
     found = daemon.reconcile(document(statement(rows, day(1))))["differences"]
     equal(sorted(row["ledger_minor"] for row in found if row["ledger_minor"]), [-500, -1, -1])
+
+
+def a_confirmed_account_is_remembered(daemon):
+    daemon.open("880042", "B", "--bank", "KSTLNLA0")
+    changed = VELO | INVOICE | {"account": STRANGER["account"]}
+    daemon.post([line(-500, "E9", **VELO | DOMESTIC)])
+    difference, = daemon.reconcile(document(statement([line(-500, "E9", **changed)])), code=1)["differences"]
+    daemon.ctl("difference", "resolve", difference["id"], "--reason", "confirmed by phone")
+    daemon.restart()
+    daemon.post([line(-600, "E10", **VELO | DOMESTIC)])
+    rows = [line(-500, "E9", **changed), line(-600, "E10", **changed)]
+    equal([row["other_account"] for row in daemon.reconcile(document(statement(rows)), code=0)["probable_matches"]], [False, False])
 
 
 def the_counterparty_may_have_the_same_account_name(daemon):
@@ -283,7 +298,7 @@ def planted_faults_are_found_in_any_order(daemon):
             assert cut - faults <= result["probable"] <= cut, (result["probable"], cut)
 
 
-CASES = [a_changed_account_is_named_and_offsets_nothing,
+CASES = [a_changed_account_is_named_and_offsets_nothing, a_confirmed_account_is_remembered,
          each_way_of_writing_an_entry_gets_its_verdict, equal_payments_are_told_apart, an_entry_for_one_posting_does_not_pass_for_a_similar_one,
          an_entry_that_fits_several_counterparties_is_probable, the_counterparty_may_have_the_same_account_name,
          another_counterparty_is_probable_on_a_mirror_account, differences_keep_their_ids, planted_faults_are_found_in_any_order]

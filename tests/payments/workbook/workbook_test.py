@@ -65,7 +65,7 @@ def layouts_and_strings(check):
     titled = [["Payroll"], [], *ROWS, []]
     check.same(ROWS, plain, by_openpyxl(ROWS), by_xlsxwriter(ROWS, constant_memory=True), by_openpyxl([[], *([None, None, *row] for row in ROWS)]),
                by_openpyxl([*titled, ["Total", None, 3634.86000001]], edit=lambda sheet: sheet.merge_cells("A1:E2")),
-               by_openpyxl([*ROWS[:3], [*ROWS[3], None, "ask Anna"]]), by_openpyxl(ROWS, edit=lambda sheet: sheet.merge_cells("D2:D4")),
+               by_openpyxl([*ROWS[:3], [*ROWS[3], None, "ask Anna about the new address"]]), by_openpyxl(ROWS, edit=lambda sheet: sheet.merge_cells("D2:D4")),
                by_xlsxwriter(ROWS, lambda sheet, book: sheet.write_rich_string("A4", "Ida", book.add_format({"bold": True}), " ", "Berg")),
                patched(plain, "Ida Berg</t>", "Ida_x000D_<![CDATA[Berg]]></t><rPh><t>イダ</t></rPh>", "xl/sharedStrings.xml"),
                patched(plain, r' r="\w+"', ""), patched(patched(plain, r"<(/?)(?=\w)", r"<\1x:"), "xmlns=", "xmlns:x="))
@@ -167,7 +167,7 @@ def subtotals(check):
     expect(patched(patched(shared, "<f>Z1</f>", '<f t="shared" si="0"/>'), "<f>", '<f t="shared" ref="C4:C7" si="0">'), [41, 19] * 2)
     header = ["Name", "Account", "Amount"]
     expect(as_csv([[*header, "Reference"], ["Velo", "OTHER", 5, "a"], ["Velo", "OTHER", 6, "b"], ["Velo Total", "OTHER", 12, ""]]), [5, 6], [12])
-    expect(as_csv([header, *(["Total", "OTHER", amount] for amount in (5, 5, 10)), ["Total Energies", "12345678", 20]]), [5, 5, 10, 20])
+    expect(as_csv([header, *(["Total", "OTHER", amount] for amount in (5, 5, 10)), ["Total Energies", "12345678", 20]]), [5, 5, 20], [10])
     expect(as_csv([header, ["Ida", "12345678", 5], ["Ida", "12345678", 6], ["", "12345678 Total", 11]]), [5, 6], [11])
 
 
@@ -181,13 +181,13 @@ def unlabelled_and_rounded_subtotals(check):
                  "5, 5, 10, 20", "10, 5, 5", "5 a, 5, 5 b", "5 a, 6 b, 11.05", "11 a, 5 b, 6 c, 22 d", "5 rent, 5 rent, 10 rent",
                  "5 Total Energies May, 5 Total Energies June, 10 Total Energies July", "5 R-1 total, 5 R-2 total, 10 R-3 total"]:
         rows = [row.partition(" ")[::2] for row in case.split(", ")]
-        preview = check.preview(as_csv([["Account", "Amount", "Reference"], *(["OTHER", amount.lstrip("!"), text] for amount, text in rows)]))
+        preview = check.preview(as_csv([["Account", "Amount", "Reference"], *(["OTHER", amount.lstrip("!"), text] for amount, text in rows)]), "--allow-totals")
         equal((case, [row["position"] for row in preview["rows"] if row["code"] != "DS02"]),
               (case, [position for position, (amount, _) in enumerate(rows, 1) if "!" not in amount]))
     for column in ("Reference", "Name", "Payment ID"):
         for account, rejected in [("OTHER", True), ("87654321", False)]:
             rows = [["Account", "Amount", column], ["12345678", 5, "a"], ["OTHER", 6, "b"], [account, 11, ""]]
-            equal([row[3] == "DS02" for row in check.payments(as_csv(rows))[1]], [False, False, rejected])
+            equal([row[3] == "DS02" for row in check.payments(as_csv(rows), "--allow-totals")[1]], [False, False, rejected])
 
 
 def skipped_rows_do_not_change_keys(check):
@@ -275,7 +275,7 @@ def other_files_and_limits(check):
 
 def a_list_is_paid_once(check):
     for number, (column, first) in enumerate([("Reference", as_csv), ("Reference", by_openpyxl), ("end_to_end_id", as_csv), ("end_to_end_id", by_openpyxl)]):
-        rows = [["IBAN", "Amount", column], ["OTHER", number + 0.25, 9001], ["OTHER", number + 0.5, "R-2"]]
+        rows = [["IBAN", "Amount", column], ["OTHER", number + 0.25, 9001 + number], ["OTHER", number + 0.5, f"R-{number}"]]
         eventually(lambda: check.import_list(first(rows)).exit_code == 0, retrying=[UNAVAILABLE, ROW_INTERRUPTED])
         for data in (as_csv(rows), by_xlsxwriter([["Copy"], *rows])):
             eventually(lambda: equal([row["fate"] for row in check.preview(data)["rows"]], ["paid_before"] * 2))
