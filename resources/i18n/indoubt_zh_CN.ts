@@ -7884,7 +7884,7 @@
     </message>
     <message>
         <source>Discards your answers for this layout, and asks about every unused column and title.</source>
-        <translation>丢弃你对此版式的回答，并逐一询问未使用的列和标题。</translation>
+        <translation>丢弃您对此版式的回答，并逐一询问未使用的列和标题。</translation>
     </message>
     <message>
         <source>Rows that this file marks as not to be paid, but that are still scheduled: %1. Open each one to cancel it.</source>
@@ -7951,7 +7951,7 @@
     </message>
     <message>
         <source>The file is not in Unicode. Choose the encoding that shows its text correctly. Your answer is kept for files with the same columns.</source>
-        <translation>该文件不是 Unicode 编码。请选择能正确显示其文字的编码。列相同的文件将沿用你的回答。</translation>
+        <translation>该文件不是 Unicode 编码。请选择能正确显示其文字的编码。列相同的文件将沿用您的回答。</translation>
     </message>
 </context>
 <context>

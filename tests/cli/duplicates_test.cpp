@@ -120,8 +120,10 @@ class DuplicatesTest : public QObject {
         QCOMPARE(import_counts(daemon.json({"import", daemon.write("fewer.xml", pain001_text({orders}, {}))})), QString("0 0 3 0 0"));
         for (auto& one : orders) one.refs.message_id = "MSG-4712";
         orders.push_back(order(5));
-        orders.back().refs.reference = "Invoice 5005";  // With that of the removed order, it might correct that.
-        QCOMPARE(import_counts(daemon.json({"import", daemon.write("anew.xml", pain001_text({orders}, {}))})), QString("1 0 3 0 0"));
+        // The new order may correct the removed one.
+        const QString anew = daemon.write("anew.xml", pain001_text({orders}, {}));
+        QCOMPARE(import_counts(daemon.json({"import", anew})), QString("0 1 3 1 1"));
+        QCOMPARE(import_counts(daemon.json({"import", anew, "--allow-duplicates"})), QString("1 0 3 0 0"));
     }
 
     void rows_with_new_instruction_ids_are_suspected_duplicates_until_allowed() {

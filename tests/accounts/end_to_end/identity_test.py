@@ -61,7 +61,7 @@ def banks_in_any_spelling(site):
             legs = [{"node": "A", "kind": "LEG_KIND_DEBIT", "account": PAYER, "amount": amount},
                     {"node": node, "kind": "LEG_KIND_CREDIT", "account": name, "amount": amount}]
             pay(site, {"idempotency_key": f"api-{name}", "amount": amount, "legs": legs})
-        equal(counts(site, [(name, "") for name in names], end_to_end_id="E"), (4, 0, 0))
+        equal(counts(site, [(name, "") for name in names], "--allow-repeated-rows", end_to_end_id=f"E-{node}"), (4, 0, 0))
         eventually(lambda: equal(len(keys_of(site, "") - before), 16))
         keys |= dict.fromkeys(names, keys_of(site, "") - before)
     for name in ("bob@kstlnla0", "880042@COBADEFFXXX", "j.doe@BLACLUL0", "A-000002@hafbdeh0"):

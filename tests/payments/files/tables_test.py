@@ -246,7 +246,7 @@ def further_columns_and_titles_never_change_an_account(bank):
     for column, value in [("Status", "pending review"), ("Remark", "frozen since May"), ("Frozen", "no"), ("Opened on", "2020-01-05"), ("Overdraft limit", "500"), ("Unit", "cents"),
                           ("D/C", "D"), ("IBAN", "DE89370400440532013000"), ("Amount", "7"), ("", "250"), ("Note", "000"),
                           ("kind", "wallet"), ("state", "no-payments-out"), ("Type", "DR"), ("Enabled", "false"), ("Note", "balance in cents")]:
-        content = f"{header},{column}\nN,Ida,A,EUR,5,{value}\n"
+        content = f"{header},{column}\nN,Ida,A,EUR,5.00,{value}\n"
         matches(f'line 2: .*"{value}" may change.*--ignore', accounts_of(bank, content))
         equal(accounts_of(bank, content, "--ignore", column or "#6"), [500])
     matches('line 2: .*"Start".*balance, rename it', accounts_of(bank, "account,holder,bank,currency,Start\nN,Ida,A,EUR,5\n"))

@@ -168,7 +168,7 @@ def a_spent_key_does_not_stop_the_day(bank):
     bank.load_rules("rule large 60 amount>=100")
     equal(states(bank(*RUN, codes=(1,))), {"X": "pending", "Y": "to pay"})
     bank("--as", "ben", "review", "reject", bank("review", "list")["held"][0]["key"], "--reason", "test")
-    bank.load_rules("rule huge 60 amount>=9000", "--allow-weaker-rules")
+    bank.load_rules("rule huge 60 amount>=9000")
     bank("fault", "add", *"crash after force COMMIT at T".split())
     bank(*RUN, codes=(1, 2))
     xid = eventually(lambda: bank("tx", "list", "--filter", "is:blocked")["transactions"])[0]["xid"]
@@ -247,7 +247,7 @@ def a_member_who_owes_margin_cannot_close(bank):
     bank.load_rules("block listed BARRED")
     one_contract(bank, {"LATE": -20, "CLEARED": -5, "BARRED": -2, "X": -1, "Y": 28})
     bank(*RUN, codes=(1,))
-    bank.load_rules("rule huge 60 amount>=9000", "--allow-weaker-rules")
+    bank.load_rules("rule huge 60 amount>=9000")
     matches("still owes 2.00 EUR", bank.error(*close("BARRED")))  # No bank has seen this collection.
     bank(*RUN, codes=(1,))
     for today in None, "2056-06-01":  # By then, the schedule has forgotten the failures.

@@ -51,7 +51,9 @@ class Bank(Daemon):
     def pay(self, key, amount, *options, payer="PAYER", payee="PAYEE", codes=(0,)):
         return self("submit", "--from", payer, "--to", payee, "--key", key, "--reference", key, "--amount", amount, *options, codes=codes)
 
-    def load_rules(self, text, *options):
+    def load_rules(self, text):
+        """A test that replaces its rules means to lift the earlier ones."""
+        options = ["--allow-weaker-rules"] * (self.directory / "rules").exists()
         (self.directory / "rules").write_text(text)
         self("risk", "load", "rules", "--reason", "test", *options)
 

@@ -93,7 +93,7 @@ def an_abandoned_closing_moves_nothing(bank):
     bank.load_rules("block mules PAYEE")
     matches("does not permit", close(bank, codes=(1,))["error"]["message"])
     equal(state(bank), "open")
-    bank.load_rules("rule large 60 amount>=100", "--allow-weaker-rules")
+    bank.load_rules("rule large 60 amount>=100")
     release = hold_the_transfer()
     bank("account", "unfreeze", "PAYER", "--reason", "stays")
     matches("abandoned", bank.error(*release))
