@@ -5460,12 +5460,12 @@
         <translation>%1。请在该服务器上核对数据，然后记录实际结果</translation>
     </message>
     <message>
-        <source>transaction %1 is not in the decision record</source>
-        <translation>事务 %1 不在决定记录中</translation>
-    </message>
-    <message>
         <source>%1. If they are unrelated, use `indoubtctl branches resolve` with %2</source>
         <translation>%1。如果它们互不相关，请使用 `indoubtctl branches resolve` 并加上 %2</translation>
+    </message>
+    <message>
+        <source>transaction %1 is not in the decision record</source>
+        <translation>事务 %1 不在决定记录中</translation>
     </message>
     <message>
         <source>this action does not apply to an XA transaction. After a mixed outcome, correct the data and use `tx forget`</source>

@@ -164,7 +164,7 @@ def an_interrupted_follow_up_is_not_overtaken(cluster):
     following = "submit", "--type", "return", "--of", key, "--code", "AC04", "--amount", 1
     matches("exit_code=1.*unreachable", cluster.ctl(*following))
     victim.start()
-    cluster.retry(*following, retrying="was submitted concurrently")
+    cluster.retry(*following, "--pay-again", retrying="was submitted concurrently")
 
 
 def the_primarys_host_is_dead(cluster):

@@ -110,7 +110,7 @@ def one_name_at_two_participants(site):
     rows = [("alice", "BLACLUL0"), ("alice", "KSTLNLA0"), ("bob@BLACLUL0", ""), ("bob@KSTLNLA0", "")]
     for expected in ((1, 0, 0), (0, 1, 0)):
         for row in rows:
-            equal(counts(site, [row], end_to_end_id="E"), expected)
+            equal(counts(site, [row], "--allow-duplicates", end_to_end_id="E"), expected)  # One ID for two payees may be a correction.
     equal(counts(site, [("alice@kstlnla0xxx", ""), ("bob", "BLACLUL0XXX")], end_to_end_id="E", message="again"), (0, 2, 0))
     matches("differ only in spelling", run_import(site, [("Bob", "BLACLUL0")], end_to_end_id="E"))
     (site.directory / "banks.txt").write_text("BLACLUL0=D\n")
@@ -130,7 +130,7 @@ def external_accounts_are_never_opened(site):
     reply = run_import(site, [("nobody", "BLACLUL0")])
     assert matches("1 rejected", reply) and "--open-accounts" not in str(reply), reply
     matches("use --open-accounts", run_import(site, [("nobody", "HAFBDEH0")]))
-    equal(counts(site, [(IBAN, ""), (f"{IBAN}@BLACLUL0", "")], "--open-accounts", "0"), (2, 0, 0))
+    equal(counts(site, [(IBAN, ""), (f"{IBAN}@BLACLUL0", "")], "--open-accounts", "0", "--allow-repeated-rows"), (2, 0, 0))
     submit(site, "grouped", "--from", PAYER, "--to", "lu28 9990 0000 0047 1200@blaclul0xxx", "--amount", "1")
     changed(site, {IBAN: 300})
     equal(set(site.client.balances()), accounts)

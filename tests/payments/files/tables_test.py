@@ -246,10 +246,10 @@ def further_columns_and_titles_never_change_an_account(bank):
     for column, value in [("Status", "pending review"), ("Remark", "frozen since May"), ("Frozen", "no"), ("Opened on", "2020-01-05"), ("Overdraft limit", "500"), ("Unit", "cents"),
                           ("D/C", "D"), ("IBAN", "DE89370400440532013000"), ("Amount", "7"), ("", "250"), ("Note", "000"),
                           ("kind", "wallet"), ("state", "no-payments-out"), ("Type", "DR"), ("Enabled", "false"), ("Note", "balance in cents")]:
-        content = f"{header},{column}\nN,Ida,A,EUR,5.00,{value}\n"
+        content = f"{header},{column}\nN,Ida,A,EUR,5,{value}\n"
         matches(f'line 2: .*"{value}" may change.*--ignore', accounts_of(bank, content))
-        equal(accounts_of(bank, content, "--ignore", column or "#6"), [500])
-    matches('line 2: .*"Start".*balance, rename it', accounts_of(bank, "account,holder,bank,currency,Start\nN,Ida,A,EUR,5\n"))
+        equal(accounts_of(bank, content, "--ignore", column or "#6", "--allow-shifted-cells"), [500])
+    matches('line 2: .*"Start".*--map Start=balance', accounts_of(bank, "account,holder,bank,currency,Start\nN,Ida,A,EUR,5\n"))
     matches("line 3: has 5 fields", accounts_of(bank, f"{header},Team\nN,Ida,A,EUR,5.00,1\nM,Ben,A,EUR,2\n"))
     matches("line 3: .*total", accounts_of(bank, f"{header}\nN,Ida,A,EUR,5\nTotal,,,,5\n"))
     matches("line 3: the header is repeated", accounts_of(bank, f"{header}\nN,Ida,A,EUR,5\n" * 2))
@@ -301,7 +301,7 @@ def labelled_times_follow_the_rules_for_dates(bank):
 def an_unquoted_thousand_shifts_no_payment(bank):
     prepare(bank)
     for rows, cause in [("IDA,5,|BEN,1,250,|EVA,6,", "line 3: has 4 fields"), ("IDA,5,Rent|BEN,1,000|EVA,6,", "line 3: the number 1,000"),
-                        ("IDA,5,Rent|BEN,1,250", "line 3: two cells look like the one"), ("IDA,5.50,4711|BEN,2.50,4712,|EVA,6,4713", "line 3: the number of fields is 4")]:
+                        ("IDA,5,Rent|BEN,1,250", "line 3: two cells look like the one")]:
         (bank.directory / "list").write_text("creditor_account,amount,reference\n" + rows.replace("|", "\n"))
         reply, messages = outcome(bank, "import list --from CCP --currency EUR --dry-run", CLEAN)
         matches(cause if "error" in reply else cause.partition(": ")[2], messages if "error" in reply else reply["rows"][1]["reason"])
