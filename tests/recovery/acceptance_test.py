@@ -46,8 +46,8 @@ class SmallBank(Bank):
         self.ctl("node", "restart", "A", "--accept-loss", *WHY)
         eventually(lambda: any(row.unopened for row in self.client.rows("ListAccounts", "accounts")))
 
-    def restore(self, account, balance, *options):
-        return self.run("--json", "account", "open", account, "--balance", balance, *options)
+    def restore(self, account, balance, *options, code=0):
+        return self.run("--json", "account", "open", account, "--balance", balance, *options, codes=(code,))
 
     def verify(self, exit_code):
         return self.run("log", "verify", codes=(exit_code,)).output
@@ -222,7 +222,7 @@ def an_opening_balance_that_would_have_been_overdrawn_is_reported(bank):
     bank.pay("out", "payer", "shop", 400)
     bank.pay("back", "shop", "payer", 400)  # The last balance looks possible.
     bank.lose_log()
-    entered = bank.restore("payer", 50)
+    entered = bank.restore("payer", 50, code=1)
     why = "opening balance of 50.00 EUR contradicts the surviving records of account payer: .* overdrawn it to -350.00 EUR"
     matches(why, entered.messages)
     equal(entered.json["contradicted"], True)
@@ -247,11 +247,11 @@ def an_opening_balance_that_is_too_high_is_reported(bank):
     bank.ctl("account", "close", "closed", *WHY)
     bank.lose_log()
     eventually(lambda: equal(bank.json("audit")["complete_until"]["reason"], None))  # The history has been rebuilt.
-    matches("600.00 EUR was rejected for insufficient funds when it would have had 5,000.00 EUR", bank.restore("payer", 5000).messages)
+    matches("600.00 EUR was rejected for insufficient funds when it would have had 5,000.00 EUR", bank.restore("payer", 5000, code=1).messages)
     matches("600.00 EUR was rejected.*recovery accept openings-A", bank.verify(1))
     bank.ctl("recovery", "accept", *WHY)
-    matches("it would hold 350.00 EUR, which is above its maximum balance", bank.restore("capped", 200).messages)
-    matches("it would have been closed with 180.00 EUR", bank.restore("closed", 200).messages)
+    matches("it would hold 350.00 EUR, which is above its maximum balance", bank.restore("capped", 200, code=1).messages)
+    matches("it would have been closed with 180.00 EUR", bank.restore("closed", 200, code=1).messages)
     matches("other accounts are contradicted too", bank.open_items()["openings-A"]["evidence"])
     matches("2 opening balances contradicted", bank.verify(1))
 
