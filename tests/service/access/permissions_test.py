@@ -74,6 +74,8 @@ def verdict(client, method, fields):
     try:
         next(replies, None)
     except grpc.RpcError as error:
+        if method == "SetSharing" and error.code().name in ("CANCELLED", "UNAVAILABLE"):  # An admitted call before it restarts the daemon.
+            return verdict(client, method, fields)
         if error.code().name not in ("INVALID_ARGUMENT", "NOT_FOUND", "FAILED_PRECONDITION"):
             return error.code().name
     finally:
