@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Peer links over mutual TLS. In each test, node A of h1 sends to node B of h2.
+#include <openssl/crypto.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cstdlib>
 #include <thread>
 
 #include "net/hosts/cluster_folder.h"
@@ -109,6 +114,18 @@ class TlsLinkTest : public QObject {
     Q_OBJECT
 
   private slots:
+    // Exit handlers run in reverse order, so this one would run after a cleanup that OpenSSL has registered on its first use.
+    void openssl_is_not_cleaned_up_under_the_threads_of_grpc() {
+        const pid_t child = fork();
+        if (child == 0) {
+            const auto report = [] { std::_Exit(OPENSSL_init_crypto(OPENSSL_INIT_ADD_ALL_DIGESTS, nullptr) == 1 ? 0 : 1); };
+            std::exit(std::atexit(report) == 0 ? OPENSSL_init_crypto(OPENSSL_INIT_ADD_ALL_CIPHERS, nullptr) : 1);
+        }
+        int status = -1;
+        QCOMPARE(waitpid(child, &status, 0), child);
+        QCOMPARE(status, 0);
+    }
+
     void a_server_does_not_start_without_its_port_or_certificate() {
         const ClusterFolder folder;
         Peer b(folder.on("h2"), node_b);
