@@ -251,7 +251,10 @@ class PaymentAdmissionTest : public QObject {
         QCOMPARE(pipeline.answer_to(row_request("A/fees"), true), "rejected: " + why);
         QCOMPARE(pipeline.answer_to(row_request("A/fees")), "rejected: " + why);
         QCOMPARE(pipeline.host.payments.load(), 0);
-        pipeline.admission.submit_internal(tests::transfer("key", "A", "A/fees", "B", "B-1", 40), [](const Progress&) {});
+        const auto answered = std::make_shared<std::atomic<bool>>();
+        pipeline.admission.submit_internal(tests::transfer("key", "A", "A/fees", "B", "B-1", 40),
+                                           [answered](const Progress&) { *answered = true; });
+        QTRY_VERIFY_WITH_TIMEOUT(*answered, 60'000);  // It may wait behind the first payment.
         QCOMPARE(pipeline.submitted_legs(), QString("A/fees -40, B-1 40"));
     }
 
