@@ -119,7 +119,8 @@ bool is_saved_as_utf8(std::string_view bytes, const Encoding& declared) {
 }
 
 std::string normalised(std::string_view text, utf8proc_option_t form) {
-    if (std::ranges::none_of(text, [](char c) { return (c & 0x80) != 0; })) return std::string(text);
+    const unsigned char first_changed = form == UTF8PROC_COMPOSE ? 0xcc : 0x80;  // Everything below U+0300 is composed.
+    if (std::ranges::all_of(text, [first_changed](unsigned char c) { return c < first_changed; })) return std::string(text);
     utf8proc_uint8_t* result = nullptr;
     const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &result,
                                    static_cast<utf8proc_option_t>(UTF8PROC_STABLE | form));

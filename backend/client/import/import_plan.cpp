@@ -224,7 +224,7 @@ static base::Result<> find_paid_unmapped(client::OperatorClient& client, const P
     options.now_ns = now_ns;
     auto earlier = plan_payments(client, unmapped, mapping, options);
     if (!earlier) return earlier.error();
-    const auto answered = compare_with_paid(*client.submit_session(), unmapped, options, *earlier);
+    const auto answered = compare_with_paid(client, *client.submit_session(), unmapped, options, *earlier);
     if (!answered) return answered.error();
     for (const std::size_t i : *answered)
         if (const OrderResult& result = earlier->results[i]; result.earlier)
@@ -239,7 +239,6 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
     Plan& plan = *planned;
     if (file.unmapped)
         if (auto found = find_paid_unmapped(client, *file.unmapped, mapping, options.now_ns, plan); !found) return found.error();
-    if (auto found = find_paid_misread(client, file, options.now_ns, plan); !found) return found.error();
     if (auto found = find_still_scheduled(client, file, plan); !found) return found.error();
     if (options.open_accounts) {
         auto found = find_accounts_to_open(file.orders, *options.open_accounts, false, plan);
@@ -257,8 +256,8 @@ Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan) {
     return found ? std::move(*found) : Openings();
 }
 
-base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& session, const PaymentFile& file,
-                                                         const ImportOptions& options, Plan& plan) {
+base::Result<std::vector<std::size_t>> compare_with_paid(client::OperatorClient& client, client::SubmitSession& session,
+                                                         const PaymentFile& file, const ImportOptions& options, Plan& plan) {
     std::vector<std::size_t> places, answered;
     std::vector<Payment> rows;  // borrowed from the plan, so that a large file is not in memory twice
     for (std::size_t i = 0; i < plan.payments.size(); ++i) {
@@ -273,10 +272,13 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
         return base::Error{answers.error().code,
                            msg("cannot check whether the file was already paid, so nothing was paid: %1", answers.error().message)};
     std::vector<bool> is_new(plan.payments.size());
+    std::vector<std::size_t> unpaid;
     for (std::size_t k = 0; k < places.size(); ++k) {
         const base::Result<client::SubmitReply>& answer = (*answers)[k];
         is_new[places[k]] = answer && answer->outcome == events::Outcome::none && answer->parked_until.empty();
+        if (answer && !answer->duplicate) unpaid.push_back(places[k]);
     }
+    if (auto found = find_paid_misread(client, file, unpaid, options.now_ns, plan); !found) return found.error();
     doubt_repeated_rows(file, is_new, plan);
     const std::string today = date_of_ns(options.now_ns);
     for (std::size_t k = 0; k < places.size(); ++k) {

@@ -46,8 +46,8 @@ Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan);
 
 // Removes from the plan payments that were already paid, those in doubt, scheduled payments that would certainly be rejected, and
 // payments due later today. Returns the rows that now have a result.
-base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& session, const PaymentFile& file,
-                                                         const ImportOptions& options, Plan& plan);
+base::Result<std::vector<std::size_t>> compare_with_paid(client::OperatorClient& client, client::SubmitSession& session,
+                                                         const PaymentFile& file, const ImportOptions& options, Plan& plan);
 
 // The result of a row that is rejected without being submitted.
 OrderResult rejection_of(const PaymentOrder& order, std::string_view code, Text reason);

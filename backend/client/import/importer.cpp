@@ -119,7 +119,7 @@ class Import {
         const auto info = m_client.info();
         const std::int64_t timeout_ms = m_options.patience_ms + (info && !info->hosts.empty() ? kFailoverMs : 0);
         begin(ImportStage::comparing);
-        const auto answered = compare_with_paid(*session, m_file, m_options, m_plan);
+        const auto answered = compare_with_paid(m_client, *session, m_file, m_options, m_plan);
         if (!answered) return answered.error();
         for (const std::size_t i : *answered) settle(i, std::move(m_plan.results[i]));
         const std::vector<Forecast> forecasts = forecast_rows(m_client, m_plan, date_of_ns(m_options.now_ns));

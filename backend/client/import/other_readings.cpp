@@ -55,12 +55,13 @@ base::Result<std::map<std::size_t, OrderResult>> compare_misread(client::Operato
 
 }  // namespace
 
-base::Result<> find_paid_misread(client::OperatorClient& client, const PaymentFile& file, std::int64_t now_ns, Plan& plan) {
+base::Result<> find_paid_misread(client::OperatorClient& client, const PaymentFile& file, const std::vector<std::size_t>& unpaid,
+                                 std::int64_t now_ns, Plan& plan) {
+    if (unpaid.empty() || file.misreadings.empty()) return base::Ok{};
     std::vector<std::size_t> rows;
-    for (std::size_t i = 0; i < plan.payments.size() && !file.misreadings.empty(); ++i)
+    for (std::size_t i = 0; i < plan.payments.size(); ++i)
         if (plan.payments[i]) rows.push_back(i);
-    if (rows.empty()) return base::Ok{};
-    const std::vector<std::size_t> sample = sample_of(file, rows);
+    const std::vector<std::size_t> sample = sample_of(file, unpaid);
     for (const Misreading& misreading : file.misreadings) {
         auto found = compare_misread(client, file, misreading, sample, plan.mapping, now_ns);
         if (found && !found->empty() && sample.size() < rows.size())

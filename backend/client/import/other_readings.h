@@ -5,7 +5,9 @@
 
 namespace indoubt::workload {
 
-// Adds the rows that were paid under one of PaymentFile::misreadings to Plan::read_otherwise.
-base::Result<> find_paid_misread(client::OperatorClient& client, const PaymentFile& file, std::int64_t now_ns, Plan& plan);
+// Adds the rows that were paid under one of PaymentFile::misreadings to Plan::read_otherwise. `unpaid` are the rows that are not known
+// to be paid as they are read now.
+base::Result<> find_paid_misread(client::OperatorClient& client, const PaymentFile& file, const std::vector<std::size_t>& unpaid,
+                                 std::int64_t now_ns, Plan& plan);
 
 }  // namespace indoubt::workload

@@ -129,7 +129,7 @@ base::Result<Preview> preview_file(client::OperatorClient& client, const Payment
     Preview preview;
     for (const auto& [node, lines] : accounts_of_new_payees(file, *plan)) preview.new_payees.push_back({node, lines.size()});
     const auto session = client.submit_session();
-    if (const auto compared = compare_with_paid(*session, file, options, *plan); !compared) return compared.error();
+    if (const auto compared = compare_with_paid(client, *session, file, options, *plan); !compared) return compared.error();
     const std::string today = date_of_ns(options.now_ns);
     const std::vector<Forecast> forecasts = forecast_rows(client, *plan, today);
     Funds funds;
