@@ -67,7 +67,7 @@ inline constexpr std::array<DoubtWords, 16> doubt_table{{
     {DoubtKind::other_holder, "other-holder", "--allow-other-holders", "BE01",
      "Settle although a securities account has another holder", translatable("Settle although the holders differ")},
     {DoubtKind::weaker_rules, "weaker-rules", "--allow-weaker-rules", "NARR",
-     "Load the rules although they lift a control", translatable("Load the weaker rules")},
+     "Load the rules although they lift a control or cannot match", translatable("Load the weaker rules")},
     {DoubtKind::unfinished_request, "unfinished-request", "--pay-again", "AM05",
      "Make another payment, although the earlier one may be paid", translatable("Make another payment")},
     {DoubtKind::namesake, "namesake", "--allow-namesakes", "NARR",

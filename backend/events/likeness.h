@@ -43,6 +43,9 @@ Likeness likeness_of(const Payment& payment);
 // Whether an end-to-end id names a payment, unlike a placeholder such as "N/A" or a short number, which counts the rows of a file.
 bool identifies_payment(std::string_view id);
 
+// Whether a reference can name an invoice or a period, unlike a remark such as "moved to IT".
+inline bool has_number(std::string_view reference) { return reference.find_first_of("0123456789") != std::string_view::npos; }
+
 // What a payment shares with its correction, which has another amount or account. A key is empty if the payment lacks that part.
 struct CorrectionKeys {
     std::string uetr, id;  // each with the payer

@@ -2604,6 +2604,10 @@
         <translation>非负的金额</translation>
     </message>
     <message>
+        <source>it has the UETR of the payment on %1</source>
+        <translation>它的 UETR 与%1的支付相同</translation>
+    </message>
+    <message>
         <source>it repeats the payment on %1</source>
         <translation>它与%1的支付重复</translation>
     </message>
@@ -11136,6 +11140,10 @@
         <translation>“%1”表明此清单不应支付</translation>
     </message>
     <message>
+        <source>"%1" names a later date, but the rows would be paid today; to schedule them, add the column execution_date</source>
+        <translation>“%1”写明了较晚的日期，但这些行将在今天支付；如需预约，请添加 execution_date 列</translation>
+    </message>
+    <message>
         <source>"%1" is %2, but "%3" is %4 and may be the amount to pay</source>
         <translation>“%1”为 %2，但“%3”为 %4，后者可能才是应付金额</translation>
     </message>
@@ -11764,8 +11772,8 @@
         <translation>黑名单 %1 将不再生效</translation>
     </message>
     <message>
-        <source>rule %1 would be replaced by one that cannot match as written: %2</source>
-        <translation>规则 %1 将被一条按其写法无法命中的规则取代：%2</translation>
+        <source>rule %1 cannot match as written: %2</source>
+        <translation>规则 %1 按其写法无法命中：%2</translation>
     </message>
     <message>
         <source>no rule would be enforced any more</source>
@@ -15046,6 +15054,10 @@
     <message>
         <source>the same accounts and amount within 5 days, in a file that repeats an earlier one</source>
         <translation>5 天内账户和金额相同，且文件重复了较早的文件</translation>
+    </message>
+    <message>
+        <source>the same accounts and amount within 5 days, and no ids or numbered reference</source>
+        <translation>5 天内账户和金额相同，且没有标识或带编号的参考号</translation>
     </message>
     <message>
         <source>the same amount, and account names that differ only in spelling</source>

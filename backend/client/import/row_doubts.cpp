@@ -15,7 +15,7 @@ using base::DoubtKind;
 // Rows that share one of these may be the same payment.
 std::vector<std::string> repetition_keys(const PaymentOrder& order, const events::Payment& payment, bool is_remark) {
     events::References refs = order.refs;
-    if (is_remark && refs.reference.find_first_of("0123456789") == std::string::npos) refs.reference.clear();
+    if (is_remark && !events::has_number(refs.reference)) refs.reference.clear();
     std::string accounts;
     for (const events::Leg& leg : payment.legs) {
         const view::AccountId id = view::identity_of(leg);
@@ -28,6 +28,7 @@ std::vector<std::string> repetition_keys(const PaymentOrder& order, const events
     else
         keys = {"n" + accounts + refs.end_to_end_id + '\n' + refs.instruction_id + '\n' + amount + '\n' + refs.reference + '\n' +
                 order.execution_date};
+    if (!is_remark && events::has_number(refs.reference)) keys.push_back("i" + accounts + amount + '\n' + refs.reference);
     if (const std::string uetr = events::likeness_of(payment).uetr; !uetr.empty()) keys.push_back("u" + uetr);
     return keys;
 }
@@ -45,18 +46,20 @@ void doubt_repeated_rows(const PaymentFile& file, const std::vector<bool>& is_ne
     for (const bool of_new_rows : {false, true})  // The row that was paid before need not be the first.
         for (std::size_t i = 0; i < file.orders.size(); ++i) {
             if (!plan.payments[i] || is_new[i] != of_new_rows) continue;
-            const PaymentOrder* twin = nullptr;
+            Text evidence;
             for (std::string& key : repetition_keys(file.orders[i], *plan.payments[i], file.references_are_remarks)) {
                 const bool is_uetr = key.starts_with('u');
                 const auto [place, is_first] = latest.try_emplace(std::move(key), i);
                 if (is_first) continue;
-                if (is_uetr || !are_dated_apart(file.orders[place->second], file.orders[i]))
-                    twin = &file.orders[place->second];
+                const PaymentOrder& twin = file.orders[place->second];
+                if (is_uetr)
+                    evidence = msg("it has the UETR of the payment on %1", twin.where);
+                else if (!are_dated_apart(twin, file.orders[i]))
+                    evidence = msg("it repeats the payment on %1", twin.where);
                 else
                     place->second = i;
             }
-            if (twin && of_new_rows)
-                plan.doubts.emplace(i, base::Doubt{DoubtKind::repeated_row, msg("it repeats the payment on %1", twin->where)});
+            if (!evidence.empty() && of_new_rows) plan.doubts.emplace(i, base::Doubt{DoubtKind::repeated_row, std::move(evidence)});
         }
 }
 

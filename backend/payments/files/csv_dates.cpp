@@ -6,6 +6,8 @@
 #include <chrono>
 #include <cstdlib>
 #include <iterator>
+#include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -208,6 +210,31 @@ DateReadings read_date(std::string_view written) {
     // "46374.5" is noon.
     if (numbers.size() == 1 || (numbers.size() == 2 && numbers[0].digits == 5)) return from_digits(numbers[0]);
     return {};
+}
+
+std::vector<DateReadings> single_dates_in(std::string_view sentence) {
+    const std::string text = folded(sentence);
+    std::vector<std::string_view> words = words_of(text);
+    std::erase_if(
+        words, [](std::string_view word) { return lists_word(words_between, word) || word == chinese_year || word == chinese_units[0]; });
+    const auto is_year = [](std::string_view word) { return word.size() == 4 && word.starts_with("20"); };
+    const std::string separator = sentence.contains('/') ? "/" : ".";
+    std::vector<DateReadings> dates;
+    std::optional<std::size_t> end_of_last;
+    for (std::size_t at = 0; at + 3 <= words.size(); ++at) {
+        if (!is_year(words[at]) && !is_year(words[at + 2])) continue;
+        DateReadings date = read_date(base::join(std::span(words).subspan(at, 3), separator));
+        if (date.either().empty()) continue;
+        if (const bool ends_period = end_of_last && at <= *end_of_last + 1; ends_period) {
+            dates.pop_back();
+            end_of_last.reset();
+        } else {
+            dates.push_back(std::move(date));
+            end_of_last = at + 3;
+        }
+        at += 2;
+    }
+    return dates;
 }
 
 Text not_a_date(std::string_view written) {

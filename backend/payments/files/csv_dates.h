@@ -3,6 +3,7 @@
 #pragma once
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/text.h"
 #include "payments/files/payment_file.h"
@@ -21,6 +22,8 @@ struct DateReadings {
     bool is_open() const { return !other().empty(); }
 };
 DateReadings read_date(std::string_view written);
+// The dates with a four-digit year that stand in a sentence, without those that begin or end a period.
+std::vector<DateReadings> single_dates_in(std::string_view sentence);
 Text not_a_date(std::string_view written);  // the error message, with the cause if it is known
 
 // Reads a date such as "27-12-26" with the year last if that is within half a year of `today`. The two candidate years differ, so the other

@@ -95,6 +95,14 @@ void IgnoredSurvey::add_title(const CsvRow& row) {
         title.doubt = Doubt::status;
         title.evidence = at_line(row.line, msg("\"%1\" indicates that this list is not to be paid", fitted(title.name, 100)));
     }
+    const auto is_later = [this](const DateReadings& date) { return std::max(date.either(), date.other()) > m_readings.today; };
+    const bool is_paid_today = !m_readings.today.empty() && !m_header.has(execution_date) && m_header.execution_date.text.empty();
+    if (title.doubt == Doubt::none && is_paid_today && std::ranges::any_of(single_dates_in(text), is_later)) {
+        title.doubt = Doubt::status;
+        title.evidence = at_line(row.line, msg("\"%1\" names a later date, but the rows would be paid today; to schedule them, add the "
+                                               "column execution_date",
+                                               fitted(title.name, 100)));
+    }
     title.covered = (title.doubt == Doubt::minor_unit && m_readings.minor_units) ||
                     std::ranges::any_of(m_readings.answers.ignored, [&](const std::string& one) {
                         return title_pattern(one) == pattern && unit_in_title(one) == unit_in_title(title.name);

@@ -83,6 +83,11 @@ std::vector<Text> unmatchable_parts(const Rule& rule, const types::Book& types, 
 
 bool is_enforced(const Rule& rule) { return !rule.hit.shadow; }
 
+const Rule* enforced_rule(const RuleSet& rules, const std::string& name) {
+    const auto found = std::ranges::find_if(rules.rules, [&](const Rule& rule) { return is_enforced(rule) && rule.hit.rule == name; });
+    return found == rules.rules.end() ? nullptr : &*found;
+}
+
 }  // namespace
 
 std::vector<Text> warnings_for(const RuleSet& rules, const types::Book& types, const view::View& view, const events::ClusterShape& shape) {
@@ -102,18 +107,15 @@ Text lifted_control(const RuleSet& in_force, const RuleSet& next, const types::B
     std::set<std::string_view> blocked;
     for (const Rule& rule : next.rules)
         if (is_enforced(rule) && rule.filter.empty()) blocked.insert(rule.outline.accounts.begin(), rule.outline.accounts.end());
-    for (const Rule& old : in_force.rules | std::views::filter(is_enforced)) {
-        const auto successor =
-            std::ranges::find_if(next.rules, [&](const Rule& rule) { return is_enforced(rule) && rule.hit.rule == old.hit.rule; });
-        const auto is_blocked = [&](const std::string& account) { return blocked.contains(account); };
-        if (successor == next.rules.end()) {
-            if (old.filter.empty() && !std::ranges::all_of(old.outline.accounts, is_blocked))
-                return msg("the block list %1 would no longer be enforced", old.hit.rule);
-            continue;
-        }
-        const auto known = std::ranges::to<std::set>(unmatchable_parts(old, types, shape, accounts));
-        for (const Text& part : unmatchable_parts(*successor, types, shape, accounts))
-            if (!known.contains(part)) return msg("rule %1 would be replaced by one that cannot match as written: %2", old.hit.rule, part);
+    const auto is_blocked = [&](const std::string& account) { return blocked.contains(account); };
+    for (const Rule& old : in_force.rules | std::views::filter(is_enforced))
+        if (!enforced_rule(next, old.hit.rule) && old.filter.empty() && !std::ranges::all_of(old.outline.accounts, is_blocked))
+            return msg("the block list %1 would no longer be enforced", old.hit.rule);
+    for (const Rule& rule : next.rules | std::views::filter(is_enforced)) {
+        const Rule* old = enforced_rule(in_force, rule.hit.rule);
+        const auto known = old ? std::ranges::to<std::set>(unmatchable_parts(*old, types, shape, accounts)) : std::set<Text>();
+        for (const Text& part : unmatchable_parts(rule, types, shape, accounts))
+            if (!known.contains(part)) return msg("rule %1 cannot match as written: %2", rule.hit.rule, part);
     }
     const bool ends_control = std::ranges::any_of(in_force.rules, is_enforced) && std::ranges::none_of(next.rules, is_enforced);
     return ends_control ? msg("no rule would be enforced any more") : Text();

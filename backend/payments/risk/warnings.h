@@ -10,7 +10,7 @@ namespace indoubt::risk {
 
 std::vector<Text> warnings_for(const RuleSet& rules, const types::Book& types, const view::View& view, const events::ClusterShape& shape);
 
-// Why `next` would lift a control of the rules in force, perhaps by accident. Empty if there is no such sign.
+// Why `next` would lift a control of the rules in force, or enforce less than it says. Empty if there is no such sign.
 Text lifted_control(const RuleSet& in_force, const RuleSet& next, const types::Book& types, const view::View& view,
                     const events::ClusterShape& shape);
 

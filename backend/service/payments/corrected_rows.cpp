@@ -14,6 +14,7 @@ namespace {
 
 using events::CorrectionKeys;
 using events::EarlierPayment;
+using events::has_number;
 using events::Likeness;
 
 // The same number can name different accounts at two participants or banks.
@@ -21,8 +22,6 @@ bool may_be_one_account(const Likeness::Account& a, const Likeness::Account& b) 
     if (!a.bank.empty() && !b.bank.empty()) return a.bank == b.bank;
     return a.node.empty() || b.node.empty() || a.node == b.node;
 }
-
-bool has_number(const std::string& reference) { return reference.find_first_of("0123456789") != std::string::npos; }
 
 bool have_other_ids(const Likeness& a, const Likeness& b) {
     return events::identifies_payment(a.end_to_end_id) && events::identifies_payment(b.end_to_end_id) && a.end_to_end_id != b.end_to_end_id;

@@ -167,6 +167,9 @@ class Pairing {
         const auto in_file = [](auto fits) { return [fits](const EarlierPayment& one) { return !one.file.empty() && fits(one.like); }; };
         step(DuplicateKind::suspected, nothing, close, By::money, nameless, in_file(no_ids));
         step(DuplicateKind::suspected, nothing, close, By::money, all, in_file(nameless));
+        const auto only_remark = [&](const Likeness& like) { return no_ids(like) && !events::has_number(like.reference); };
+        step(DuplicateKind::suspected, translatable("the same accounts and amount within 5 days, and no ids or numbered reference"), close,
+             By::money, only_remark, in_file(only_remark));
         if (m_left == 0) return;
         // Only the payments of a repeated file count: equal amounts in the files of other days are no sign of a duplicate.
         std::unordered_set<std::string_view> messages;

@@ -10,6 +10,7 @@
 //                        - other ids within 5 days, if the reference is the same, if a row of an earlier file had neither ids nor a
 //                          reference, or if the payment is from a file that this one repeats (the same message id, or a row that was
 //                          paid before; without ids, a row with the same reference)
+//                        - two rows within 5 days that have neither ids nor a number in their references
 //                        - the same row of the same file, whose dates were then read with day and month swapped
 //   new                  everything else, such as two equal invoices in one file, or next month's wages with the same ids and a new date
 // If an account number is known at several banks, the banks must match too. If one side names no bank, a row that otherwise matches is

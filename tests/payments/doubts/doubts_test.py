@@ -150,6 +150,7 @@ def near_misses_are_not_paid(bank):
     plain = "Account,Amount,Currency"
     lists = [[plain + ",Reference", "PAYEE,1.00,EUR,Invoice 17", "PAYEE,2.50,EUR,Invoice 18", "PAYEE,3.50,EUR,January 2056"],
              ["Account,Currency,Amount,Reference", "PAYEE,EUR,5.50,4711", "PAYEE,EUR,1,250"],
+             [HEADER + ",Reference", "PAYEE,6.50,EUR,ROW-A,Invoice 19", "PAYEE,6.50,EUR,ROW-B,Invoice 19"],
              [plain + ",Full name", "PAYEE,6.00,EUR,Lena Vogt"],
              [plain + ",Remarks", "PAYEE,7.00,EUR,", "PAYEE,7.00,EUR,moved to IT"],
              *([plain + ",Notes", f"PAYEE,8.00,EUR,{note}"] for note in ("on hold", "already paid by cheque", "disputed"))]
@@ -157,13 +158,24 @@ def near_misses_are_not_paid(bank):
         write(bank, "list.csv", *lines)
         rows = bank("import", "list.csv", "--from", "PAYER", "--dry-run")["rows"]
         equal((lines, [row["fate"] for row in rows]), (lines, ["now"] * (len(lines) - 2) + ["refused"]))
-    for stop in "already paid", "CANCELLED", "superseded, do not use":
+    for stop in "already paid", "CANCELLED", "superseded, do not use", "to be paid on 25.03.2056", "due March 25th, 2056", "发放于2056年3月25日":
         write(bank, "list.csv", f"Payroll January - {stop}", plain, "PAYEE,9.00,EUR")
         equal(bank("import", "list.csv", "--from", "PAYER", codes=(2,))["error"]["doubt"], "title")
+    for period in "01.01.2056 - 31.01.2056", "1 January 2056 to 31 January 2056", "run of 02.12.2020", "January 2056, 12 employees":
+        write(bank, "list.csv", f"Payroll {period}", plain, "PAYEE,9.00,EUR")
+        equal(bank("import", "list.csv", "--from", "PAYER", "--dry-run")["rows"][0]["fate"], "now")
+    for remark, doubt in ("new hire", None), ("moved to IT", "duplicate"):
+        write(bank, "list.csv", plain + ",Remarks", f"PAYEE,9.50,EUR,{remark}")
+        equal(bank("import", "list.csv", "--from", "PAYER", codes=(0, 1))["results"][0]["doubt"], doubt)
     for header, name in (HEADER, "INV-9"), (plain + ",Reference", "Invoice 10"):
         for date, doubt in ("2056-03-01", None), ("2056-03-15", "duplicate"):
             write(bank, "list.csv", header + ",Execution date", f"PAYEE,{len(name)}.00,EUR,{name},{date}")
             equal(bank("import", "list.csv", "--from", "PAYER", codes=(0, 1))["results"][0]["doubt"], doubt)
+
+
+def a_new_rule_that_cannot_match_is_a_doubt(bank):
+    write(bank, "rules", "block mules PAYE")
+    check_doubt(partial(bank.run, codes=(0, 1, 2)), "weaker-rules", ["risk", "load", "rules", "--reason", "test"], lambda: bool(bank("risk", "list")["rules"]))
 
 
 def zero_never_means_no_limit(bank):
@@ -190,4 +202,4 @@ def a_cancelled_row_says_that_it_is_still_scheduled(bank):
 
 if __name__ == "__main__":
     run(__doc__, [only_its_option_lifts_a_doubt, a_terminal_asks_about_each_doubt, near_misses_are_not_paid, a_typed_name_is_checked, zero_never_means_no_limit,
-                  a_cancelled_row_says_that_it_is_still_scheduled])
+                  a_new_rule_that_cannot_match_is_a_doubt, a_cancelled_row_says_that_it_is_still_scheduled])
