@@ -12,7 +12,7 @@ long_test_packages=(
   default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
   rabbitmq-server redis-server python3-pika python3-redis python3-confluent-kafka
   etcd-server etcd-client nginx haproxy nftables iproute2
-  drbd-utils pacemaker pcs resource-agents systemd
+  drbd-utils pacemaker pacemaker-cli-utils pcs resource-agents systemd
   prometheus prometheus-alertmanager python3-aiosmtpd python3-seccomp python3-yaml restic
   chromium chromium-driver python3-selenium zbar-tools fonts-liberation
   git clang-format clang-tidy-22 mypy

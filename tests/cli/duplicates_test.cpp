@@ -52,7 +52,7 @@ class DuplicatesTest : public QObject {
     Q_OBJECT
   private slots:
     // Guarantee: Importing a file again pays only the rows that have not been paid, even if the file was corrected, sorted or exported
-    // again, but a paid row with a changed amount or account counts as a new payment.
+    // again.
     void a_corrected_row_is_paid_only_when_that_is_allowed() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -90,8 +90,9 @@ class DuplicatesTest : public QObject {
         const QString file = daemon.write("twins.csv", csv({{"I-1"}, {"I-2"}, {"I-2"}}));
         QCOMPARE(import_counts(daemon.json({"import", file, "--allow-repeated-rows"})), QString("3 0 0 0 0"));
         QCOMPARE(import_counts(daemon.json({"import", file})), QString("0 0 3 0 0"));
-        QCOMPARE(import_counts(daemon.json({"import", daemon.write("fourth.csv", csv({{"I-1"}, {"I-2"}, {"I-2"}, {"I-3"}}))})),
-                 QString("1 0 3 0 0"));
+        const QString fourth = daemon.write("fourth.csv", csv({{"I-1"}, {"I-2"}, {"I-2"}, {"I-3"}}));
+        QCOMPARE(import_counts(daemon.json({"import", fourth})), QString("0 1 3 0 1"));
+        QCOMPARE(import_counts(daemon.json({"import", fourth, "--allow-repeated-rows"})), QString("1 0 3 0 0"));
     }
 
     void next_month_s_wages_are_paid() {

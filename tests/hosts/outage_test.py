@@ -193,7 +193,7 @@ def remove_a_user_without_the_standby(cluster):
     primary.stop()
     replace_etcd(cluster)
     bank = next(node for node in standby.nodes if node in "ABC")
-    payment = "submit", "--from", f"{bank}-000001", "--to", "C-000001", "--amount", 1
+    payment = "submit", "--from", f"{bank}-000001", "--to", "C-000001", "--amount", 1, "--pay-again"
     return primary, standby, partial(cluster.ctl, *payment, token=cluster.directory / "ana.token")
 
 

@@ -26,7 +26,7 @@ FILES = {"early.risk": "block mules nobody\n", "late.risk": "block mules mule\n"
          "early.types": "gift debit payer amount; credit payee amount\n",
          "late.types": "gift debit payer amount; fee payer.bank/fees 1.00EUR; credit payee rest\n"}
 EARLY_CONTROLS = [("settle", "agent", "C"), ("account", "freeze", "cold", *WHY), ("account", "set", "former", "--alias", PHONE, *WHY),
-                  ("risk", "load", "early.risk", *WHY), ("type", "load", "early.types", *WHY), ("subscription", "add", "early"),
+                  ("risk", "load", "early.risk", "--allow-weaker-rules", *WHY), ("type", "load", "early.types", *WHY), ("subscription", "add", "early"),
                   ("alert-rule", "add", "early", "--when", "count>1000"), ("user", "add", "ben", "--token-file", "ben.token")]
 LATE_SETTINGS = [("risk", "load", "late.risk", "--allow-weaker-rules", *WHY), ("type", "load", "late.types", *WHY), ("subscription", "add", "late"),
                  ("alert-rule", "add", "late", "--when", "count>1000"), ("user", "remove", "ben")]

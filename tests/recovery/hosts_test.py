@@ -22,7 +22,7 @@ def expect_items(cluster, *names):
 
 def expect_refusal(cluster, payer, cause):
     def refused():
-        reply = cluster.ctl("submit", "--from", payer, "--to", "A-000001", "--amount", 1)
+        reply = cluster.ctl("submit", "--from", payer, "--to", "A-000001", "--amount", 1, "--pay-again")
         if reply.exit_code == 0:
             raise RuntimeError(f"{payer} has paid: {reply}")
         return matches(cause, reply.text)

@@ -18,6 +18,10 @@ namespace {
 constexpr std::size_t token_bytes = 32;
 constexpr std::size_t token_digits = token_bytes * 2;
 
+// gRPC's threads can outlive main(), and crash if OpenSSL frees its state at exit. Only the first call of OpenSSL can prevent that, so it
+// stands in a file that every program links.
+[[maybe_unused]] const int openssl_outlives_main = OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
+
 std::string hexadecimal(const unsigned char* bytes, std::size_t count) { return base::hex_of({reinterpret_cast<const char*>(bytes), count}); }
 
 bool well_formed(std::string_view token) {

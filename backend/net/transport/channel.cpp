@@ -6,7 +6,6 @@
 #include <grpcpp/create_channel.h>
 #include <grpcpp/security/credentials.h>
 #include <grpcpp/security/server_credentials.h>
-#include <openssl/crypto.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -32,9 +31,6 @@ struct Reconnect {
 constexpr Reconnect link_reconnect{20, 250}, calls_reconnect{50, 1000};
 constexpr int connect_timeout_ms = 5000;  // A busy machine or a distant host can need seconds.
 constexpr int window_bytes = 4 << 20;
-
-// gRPC's threads can outlive main(), and crash if OpenSSL frees its state at exit. Only the first call of OpenSSL can prevent that.
-[[maybe_unused]] const int openssl_outlives_main = OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 
 // Is a live process listening at this unix socket? A stale file is not.
 bool answers(const std::string& path) {

@@ -119,7 +119,7 @@ class OwnClusterTest : public QObject {
         QVERIFY(console.type("open.number", "ALICE") && console.type("open.holder", "Alice") && console.type("open.credit", "1000") &&
                 console.press("open.confirm"));
         QTRY_COMPARE(alicesBalance(), 100'000);
-        QVERIFY(importOne("FIRST"));
+        QVERIFY(importOne("INV-1"));
         QTRY_COMPARE_WITH_TIMEOUT(bobsBalance(), 12'000, 30'000);
         QVERIFY(console.press("file.close"));
     }
@@ -127,7 +127,7 @@ class OwnClusterTest : public QObject {
     void crash_the_coordinator_and_roll_back() {
         auto& console = *m_console;
         QVERIFY(console.client().add_fault("hold YES from A to T", "test").ok());  // This keeps the payment undecided until the crash.
-        QVERIFY(importOne("SECOND"));
+        QVERIFY(importOne("INV-2"));
         QTRY_COMPARE_WITH_TIMEOUT(alicesBalance(), 76'000, 30'000);
         QVERIFY(tests::chooseFromMenu(console, Qt::Key_C, {"Nodes", "Crash T"}));
         QTRY_VERIFY(console.feed().newest().node(base::NodeId::of("T"))->state == view::NodeState::down);

@@ -130,7 +130,7 @@ def a_held_payment_needs_its_grant_when_it_is_released(bank):
 
 
 def import_row(bank, name, bic, *options, codes=(0,)):
-    (bank.directory / f"{name}.csv").write_text(f"debtor_account,creditor_account,creditor_bic,amount,currency,reference\nANNA,12345678,{bic},10.00,EUR,{name}\n")
+    (bank.directory / f"{name}.csv").write_text(f"debtor_account,creditor_account,creditor_bic,amount,currency,reference\nANNA,12345678,{bic},10.00,EUR,{name} 1\n")
     return bank("import", f"{name}.csv", *options, codes=codes)
 
 

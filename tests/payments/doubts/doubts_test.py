@@ -178,6 +178,18 @@ def a_new_rule_that_cannot_match_is_a_doubt(bank):
     check_doubt(partial(bank.run, codes=(0, 1, 2)), "weaker-rules", ["risk", "load", "rules", "--reason", "test"], lambda: bool(bank("risk", "list")["rules"]))
 
 
+def a_corrected_row_is_suspected(bank):
+    """Guarantee: A paid row with a changed amount or account is a suspected duplicate if its ID, its reference or the other rows identify it."""
+    for name in "ANA", "BEN", "EVA", "OLE":
+        bank.open(name, "B", 0)
+    for *same, paid, corrected in [("ANA,1.00,EUR,WAGE-1,", "BEN,1.00,EUR,WAGE-1,"), ("EVA,2.00,EUR,,Invoice 7", "EVA,2.50,EUR,,Invoice 7"),
+                                   ("PAYEE,3.00,EUR,,", "OLE,4.00,EUR,,", "OLE,4.50,EUR,,")]:
+        for row, doubt in (paid, None), (corrected, "duplicate"):
+            write(bank, "list.csv", HEADER + ",Reference", *(line.replace("EUR,,", "EUR,NOTPROVIDED,") for line in (*same, row)))
+            equal((row, bank("import", "list.csv", "--from", "PAYER", codes=(0, 1))["results"][-1]["doubt"]), (row, doubt))
+    bank.expect_balances({"ANA": 100, "BEN": 0, "EVA": 200, "OLE": 400})
+
+
 def zero_never_means_no_limit(bank):
     bank("settle", "agent", "C")
     for *command, field in (["account", "set", "PAYER", "--reason", "test", "--daily-limit", "day_limit_minor"],
@@ -202,4 +214,4 @@ def a_cancelled_row_says_that_it_is_still_scheduled(bank):
 
 if __name__ == "__main__":
     run(__doc__, [only_its_option_lifts_a_doubt, a_terminal_asks_about_each_doubt, near_misses_are_not_paid, a_typed_name_is_checked, zero_never_means_no_limit,
-                  a_new_rule_that_cannot_match_is_a_doubt, a_cancelled_row_says_that_it_is_still_scheduled])
+                  a_corrected_row_is_suspected, a_new_rule_that_cannot_match_is_a_doubt, a_cancelled_row_says_that_it_is_still_scheduled])

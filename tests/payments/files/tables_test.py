@@ -140,6 +140,8 @@ def a_damaged_cell_is_harmless_or_named(bank):
                         continue  # The result is a clean file in which this account has a balance.
                     if (header[column], edit(rows[row], column)[column:]) in [("balance", [0]), ("balance", [0, "North"])]:
                         continue  # The result is a clean file in which this account is empty.
+                    if header[column] == "balance" and len(edit(rows[row], column)) == column and convention["row end"] == "separator":
+                        continue  # The last separator leaves the balance empty, which is valid too.
                     content, first = write_table(header, rows, convention, chance, lambda index, cells: edit(cells, column) if index == row else cells)
                     (bank.directory / name).write_bytes(content)
                     reply, messages = outcome(bank, command, convention)

@@ -73,11 +73,11 @@ def nothing_is_paid_unacknowledged(bank):
 
 
 def an_answer_covers_only_what_was_seen(bank):
-    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,30.00,,March")
+    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,30.00,,March 2056")
     equal(len(at_a_terminal(bank, lambda part, value: "ignore", "--ask-again")), 2)
-    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,24.00,,April", "PAYEE,50.00,40.00,Disputed,Bonus")
+    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,24.00,,April 2056", "PAYEE,50.00,40.00,Disputed,Bonus")
     at_a_terminal(bank, lambda part, value: {"Take home": "amount", "Gross pay": "ignore", "Flag": "values", "": "y", "Disputed": "n"}[part if value is None else value])
-    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,25.00,,May")
+    write(bank, "Account,Gross pay,Take home,Flag,Reference", "PAYEE,30.00,25.00,,May 2056")
     equal(at_a_terminal(bank, None), [])
     for rows in ["PAYEE,7,2056-01-10", "PAYEE,1,"], ["PAYEE,9,2056-01-11"]:
         write(bank, "Account,Amount,Date de règlement", *rows)

@@ -134,8 +134,8 @@ def a_blocked_account_gets_no_loan(bank):
 
 
 def customer_accounts_named_like_internal_ones_are_assessed(bank):
-    bank.load_rules("rule savings 60 payer:A/savings amount>=100\n")
     bank.open("A/savings", "A", "500")
+    bank.load_rules("rule savings 60 payer:A/savings amount>=100\n")
     bank.open("B/shop", "B", "0")
     assert bank.pay("named", 100, payer="A/savings", payee="B/shop")["held"]
 

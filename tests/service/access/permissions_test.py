@@ -65,7 +65,7 @@ def calls():
     yield "Pay", {"items": [{"id": 1}, {"id": 2} | LOAN]}, "act|submit,accounts"
 
 
-def verdict(client, method, fields):
+def verdict(client, method, fields, retries=20):
     """Most requests are incomplete, so an error about their content also shows that the caller was admitted."""
     message = SERVICE.methods_by_name[method].input_type
     module = sys.modules[message.file.name.replace(".proto", "_pb2").replace("/", ".")]
@@ -74,8 +74,8 @@ def verdict(client, method, fields):
     try:
         next(replies, None)
     except grpc.RpcError as error:
-        if method == "SetSharing" and error.code().name in ("CANCELLED", "UNAVAILABLE"):  # An admitted call before it restarts the daemon.
-            return verdict(client, method, fields)
+        if retries and error.code().name in ("CANCELLED", "UNAVAILABLE"):  # An admitted ApplyCluster restarts the daemon under later calls.
+            return verdict(client, method, fields, retries - 1)
         if error.code().name not in ("INVALID_ARGUMENT", "NOT_FOUND", "FAILED_PRECONDITION"):
             return error.code().name
     finally:

@@ -73,7 +73,7 @@ class MoneyRiskTest : public QObject {
         constexpr int patience_ms = 30'000;
         tests::ConsoleUnderTest ui(false);
         QVERIFY(ui.untilLive());
-        QVERIFY(ui.client().risk().load("rule all 60 *\nrule typo 5 type:withdrawl\n", {"ana", "a test", {}}, std::nullopt, false).ok());
+        QVERIFY(ui.client().risk().load("rule all 60 *\nrule typo 5 type:withdrawl\n", {"ana", "a test", {}}, std::nullopt, true).ok());
         ui.context().navigator->run(QStringLiteral("money.risk"));
         QTRY_VERIFY_WITH_TIMEOUT(ui.text(QStringLiteral("risk.hint")).contains(QStringLiteral("no payment type \"withdrawl\"")),
                                  patience_ms);
