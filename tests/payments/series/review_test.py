@@ -124,8 +124,8 @@ def texts_say_what_became_of_a_payment(bank):
 
 
 def a_blocked_account_gets_no_loan(bank):
-    bank.load_rules(RULES + "\nblock mules MULE\n")
     bank.open("MULE", "B", "0")
+    bank.load_rules(RULES + "\nblock mules MULE\n")
     terms = "--amount", 5000, "--rate", 5, "--months", 12
     bank("loan", "open", "BAD", "--account", "MULE", *terms, codes=(1,))
     bank("loan", "open", "GOOD", "--account", "PAYEE", *terms)
