@@ -419,6 +419,7 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.node(15, "unconfirmed_at", x.unconfirmed_at);
     v.ids(16, "informed_ids", x.informed);
     v.word(17, "label", x.label, fraud_labels);
+    v.name(18, "batch", x.batch);
     v.shared(20, "reconciliation", x.reconciliation);
 }
 

@@ -49,7 +49,7 @@ enum class ActionKind : std::uint8_t {
 };
 
 struct ApprovalRequest {
-    OrderKind kind = OrderKind::force_rollback;  // or force_commit
+    OrderKind kind = OrderKind::force_rollback;  // or force_commit, or forget
     base::NodeId branch = {};                    // empty: every branch in doubt
     bool all_branches = false;                   // also those that are unreachable now; an approval is then the intent
     bool safe_only = false;                      // of an intent: nothing may be forced
@@ -126,6 +126,7 @@ struct NoteFacts {
     base::NodeId unconfirmed_at = {};     // action: this XA server does not remember the outcome, so the actor has stated it
     FraudLabel label = FraudLabel::none;  // label
     std::shared_ptr<const Reconciliation> reconciliation = nullptr;  // action
+    std::string batch = {};                                          // request: shared by those of one bulk action
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.

@@ -28,10 +28,11 @@ Json to_json(const Rule& rule) {
 }
 
 // Throws a Json::exception if a member is missing or has the wrong type.
-Rule rule_of(const Json& json) {
+Rule rule_of(const Json& json, int format) {
     Rule rule;
     rule.name = json.at("name").get<std::string>();
-    rule.filter = view::migrated_filter(json.value("filter", std::string()));
+    rule.filter = json.value("filter", std::string());
+    if (format == 1) rule.filter = view::migrated_filter(rule.filter);
     rule.when = json.at("when").get<std::string>();
     rule.within_s = json.value("within_s", rule.within_s);
     for (const auto& name : json.value("ring", Json::array())) rule.notify_via.push_back(channel_of(name.get<std::string>()).value());
@@ -49,7 +50,7 @@ base::Result<Book> book_of(const Json& json) {
     for (const auto& one : json.at("rules")) {
         for (const auto& name : one.value("ring", Json::array()))
             if (auto channel = channel_of(name.get<std::string>()); !channel) return damaged(channel.error().message);
-        auto rule = valid(rule_of(one));
+        auto rule = valid(rule_of(one, format));
         if (!rule) return damaged(msg("rule \"%1\": %2", one.at("name").get<std::string>(), rule.error().message));
         const auto severity = severity_of(one.value("severity", std::string()));
         if (!severity) return damaged(severity.error().message);

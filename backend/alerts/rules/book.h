@@ -13,7 +13,7 @@ namespace indoubt::rules {
 
 inline constexpr std::string_view book_file = "rules.json";
 inline constexpr std::size_t book_bytes_max = 1u << 20;
-inline constexpr int book_format = 1;  // increment this when the meaning of the file changes
+inline constexpr int book_format = 2;  // increment this when the meaning of the file changes
 inline constexpr std::uint32_t default_failed_requests_percent = 20;
 
 struct Book {

@@ -208,6 +208,8 @@ class FilterCompiler {
                 return by_route(node, flagged(flag::locks));
             case FilterField::reason:
                 return by_route(node, flagged(flag::refusal));
+            case FilterField::batch:
+                return by_route(node, flagged(flag::acted_on));
             case FilterField::by:
                 return by_route(node, flagged(flag::acted_on | flag::request));
             case FilterField::claimed:

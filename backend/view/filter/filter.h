@@ -8,7 +8,7 @@
 // Times are those of whoever writes the filter, unless they name a zone: at:2026-11-20T09:15Z, at:"09:15:30.221 +01:00".
 //
 // Terms side by side are joined by `and`. Values separated by commas are alternatives. Text fields match anywhere, without
-// regard to case; `*` in a value anchors it (INV-* begins so). An amount without currency means any, and hint() says so.
+// regard to case, and after `=` only as a whole; `*` in a value anchors it (INV-* begins so). An amount without currency means any, and hint() says so.
 // On an event, fields of the payment apply to the payment it belongs to; node, kind, vote, at, since to the event itself.
 //
 // A Filter is a value and may be matched from several threads at once.
@@ -52,8 +52,10 @@ struct FilterContext {
 std::string filter_in_utc(std::string_view text, Zone zone, std::int64_t now_ns);
 // The filter for a reader who does not know who asks: claimed:me names the person.
 std::string filter_naming(std::string_view text, std::string_view actor);
-// A filter that was stored before 0.7.0, when is:rejected meant is:refused, with the same meaning today.
+// A filter that was stored before 0.7.0, when is:rejected meant is:refused and "=" meant ":", with the same meaning today.
 std::string migrated_filter(std::string_view stored);
+// Selects the payments with exactly these keys, references or XIDs, of which each line has one.
+std::string filter_of_names(std::string_view lines);
 
 struct FilterNode;
 using FilterNodePtr = std::shared_ptr<const FilterNode>;

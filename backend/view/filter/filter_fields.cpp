@@ -57,6 +57,7 @@ const std::vector<FilterFieldInfo>& filter_fields() {
         {F::type, "type", T::text, "type:", translatable("payment type, such as transfer or refund")},
         {F::follows, "follows", T::text, "follows:", translatable("idempotency key of the original payment; * for any")},
         {F::meta, "meta", T::text, "meta:", translatable("the caller's metadata, as KEY=VALUE")},
+        {F::batch, "batch", T::text, "batch:", translatable("id of a bulk request for approval")},
     };
     return fields;
 }

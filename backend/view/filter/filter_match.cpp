@@ -73,6 +73,7 @@ bool account_matches(const FilterValue& value, const Transaction& tx, const View
     const std::string& key = value.account;
     const auto one = [&](std::string_view account) {
         if (key.empty()) return !value.needle.empty() && filter_text_matches(value, account);  // a name such as j.doe
+        if (value.from_start && value.to_end) return account_key(account) == key;
         if (value.to_end) return account_ends_with(account, key);
         return value.from_start ? account_key(account).starts_with(key) : account_holds(account, key);
     };
@@ -81,8 +82,7 @@ bool account_matches(const FilterValue& value, const Transaction& tx, const View
     return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), [&](const events::Leg& leg) { return one(leg.name()) || one(leg.account) || is_at_bank(value.name, leg, view); });
 }
 
-bool xid_matches(const FilterValue& value, const Xid& xid) {
-    const std::string full = xid.text();
+bool xid_matches(const FilterValue& value, const std::string& full) {
     const std::string& wanted = value.needle.text();
     if (const auto dots = wanted.find(".."); dots != std::string::npos)
         return full.compare(0, dots, wanted, 0, dots) == 0 && full.ends_with(std::string_view(wanted).substr(dots + 2));
@@ -268,6 +268,8 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         }
         case FilterField::waiting: return within(term, context.view ? static_cast<std::int64_t>(context.view->waiting_count(tx.xid)) : 0);
         case FilterField::by: return (tx.order && any_text(term, tx.order->actor)) || (tx.stored && any_text(term, payment->by));
+        case FilterField::batch:
+            return tx.request && std::ranges::any_of(term.values, [&](const FilterValue& value) { return value.needle.equals(tx.request->facts.batch); });
         case FilterField::claimed:
             return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return claimed_matches(value, tx.claimed_by, context.actor); });
         case FilterField::at: return time_matches(term, tx.begun_hlc, context);
@@ -278,7 +280,7 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
                 if (value.ended) return waited_for(tx, value.ended->cause, value.ended->until_hlc, context.now_hlc, false);
                 return context.view && context.view->waits_for(tx, value.text, context.now_hlc);
             });
-        case FilterField::xid: return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return xid_matches(value, tx.xid); });
+        case FilterField::xid: return std::ranges::any_of(term.values, [full = tx.xid.text()](const FilterValue& value) { return xid_matches(value, full); });
         case FilterField::protocol: return any_text(term, tx.protocol.name);
         // That of a database's transaction says its whole name where others have the payer's: a node's has 8 letters.
         case FilterField::manager: return any_text(term, tx.xid.coordinator.name()) || (payment && payment->legs.empty() && any_text(term, payment->debtor.name));

@@ -25,7 +25,7 @@ enum class FilterField : std::uint8_t {
     state, age, took, node, kind, message, record, vote, amount, currency, held, due, ref, e2e, uetr, file, account, party, bic, reason, is, waiting, by, claimed, at, since, ended, cause, xid,
     protocol, manager, type, follows,
     branch_vote,  // B.vote
-    payer_node, payee_node, refusal, rule, verdict, score, label, meta, result,
+    payer_node, payee_node, refusal, rule, verdict, score, label, meta, result, batch,
     status,       // state: in a filter on payments
     words,        // "free text"
     near,         // only in a filter on payments, so that bulk actions and rules cannot use it
@@ -96,6 +96,7 @@ struct FilterNode {
     NodeId branch;
     std::vector<FilterValue> values;
     const FilterFieldInfo* info = nullptr;  // null for free text
+    bool exact = false;                     // a text field after "="
 };
 
 // The fields of a list that does not hold payments. They take precedence over the usual ones, and an error message offers only them.
@@ -154,6 +155,7 @@ struct FilterToken {
     const FilterFieldInfo* field = nullptr;  // term: null when no field has that name
     Compare compare = Compare::has;
     bool negated = false;                  // state!=blocked
+    bool exact = false;                    // ref=INV-1
     bool closed = true;                    // quotes
 };
 std::vector<FilterToken> tokenize_filter(std::string_view plain, OwnFields own = {});
@@ -190,6 +192,8 @@ std::pair<std::string_view, std::optional<std::string_view>> filter_range(std::s
 // False: `error` says what is wrong with this value.
 bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, Text& error);
 
+// Makes a text value without a star match only the whole text.
+void make_exact(const FilterFieldInfo& field, FilterValue& value);
 bool filter_text_matches(const FilterValue& value, std::string_view text);
 bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency);
 // A term that asks about a payment; `tx` may be any.

@@ -159,6 +159,7 @@ class Parser {
         node->field = field.field;
         node->info = &field;
         node->compare = token.compare;
+        node->exact = token.exact && field.type == FilterType::text;
         std::vector<FilterNodePtr> terms;
         for (FilterPiece piece : pieces) {
             if (piece.text.empty() && token.to < m_text.size() && m_text[token.to] == '(')
@@ -169,6 +170,7 @@ class Parser {
             FilterValue value;
             Text why;
             if (!read_filter_value(*term->info, token.compare, piece, value, why)) return fail(piece.from, piece.to, why);
+            if (term->exact) make_exact(field, value);
             term->values.push_back(std::move(value));
         }
         if (const auto one = filter_pieces_as_one(token, pieces)) {
@@ -262,7 +264,7 @@ std::string text_of(const FilterNode& node, int binding) {
         text = field.name;
         for (std::size_t i = 1; i < node.values.size(); ++i) apart = apart || may_be_one_number(field, node.values[i - 1].text, node.values[i].text);
     }
-    text += word(node.compare);
+    text += node.exact ? "=" : word(node.compare);
     for (std::size_t i = 0; i < node.values.size(); ++i) text += (i ? "," : "") + written(node.values[i].text, true, apart || (node.field == FilterField::claimed && node.values[i].quoted));
     return text;
 }

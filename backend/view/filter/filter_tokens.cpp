@@ -47,6 +47,8 @@ struct FilterOperator {
     std::string_view text;
     Compare compare;
     bool negated = false;
+
+    bool is_exact() const { return compare == Compare::has && !text.starts_with(':'); }
 };
 // Longer operators come first. Equivalents from other query languages are accepted too.
 constexpr FilterOperator filter_operators[] = {
@@ -151,6 +153,7 @@ std::vector<FilterToken> tokenize_filter(std::string_view text, OwnFields own) {
             token.value_at = head.op_at + head.op->text.size();
             token.compare = head.op->compare;
             token.negated = head.op->negated;
+            token.exact = head.op->is_exact();
             at = skip_term(text, token, own);
         } else {
             while (at < text.size() && !is_blank(text[at]) && text[at] != '(' && text[at] != ')' && text[at] != '"') ++at;
@@ -275,6 +278,31 @@ std::string filter_naming(std::string_view written, std::string_view actor) {
     return with_value_replaced(written, FilterField::claimed, "me", '"' + std::string(actor) + '"');
 }
 
-std::string migrated_filter(std::string_view stored) { return with_value_replaced(stored, FilterField::is, "rejected", "refused"); }
+std::string migrated_filter(std::string_view stored) {
+    const std::string text = plain_filter(stored).text;
+    std::string contains;
+    std::size_t copied = 0;
+    for (const FilterToken& token : tokenize_filter(text)) {
+        if (!token.exact || !token.field || token.field->type != FilterType::text) continue;
+        contains += text.substr(copied, token.op_at - copied) + (token.negated ? ":!=" : ":");
+        copied = token.value_at;
+    }
+    return with_value_replaced(copied == 0 ? std::string(stored) : contains + text.substr(copied), FilterField::is, "rejected", "refused");
+}
+
+std::string filter_of_names(std::string_view lines) {
+    std::string references, xids;
+    for (const std::string_view line : split_at(lines, '\n')) {
+        const std::string_view name = without_blanks(line);
+        if (name.empty()) continue;
+        const bool is_xid = Xid::parse(name).ok() || (name.contains("..") && !name.starts_with('.') && !name.ends_with('.') &&
+                                                      name.find_first_not_of("0123456789abcdef.") == std::string_view::npos);
+        std::string& list = is_xid ? xids : references;
+        list += list.empty() ? "\"" : ",\"";
+        for (const char c : name) (list += c == '"' || c == '\\' ? "\\" : "") += c;
+        list += '"';
+    }
+    return base::join({references.empty() ? "" : "ref=" + references, xids.empty() ? "" : "xid:" + xids}, " or ");
+}
 
 }  // namespace indoubt::view

@@ -337,6 +337,12 @@ bool read_written_amount(std::string_view text, WrittenAmount& amount, Text& err
     return false;
 }
 
+void make_exact(const FilterFieldInfo& field, FilterValue& value) {
+    if (value.text.starts_with('*') || value.text.ends_with('*')) return;
+    value.from_start = value.quoted = true;
+    value.to_end = field.name != "bic" || !base::looks_like_bic(value.text);  // The needle of a BIC lacks the branch code.
+}
+
 bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, Text& error) {
     value.text = piece.text;
     value.quoted = piece.quoted;

@@ -60,6 +60,7 @@ bool row_says(const FilterValue& value, const ListedRow& row) {
 bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& row) {
     const auto fits = [&](std::string_view text) { return filter_text_matches(value, text); };
     const auto is_account = [&](std::string_view text) {
+        if (value.from_start && value.to_end) return fits(text) || (!value.account.empty() && account_key(text) == value.account);
         return fits(text) || (!value.account.empty() && account_key(text).find(value.account) != std::string::npos);
     };
     switch (term.field) {

@@ -46,6 +46,7 @@ Holds holds(const FilterNode& term) {
         case FilterField::refusal:
         case FilterField::label:
         case FilterField::by:
+        case FilterField::batch:
         case FilterField::words:
             return Holds::until_it_gets_on;
         case FilterField::node:

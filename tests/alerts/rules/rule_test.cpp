@@ -4,6 +4,7 @@
 #include "alerts/rules/notified_channels.h"
 #include "base/utf8.h"
 #include "support/test_main.h"
+#include "view/filter/filter.h"
 
 using namespace indoubt;
 
@@ -18,6 +19,16 @@ class RuleTest : public QObject {
         const auto book = rules::read_book(R"({"format": 1, "rules": [{"name": "r", "filter": "is:rejected node:B", "when": "count>3"}]})");
         QVERIFY2(book.ok(), book ? "" : book.error().message.c_str());
         QCOMPARE(book->rules.at(0).filter, std::string("is:refused node:B"));
+    }
+
+    void an_equals_sign_keeps_the_meaning_that_it_had_when_it_was_stored() {
+        const std::string rules = R"(, "rules": [{"name": "r", "filter": "ref=INV party!=Velo node=B", "when": "count>3"}]})";
+        const auto older = rules::read_book(R"({"format": 1)" + rules), newer = rules::read_book(R"({"format": 2)" + rules);
+        QVERIFY(older.ok() && newer.ok());
+        const auto meaning = [](const std::string& filter) { return view::Filter::parse(filter).value().to_text(); };
+        QCOMPARE(meaning(older->rules.at(0).filter), std::string("ref:INV not party:Velo node:B"));
+        QCOMPARE(meaning(newer->rules.at(0).filter), std::string("ref=INV not party=Velo node:B"));
+        QCOMPARE(rules::read_book(rules::written(*older)).value().rules.at(0).filter, older->rules.at(0).filter);
     }
 
     void a_threshold_survives_a_round_trip_data() {
