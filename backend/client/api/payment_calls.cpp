@@ -24,6 +24,7 @@ constexpr void visit_fields(V& v, base::In<V, WholeRequest>& x) {
     v.text(7, "ticket", x.ticket);
     v.text(8, "idempotency_key", x.idempotency_key);
     v.text(9, "informed", x.informed);
+    v.text(10, "batch_key", x.batch_key);
 }
 
 struct CloseRequest : WholeRequest {
@@ -41,6 +42,7 @@ constexpr void visit_fields(V& v, base::In<V, CloseRequest>& x) {
     v.text(7, "ticket", x.ticket);
     v.text(8, "idempotency_key", x.idempotency_key);
     v.text(9, "informed", x.informed);
+    v.text(10, "batch_key", x.batch_key);
 }
 
 Result<view::PaymentStory> story_of(OperatorClient& client, const StoryQuery& query) { return call(client, query); }

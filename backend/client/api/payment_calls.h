@@ -24,6 +24,7 @@ struct WholeRequest {
     bool commit = false, preview = false, may_force = false;
     std::string actor = {}, reason = {}, ticket = {}, idempotency_key = {}, informed = {};
     bool closes = false;  // ClosePayment instead: `commit` means paid
+    std::string batch_key = {};
 };
 Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request);
 

@@ -39,13 +39,6 @@ Text obstacle_to_bulk(const view::Transaction& payment, const view::WholeOutcome
     return unknown_amount ? msg("its amount is unknown, so the worst case cannot be shown") : Text();
 }
 
-events::Sums stake_at_banks(const view::Transaction& payment, const std::function<bool(const view::Branch&)>& counts) {
-    events::Stake stake;
-    for (const view::Branch& branch : payment.branches)
-        if (payment.payment && branch.updater && counts(branch)) stake.add_branch(*payment.payment, branch.node);
-    return stake.sums();
-}
-
 Text sums_per_currency(const events::Sums& sums) {
     std::vector<Text> amounts;
     for (const auto& [currency, minor] : sums) amounts.push_back(base::verbatim(base::text(base::Amount{minor, currency}, true)));
@@ -58,6 +51,13 @@ bool concerns_one_payment(const base::Error& error) {
 }
 
 }  // namespace
+
+events::Sums stake_at_banks(const view::Transaction& payment, const std::function<bool(const view::Branch&)>& counts) {
+    events::Stake stake;
+    for (const view::Branch& branch : payment.branches)
+        if (payment.payment && branch.updater && counts(branch)) stake.add_branch(*payment.payment, branch.node);
+    return stake.sums();
+}
 
 std::string_view word(Course course) {
     constexpr std::array words{"safe", "forced", "corrected", "kept", "skipped", "finished"};

@@ -66,6 +66,9 @@ struct ResolutionPlan {
     Text stake_text() const;
 };
 
+// The money that the branches for which `counts` holds would get wrong together.
+events::Sums stake_at_banks(const view::Transaction& payment, const std::function<bool(const view::Branch&)>& counts);
+
 // Asks the service about one payment, and changes nothing.
 base::Result<PlannedPayment> plan_payment(client::OperatorClient& client, Resolution resolution, const std::string& actor,
                                           const Member& payment);

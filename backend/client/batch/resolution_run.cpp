@@ -62,7 +62,8 @@ Outcome resolve_planned(client::OperatorClient& client, Resolution resolution, c
                                                       .reason = intent.reason,
                                                       .ticket = intent.ticket,
                                                       .idempotency_key = key,
-                                                      .closes = resolution.closes});
+                                                      .closes = resolution.closes,
+                                                      .batch_key = intent.key});
     if (reply) return outcome_of_reply(*reply, resolution);
     const base::Error& error = reply.error();
     if (error.reason == base::ReasonCode::approval_pending) return {End::requested, msg("nothing changes until another user approves it")};
@@ -72,11 +73,10 @@ Outcome resolve_planned(client::OperatorClient& client, Resolution resolution, c
     return {.end = is_unanswered(error) ? End::not_known : End::refused, .text = error.message, .error = error};
 }
 
-}  // namespace
-
-std::vector<Outcome> run_resolution(client::OperatorClient& client, const ResolutionPlan& plan, const Intent& intent,
-                                    const std::function<void(std::size_t index, const Outcome& outcome)>& on_progress,
-                                    const std::function<bool()>& go_on) {
+// Calls `send` with the index of each payment that the plan does not leave out.
+std::vector<Outcome> run_plan(client::OperatorClient& client, const ResolutionPlan& plan, const std::function<Outcome(std::size_t)>& send,
+                              const std::function<void(std::size_t index, const Outcome& outcome)>& on_progress,
+                              const std::function<bool()>& go_on) {
     std::vector<Outcome> outcomes(plan.payments.size());
     std::atomic<std::size_t> next{0};
     std::atomic<bool> cluster_gone{false};
@@ -90,13 +90,38 @@ std::vector<Outcome> run_resolution(client::OperatorClient& client, const Resolu
             else if (cluster_gone)
                 outcome.text = msg("the cluster is not responding");
             else if (go_on())
-                outcome = resolve_planned(client, plan.resolution, planned, intent);
+                outcome = send(i);
             if (outcome.error && is_unanswered(*outcome.error) && !client.info()) cluster_gone = true;
             const std::lock_guard lock(reporting);
             on_progress(i, outcome);
         }
     });
     return outcomes;
+}
+
+}  // namespace
+
+std::vector<Outcome> run_resolution(client::OperatorClient& client, const ResolutionPlan& plan, const Intent& intent,
+                                    const std::function<void(std::size_t index, const Outcome& outcome)>& on_progress,
+                                    const std::function<bool()>& go_on) {
+    const auto resolve = [&](std::size_t i) { return resolve_planned(client, plan.resolution, plan.payments[i], intent); };
+    return run_plan(client, plan, resolve, on_progress, go_on);
+}
+
+std::vector<Outcome> answer_batch(client::OperatorClient& client, const ApprovalBatch& batch, client::Action answer, const Intent& intent,
+                                  const std::function<void(std::size_t index, const Outcome& outcome)>& on_progress,
+                                  const std::function<bool()>& go_on) {
+    const auto send = [&](std::size_t i) -> Outcome {
+        const base::Xid& xid = batch.plan.payments[i].payment.xid;
+        client::OrderRequest request{xid, answer, {}, intent.actor, intent.reason, intent.ticket, intent.key + "/" + xid.text()};
+        request.asked_hlc = batch.requests[i].asked_hlc;
+        const auto reply = client.order(request);
+        if (reply) return {reply->missed.empty() ? End::done : End::in_part, reply->text};
+        const base::Error& error = reply.error();
+        if (error.reason == base::ReasonCode::request_expired) return {End::changed, error.message};
+        return {.end = is_unanswered(error) ? End::not_known : End::refused, .text = error.message, .error = error};
+    };
+    return run_plan(client, batch.plan, send, on_progress, go_on);
 }
 
 }  // namespace indoubt::batch

@@ -6,6 +6,8 @@
 #include <memory>
 #include <optional>
 
+#include "base/encoding.h"
+#include "base/hash.h"
 #include "base/text.h"
 #include "events/closing.h"
 #include "events/notes.h"
@@ -23,6 +25,7 @@
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
 #include "view/advice/closing.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/fold/xa.h"
 #include "view/queries/payment_status.h"
 
@@ -56,37 +59,36 @@ class ActionPipeline::Job {
         const auto plan = plan_order(m_action, m_branch, m_note.reason.english(), *m_payment, m_host.nodes());
         if (!plan) return competitor.explain(plan.error(), m_action, m_branch);
         if (auto fresh = competitor.reject_duplicate(*plan); !fresh) return fresh.error();
-        if (forces_outcome(m_action)) {
+        if (forces_outcome(m_action) || (m_action == Action::forget && forgets_departure(*plan))) {
             if (const auto known = m_host.settings().check(storage::users_file); !known) return known.error();  // It has the thresholds.
             if (const auto threshold = m_users.second_above(*m_payment)) return approvals().request(forced_outcome(), *threshold);
         }
         if (m_action == Action::compensate && events::kept_result(m_payment->intent.get()) != events::Outcome::none)
             return base::failed_precondition(msg("%1 has already chosen to %2", m_payment->intent->actor, m_payment->intent->action));
-        if (m_action == Action::forget)
-            if (const auto logged = log_kept_result(*plan); !logged) return logged.error();
-        auto reply = execute_plan(m_host, m_action, m_note, *m_payment, *plan);
+        auto reply = execute_action(m_host, m_action, m_note, *m_payment, *plan);
         if (!reply) return competitor.explain(reply.error(), *plan);
         record(plan->steps, reply->missed);
-        if (m_action == Action::forget) witness_after_forgetting(m_host, m_xid);
         return reply;
     }
 
   private:
     using Whole = ActionRequest::Whole;
 
-    // Forgetting the last forced branches by hand keeps their outcome, just as closing the case does.
-    Result<> log_kept_result(const OrderPlan& plan) {
-        std::vector<NodeId> branches;
-        for (const OrderStep& step : plan.steps) branches.push_back(step.node);
-        const auto kept =
-            m_host.hub().with_view([&](const view::View& view) { return advice::kept_by_forgetting(view, *m_payment, branches); });
-        if (kept == events::Outcome::none) return base::Ok{};
-        m_note.facts.request = events::closing(kept, true);
-        const events::OperatorNote intent =
-            events::with_facts({m_note.actor, {}, m_note.ticket, {}, {}},
-                               {.kind = events::NoteKind::intent, .comment = m_note.facts.comment, .request = m_note.facts.request});
-        const auto written = write_down(m_host, m_xid, m_payment.get(), intent);
-        return written ? Result<>(base::Ok{}) : written.error();
+    // Forgetting keeps or dismisses a forced outcome that no known decision confirms.
+    bool forgets_departure(const OrderPlan& plan) const {
+        if (m_payment->decision == events::Outcome::none) return true;
+        return std::ranges::any_of(plan.steps,
+                                   [this](const OrderStep& step) { return view::contradicts(*m_payment, *m_payment->branch(step.node)); });
+    }
+
+    // One batch has one requester, one action and one reason, whatever keys its callers choose.
+    std::string batch_of(const events::ApprovalRequest& asked) const {
+        constexpr std::size_t digits = 12;
+        if (m_request.batch_key.empty()) return {};
+        base::Hasher hasher;
+        hasher.add(m_note.actor).add(m_request.batch_key).add(events::whole_action(asked).english());
+        hasher.add(m_note.facts.comment.english()).add(m_note.ticket);
+        return base::hex_number(hasher.value()).substr(0, digits);
     }
 
     Result<ActionReply> resolve_whole() {
@@ -97,9 +99,10 @@ class ActionPipeline::Job {
         if (m_request.whole != Whole::preview)
             if (auto earlier = replay_whole(asked)) return std::move(*earlier);
 
-        if (const auto known = m_host.settings().check(storage::users_file); !known && (report->forces || asked.closes))
-            return known.error();
-        const auto threshold = report->forces || asked.closes ? m_users.second_above(*m_payment) : std::nullopt;
+        // Where the decision is lost, a closing chooses the result.
+        const bool departs = report->forces || (asked.closes && m_payment->decision == events::Outcome::none);
+        if (const auto known = m_host.settings().check(storage::users_file); !known && departs) return known.error();
+        const auto threshold = departs ? m_users.second_above(*m_payment) : std::nullopt;
         if (threshold) report->approval_above = *threshold;
         if (report->refusal.empty() && report->way.empty())
             report->refusal =
@@ -121,7 +124,7 @@ class ActionPipeline::Job {
         if (!report->refusal.empty()) return base::failed_precondition(report->refusal);
         if (report->forces && m_request.whole == Whole::safe_only)
             return base::failed_precondition(msg("the evidence has changed, and the outcome would now have to be forced; review it again"));
-        if (threshold) return approvals().request(asked, *threshold);
+        if (threshold) return approvals().request(asked, *threshold, batch_of(asked));
         asked.safe_only = !report->forces;
         const events::OperatorNote intent = events::with_facts(
             m_note,
@@ -240,7 +243,7 @@ class ActionPipeline::Job {
             if (answers_request()) return approvals().replay_answer(m_action, m_request.asked_hlc);
             return written_reply(**node);
         }
-        if (forces_outcome(m_action)) {
+        if (forces_outcome(m_action) || m_action == Action::forget) {
             const auto requested = earlier->requested(forced_outcome());
             if (!requested) return requested.error();
             if (*requested) return approvals().replay_request(forced_outcome());

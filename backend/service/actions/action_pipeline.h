@@ -6,7 +6,7 @@
 //   serialise   wait for other actions on the payment, then load its current state (action_serializer.h)
 //   replay      a retry receives the answer of the first attempt, and nothing is done twice (earlier_actions.h)
 //   plan        decide which node receives which step, or why the action is rejected (orders.h)
-//   approve     a large forced outcome becomes a request that another user must approve (approvals.h)
+//   approve     a large departure from the decision becomes a request for another user (approvals.h)
 //   execute     send the steps and wait for the answers (execution.h)
 //   record      remember the action for the next one on this payment
 //
@@ -35,7 +35,8 @@ struct ActionRequest {
     std::vector<Text> informed = {};  // the sentences given to the customer (events::NoteFacts)
     // Whether a forced outcome is meant for all branches, and how far it may go.
     enum class Whole : std::uint8_t { no, preview, safe_only, may_force } whole = Whole::no;
-    bool closes = false;  // with `whole`: it closes a forced payment instead, as paid if the action is force_commit
+    bool closes = false;         // with `whole`: it closes a forced payment instead, as paid if the action is force_commit
+    std::string batch_key = {};  // with `whole`: the same in each call of a bulk action
 };
 
 class ActionPipeline {

@@ -22,14 +22,17 @@ Text wanted(const view::ForceRequest& request) {
     if (request.facts.request.all_branches) return events::whole_action(request.facts.request);
     if (request.branch.empty()) return base::term(events::word(request.kind()));
     const std::string branch = request.branch.name();
+    if (request.kind() == Action::forget) return msg("forget the forced outcome at %1", branch);
     return request.kind() == Action::force_commit ? msg("force COMMIT at %1", branch) : msg("force ROLLBACK at %1", branch);
 }
 
-// Whether a branch that the request concerns was forced to that outcome, or has since learned the decision.
+// Whether a branch that the request concerns was forced to that outcome or has since learned the decision, or was forgotten as asked.
 bool is_forced(const view::Transaction& payment, const events::ApprovalRequest& asked) {
     const auto outcome = asked.kind == Action::force_commit ? events::Heuristic::commit : events::Heuristic::rollback;
     return std::ranges::any_of(payment.branches, [&](const view::Branch& branch) {
-        return (asked.branch.empty() || branch.node == asked.branch) && (branch.heuristic == outcome || branch.heard);
+        const bool is_done =
+            asked.kind == Action::forget ? branch.phase == view::BranchPhase::forgotten : branch.heuristic == outcome || branch.heard;
+        return (asked.branch.empty() || branch.node == asked.branch) && is_done;
     });
 }
 
@@ -76,7 +79,8 @@ Text Approvals::approvers() const {
 Text Approvals::how_to_approve() const { return msg("approvers: %1", approvers()); }
 
 Text Approvals::declined_text() const {
-    if (!is_own_request() && m_payment.request->facts.request.closes) return msg("done: request declined; the case is still open");
+    const bool ends_case = m_payment.request->facts.request.closes || m_payment.request->kind() == Action::forget;
+    if (!is_own_request() && ends_case) return msg("done: request declined; the case is still open");
     return is_own_request() ? msg("done: request withdrawn") : msg("done: request declined; no outcome was forced");
 }
 
@@ -86,7 +90,7 @@ ActionReply Approvals::cluster_wide_reply(Text text) const {
     return reply;
 }
 
-base::Error Approvals::request(const events::ApprovalRequest& asked, const events::Amount& above) const {
+base::Error Approvals::request(const events::ApprovalRequest& asked, const events::Amount& above, const std::string& batch) const {
     if (const auto& open = m_payment.request; open && open->stands()) {
         const std::string since = utc_second(open->asked_hlc);
         if (same_person(open->asked_by, m_note.actor) && open->facts.request == asked)
@@ -95,14 +99,19 @@ base::Error Approvals::request(const events::ApprovalRequest& asked, const event
                                              open->asked_by, wanted(*open), since));
     }
     const events::Evidence facts = evidence();  // read once, so that the answer names the facts that were logged even if a node changes
-    const events::NoteFacts content{
-        .kind = events::NoteKind::request, .comment = m_note.facts.comment, .request = asked, .informed = m_note.facts.informed};
+    const events::NoteFacts content{.kind = events::NoteKind::request,
+                                    .comment = m_note.facts.comment,
+                                    .request = asked,
+                                    .informed = m_note.facts.informed,
+                                    .batch = batch};
     if (const auto written = write(content, facts); !written) return written.error();
     const auto updated = m_serializer.with_recent_writes(m_host, std::make_shared<view::Transaction>(m_payment));
     const Approvals now(m_host, m_users, m_serializer, m_caller, *updated, m_note);
     return provisional(base::failed_precondition(msg("the request is made: %1 of more than %2 requires four-eyes approval; "
                                                      "%3. The request expires if any of these facts changes: %4",
-                                                     asked.closes ? msg("closing a payment") : msg("a forced outcome"),
+                                                     asked.closes                   ? msg("closing a payment")
+                                                     : asked.kind == Action::forget ? msg("forgetting a forced outcome")
+                                                                                    : msg("a forced outcome"),
                                                      base::text(above, true), now.how_to_approve(), events::text(facts)),
                                                  ReasonCode::approval_pending));
 }
@@ -183,8 +192,8 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
                             .comment = request->facts.comment,
                             .approved_by = m_note.actor,
                             .informed = request->facts.informed};
-    const events::OperatorNote order = events::with_facts({request->asked_by, {}, request->ticket, {}, {}}, std::move(facts));
-    auto reply = execute_plan(m_host, request->kind(), order, m_payment, *plan);
+    events::OperatorNote order = events::with_facts({request->asked_by, {}, request->ticket, {}, {}}, std::move(facts));
+    auto reply = execute_action(m_host, request->kind(), order, m_payment, *plan);
     if (!reply)
         return base::Error{reply.error().code,
                            msg("approved, but not carried out: %1; submit a new request if it is still needed", reply.error().message),

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Four-eyes approval. A forced outcome above a threshold is logged as a request, which another user approves or declines. The request
-// expires when one of the facts that it rests on changes (view/fold/outcomes/force_request.h).
+// Four-eyes approval. Above a threshold, forcing, keeping or dismissing an outcome is logged as a request, which another user approves or
+// declines. The request expires when one of the facts that it rests on changes (view/fold/outcomes/force_request.h).
 #pragma once
 #include "base/text.h"
 #include "events/notes.h"
@@ -19,7 +19,7 @@ class Approvals {
         : m_host(host), m_users(users), m_serializer(serializer), m_caller(caller), m_payment(payment), m_note(note) {}
 
     // Logs the request. The answer is always an error, because nothing was forced; it names the users who may approve.
-    base::Error request(const events::ApprovalRequest& asked, const events::Amount& above) const;
+    base::Error request(const events::ApprovalRequest& asked, const events::Amount& above, const std::string& batch = {}) const;
     // Answers a retry of the call that made a request with what has become of the request.
     Result<ActionReply> replay_request(const events::ApprovalRequest& asked) const;
 

@@ -11,6 +11,8 @@
 #include "events/notes.h"
 #include "service/history/forgotten_branches.h"
 #include "service/host/barrier.h"
+#include "service/host/operator_notes.h"
+#include "view/advice/closing.h"
 
 namespace indoubt::operators {
 namespace {
@@ -79,6 +81,26 @@ Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote
         last = !reply ? reply.error() : reply->missed.empty() || plan.safe_step ? Result<>(base::Ok{}) : base::unavailable(reply->text);
     }
     return last;
+}
+
+Result<ActionReply> execute_action(Host& host, Action action, events::OperatorNote& note, const view::Transaction& payment,
+                                   const OrderPlan& plan) {
+    if (action != Action::forget) return execute_plan(host, action, note, payment, plan);
+    std::vector<NodeId> branches;
+    for (const OrderStep& step : plan.steps) branches.push_back(step.node);
+    const auto kept = host.hub().with_view([&](const view::View& view) { return advice::kept_by_forgetting(view, payment, branches); });
+    if (kept != events::Outcome::none) {
+        note.facts.request = events::closing(kept, true);
+        const events::OperatorNote intent =
+            events::with_facts({note.actor, {}, note.ticket, {}, {}}, {.kind = events::NoteKind::intent,
+                                                                       .comment = note.facts.comment,
+                                                                       .request = note.facts.request,
+                                                                       .approved_by = note.facts.approved_by});
+        if (const auto written = write_down(host, payment.xid, &payment, intent); !written) return written.error();
+    }
+    auto reply = execute_plan(host, action, note, payment, plan);
+    if (reply) witness_after_forgetting(host, payment.xid);
+    return reply;
 }
 
 ActionReply whole_reply(Host& host, const view::Transaction& known, const events::ApprovalRequest& asked, const Result<>& steps) {

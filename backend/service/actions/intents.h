@@ -13,6 +13,11 @@ advice::WholePlan plan_whole(Host& host, const view::Transaction& payment, const
 // error of the last step if that step is still needed.
 Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote& intent, bool resumed);
 
+// Executes the plan of a single action. Forgetting the last forced branches by hand keeps their outcome, just as closing the case does, so
+// that intent is logged first and added to `note`.
+Result<ActionReply> execute_action(Host& host, Action action, events::OperatorNote& note, const view::Transaction& payment,
+                                   const OrderPlan& plan);
+
 // The result for each branch. `known` is used if the hub no longer has the payment.
 ActionReply whole_reply(Host& host, const view::Transaction& known, const events::ApprovalRequest& asked,
                         const Result<>& steps = base::Ok{});

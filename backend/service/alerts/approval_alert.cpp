@@ -28,8 +28,12 @@ std::optional<events::Alert> ApprovalAlert::update(const std::vector<view::Trans
     m_since_ns = std::max(m_since_ns, request.asked_hlc);
     m_not_before = now + std::chrono::seconds(10);
     // Channels are outside the cluster's permissions, so the text names no customer and no reference.
-    const Text text = msg("%1 asks for approval to force %2 of payment %3 (requests waiting: %4)", request.asked_by,
-                          request.commit ? "COMMIT" : "ROLLBACK", newest.xid.short_text(), m_waiting.size());
+    const std::string payment = newest.xid.short_text();
+    const Text text = request.kind() == events::OrderKind::forget
+                          ? msg("%1 asks for approval to forget a forced outcome of payment %2 (requests waiting: %3)", request.asked_by,
+                                payment, m_waiting.size())
+                          : msg("%1 asks for approval to force %2 of payment %3 (requests waiting: %4)", request.asked_by,
+                                request.commit ? "COMMIT" : "ROLLBACK", payment, m_waiting.size());
     return events::Alert{events::approval_alert_rule, m_since_ns, true, text, "is:to-approve"};
 }
 

@@ -66,6 +66,7 @@ static Result<> act_on_whole(ActionPipeline& pipeline, const Caller& caller, con
     ActionRequest asked{commit ? Action::force_commit : Action::force_rollback, from_message(request.xid()), requester_of(request)};
     asked.whole = request.preview() ? Whole::preview : may_force ? Whole::may_force : Whole::safe_only;
     asked.closes = std::is_same_v<Request, v1::ClosePaymentRequest>;
+    asked.batch_key = request.batch_key();
     if (!request.informed().empty()) asked.informed.push_back(base::verbatim(request.informed()));
     const auto done = pipeline.run(caller, asked);
     if (!done) return done.error();

@@ -43,14 +43,18 @@ Text payment_result(Outcome outcome) {
 // Whether the requested outcome was forced at that node; an empty node means any.
 bool was_forced(const Transaction& payment, OrderKind kind, base::NodeId node) {
     const auto wanted = kind == OrderKind::force_commit ? Heuristic::commit : Heuristic::rollback;
-    return std::ranges::any_of(payment.branches,
-                               [&](const Branch& branch) { return (node.empty() || branch.node == node) && branch.heuristic == wanted; });
+    return std::ranges::any_of(payment.branches, [&](const Branch& branch) {
+        const bool is_done = kind == OrderKind::forget ? branch.phase == BranchPhase::forgotten : branch.heuristic == wanted;
+        return (node.empty() || branch.node == node) && is_done;
+    });
 }
 
 // The evidence of the later request includes what had been forced by then.
 bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
     using Kind = events::EvidenceFact::Kind;
-    const Kind forced = request.commit ? Kind::forced_commit : Kind::forced_rollback;
+    const Kind forced = request.kind() == OrderKind::forget ? Kind::forgotten
+                        : request.commit                    ? Kind::forced_commit
+                                                            : Kind::forced_rollback;
     return std::ranges::any_of(next.facts.evidence, [&](const events::EvidenceFact& fact) {
         return (request.branch.empty() || fact.node == request.branch) && (fact.kind == forced || fact.kind == Kind::forgotten);
     });

@@ -167,8 +167,8 @@ def the_preview_groups_payments_and_approval_applies_to_each(bank):
     bank.await_decisions()
     causes = bank("alerts", codes=(0, 1))["alerts"]
     equal({cause["next_step"]["text"] for cause in causes if cause["kind"] == "heuristic"}, {"close each case"})
-    results = by_reference(bank("tx", "close", *EVERY, "--as", "unpaid", *REASON, "--yes", codes=(1,))["results"], "result")
-    equal(results, {"SMALL": "done", "YEN": "done", "DINAR": "done", "LARGE": "awaiting approval"})
+    results = by_reference(bank("tx", "close", *EVERY, "--as", "unpaid", *REASON, "--yes")["results"], "result")
+    equal(results, {"SMALL": "done", "YEN": "done", "DINAR": "done", "LARGE": "done"})
     bank.expect_paid(["DECIDED"])
 
 

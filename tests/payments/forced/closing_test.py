@@ -293,7 +293,9 @@ def a_case_is_closed_although_the_decision_is_lost(bank):
     force(bank, "apart", "rollback", "B")
     lose_log(bank, "T")
     eventually(lambda: equal(bank.pay("apart", 120, codes=(1,))["error"]["reason"], "FORCED_OUTCOME_PENDING"), retrying=TRANSIENT)
-    eventually(lambda: close(bank, xid, "paid"), retrying=[UNAVAILABLE, DECISION_PENDING])
+    bank("user", "approval-threshold", "100EUR")  # No decision exists that the closing could follow.
+    eventually(lambda: matches("four-eyes", bank.error("tx", "close", xid, "--as", "paid", "--reason", "test")), retrying=[UNAVAILABLE, DECISION_PENDING])
+    bank("--as", "ben", "tx", "approve", xid)
     assert bank.pay("apart", 120)["duplicate"]
     expect_paid(bank, 120)
 

@@ -34,7 +34,10 @@ struct ForceRequest {
     events::NoteFacts facts;                                                              // of the requesting note
     enum class Change : std::uint8_t { none, records, reach } changed_in = Change::none;  // what `changed` is about
     bool stands() const { return end == End::none && changed.empty(); }
-    events::OrderKind kind() const { return commit ? events::OrderKind::force_commit : events::OrderKind::force_rollback; }
+    events::OrderKind kind() const {
+        if (facts.request.kind == events::OrderKind::forget) return events::OrderKind::forget;
+        return commit ? events::OrderKind::force_commit : events::OrderKind::force_rollback;
+    }
     friend bool operator==(const ForceRequest&, const ForceRequest&) = default;
 };
 
