@@ -5,6 +5,7 @@
 #include "base/time_zone.h"
 #include "cli/admin/day_list.h"
 #include "cli/common/render.h"
+#include "client/report/confirmation.h"
 #include "client/report/day_document.h"
 #include "client/report/incident.h"
 #include "client/report/payment.h"
@@ -27,7 +28,7 @@ namespace indoubt::cli {
 namespace {
 
 struct ReportOptions {
-    std::string payment, output, since, until, list, day = "today", zone = "local";
+    std::string payment, recipient, output, since, until, list, day = "today", zone = "local";
     double hours = 8;
     bool html = false, csv = false;
 
@@ -201,7 +202,7 @@ void list_past_incidents(Context& context, const ReportOptions& options) {
 }  // namespace
 
 void add_report_commands(CLI::App& app, Context& context) {
-    auto* report = add_group(app, "report", "write a payment, incident, shift or daily report as text or HTML");
+    auto* report = add_group(app, "report", "write a report or a payment confirmation as text or HTML");
     auto options = std::make_shared<ReportOptions>();
     auto* payment = report->add_subcommand(
         "payment", "report on one payment: parties, state, advice, customer message, history, evidence and operator actions");
@@ -214,6 +215,25 @@ void add_report_commands(CLI::App& app, Context& context) {
             const auto xid = find_payment_or_request(context, client, options->payment, For::looking);
             if (!xid) return xid.error();
             return report::of_payment(client, *xid, reader_of(context, client));
+        });
+    });
+
+    auto* confirmation =
+        report->add_subcommand("confirmation", "confirm a paid payment on one page, which can be sent to its payer or payee");
+    confirmation->add_option("payment", options->payment, "the payment's XID (full or short), its key or one of its whole references")
+        ->required()
+        ->type_name("NAME");
+    confirmation->add_option("--for", options->recipient, "the recipient, who sees only their own amount and fees")
+        ->required()
+        ->type_name("PARTY")
+        ->check(CLI::IsMember({"payer", "payee"}));
+    add_form(confirmation, options);
+    confirmation->callback([&context, options] {
+        write_report(context, *options, [&](client::OperatorClient& client) -> base::Result<report::Report> {
+            const auto xid = find_payment(context, client, options->payment, For::continuing);
+            if (!xid) return xid.error();
+            const auto recipient = options->recipient == "payer" ? report::Recipient::payer : report::Recipient::payee;
+            return report::confirmation_of(client, *xid, recipient, reader_of(context, client));
         });
     });
 

@@ -121,6 +121,7 @@ const std::map<std::string, std::string>& examples() {
         {"report day", "report day --day yesterday --output day.html"},
         {"report incident", "report incident --since 00:00 --output incident.html"},
         {"report list", "report list --since 00:00"},
+        {"report confirmation", "report confirmation INV-2042 --for payee --output INV-2042.html"},
         {"report payment", "report payment INV-2042 --output INV-2042.html"},
         {"report shift", "report shift --hours 8"},
         {"restore", "restore /srv/backup/monday --data /srv/indoubt-copy"},
