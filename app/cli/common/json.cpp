@@ -125,7 +125,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     if (tx.request) {
         const view::ForceRequest& request = *tx.request;
         using RequestEnd = view::ForceRequest::End;
-        json["request"] = {{"force", request.commit ? "COMMIT" : "ROLLBACK"},
+        json["request"] = {{"force", request.kind() == events::OrderKind::forget ? Json() : Json(request.commit ? "COMMIT" : "ROLLBACK")},
                            {"branch", request.branch.empty() ? Json() : Json(request.branch.name())},
                            {"asked_by", request.asked_by},
                            {"asked_at", request.asked_hlc},

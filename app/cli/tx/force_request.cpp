@@ -14,6 +14,7 @@ void print_request(const view::ForceRequest& request) {
     say("\nApproval requested by {} to {}{}, at {}: {}\n", request.asked_by,
         request.facts.request.all_branches ? events::whole_action(request.facts.request).english() : events::word(request.kind()),
         request.branch.empty() ? "" : " at " + request.branch.name(), local_time(request.asked_hlc), request.reason);
+    if (!request.facts.batch.empty()) say("  batch: {}\n", request.facts.batch);
     say("  evidence: {}\n", request.evidence);
     if (request.end == End::approved)
         say("  approved by {}\n", request.ended_by);

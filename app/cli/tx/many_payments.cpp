@@ -13,6 +13,7 @@
 #include "cli/common/render.h"
 #include "cli/payments/import_progress.h"
 #include "client/batch/run.h"
+#include "view/filter/filter_node.h"
 
 namespace indoubt::cli {
 
@@ -223,6 +224,24 @@ Json money_json(const events::Sums& money) {
     return all;
 }
 
+void tell_of_waiting(Context& context, client::OperatorClient& client, const std::string& filter) {
+    const auto asks_for_state = [](const view::FilterToken& token) {
+        return token.field && (token.field->field == view::FilterField::is || token.field->field == view::FilterField::state);
+    };
+    if (std::ranges::any_of(view::tokenize_filter(view::plain_filter(filter).text), asks_for_state)) return;
+    const std::string waiting = "(" + view::filter_naming(filter, context.actor) + ") state:waiting";
+    const auto found =
+        client.page({.filter = waiting, .limit = 1, .wanted = client::PageRequest::Wanted::total, .scope = view::Scope::payments});
+    if (found && found->matched == 0) return;
+    context.fail_expectation();
+    if (!found || !found->matched)
+        return context.message(
+            "It is unknown whether the filter also matches scheduled or held payments, which this command does not stop.");
+    context.message("The filter also matches " + counted(*found->matched, "scheduled or held payment") +
+                    ", which this command does not stop. `" + base::command_text("indoubtctl payment list --filter {}", waiting) +
+                    "` shows each key for `indoubtctl scheduled cancel`.");
+}
+
 void order_many(Context& context, Action action, const ForMany& options) {
     auto* client = context.client();
     if (!client) return;
@@ -237,6 +256,7 @@ void order_many(Context& context, Action action, const ForMany& options) {
     if (!summary) return context.fail(summary.error());
     if (!context.json) print(*summary, options.filter);
     warn_if_incomplete(context, summary->complete_until);
+    if (action == Action::abort || action == Action::refuse) tell_of_waiting(context, *client, options.filter);
     const std::size_t all = summary->ordered();
     const batch::Intent intent{context.actor,         options.reason,
                                options.ticket,        options.key.empty() ? Context::new_key() : options.key,

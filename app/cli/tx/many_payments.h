@@ -17,6 +17,10 @@ struct ForMany {
 };
 void order_many(Context& context, client::Action action, const ForMany& options);
 
+// Scheduled and held payments have no attempt that an abort or a rollback could end. If the filter matches some, this says so and fails
+// the command. A filter with a state or a flag, such as is:open, is taken to mean only attempts.
+void tell_of_waiting(Context& context, client::OperatorClient& client, const std::string& filter);
+
 Json money_json(const events::Sums& money);  // one object for each currency
 
 }  // namespace indoubt::cli

@@ -7,12 +7,14 @@
 #include <cstdio>
 #include <map>
 
+#include "base/shell_command.h"
 #include "cli/common/completeness.h"
 #include "cli/common/confirm.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_progress.h"
 #include "client/batch/resolution_run.h"
+#include "events/notes.h"
 
 namespace indoubt::cli {
 
@@ -96,7 +98,9 @@ Json plan_json(const batch::ResolutionPlan& plan) {
 
 void print_outcome(const batch::Member& payment, const batch::Outcome& outcome) {
     const std::string end = outcome.ended ? "already done" : batch::label(outcome.end).english();
-    say("{}  {}  {}{}{}\n", payment.xid.short_text(), payment.reference, end, outcome.text.empty() ? "" : ": ", outcome.text);
+    const bool is_services_reply = outcome.end == batch::End::done && !outcome.names_result;  // It begins with "done".
+    say("{}  {}  {}\n", payment.xid.short_text(), payment.reference,
+        base::join({is_services_reply ? "" : end, outcome.text.english()}, ": "));
     std::fflush(stdout);  // The lines must survive if the command is killed.
 }
 
@@ -109,9 +113,44 @@ void print_outcome_counts(const Context& context, const batch::ResolutionPlan& p
     if (finished > 0) parts.push_back(count_text(finished) + " already done");
     if (plan.finished_otherwise > 0) parts.push_back(count_text(plan.finished_otherwise) + " finished with another result");
     say("{} selected: {}\n", counted(outcomes.size() + plan.finished_before, "payment"), join(parts, ", "));
-    if (counts.contains(batch::End::requested)) say("To list the requests: indoubtctl tx list --filter is:to-approve\n");
     if (counts.contains(batch::End::not_tried) || counts.contains(batch::End::not_known))
         context.message("To continue, repeat the command; no action is carried out twice.");
+}
+
+// The id of the batch that the requests for approval have joined. Empty if none was made.
+std::string batch_requested(client::OperatorClient& client, const batch::ResolutionPlan& plan,
+                            const std::vector<batch::Outcome>& outcomes) {
+    for (std::size_t i = 0; i < outcomes.size(); ++i)
+        if (outcomes[i].end == batch::End::requested)
+            if (const auto payment = client.show(plan.payments[i].payment.xid); payment && (*payment)->request)
+                return (*payment)->request->facts.batch;
+    return {};
+}
+
+// `run` gets the callbacks for progress and for going on. The outcomes are printed, or added to the document.
+template <class Run>
+std::vector<batch::Outcome> carry_out_plan(Context& context, const batch::ResolutionPlan& plan, const batch::Intent& intent, Json& document,
+                                           const Run& run) {
+    const auto on_progress = [&](std::size_t index, const batch::Outcome& outcome) {
+        if (!context.json) print_outcome(plan.payments[index].payment, outcome);
+    };
+    const auto is_resolved = [](const batch::Outcome& outcome) { return outcome.end == batch::End::done || outcome.ended; };
+    stop_on_signal();
+    std::vector<batch::Outcome> outcomes = run(on_progress, [] { return stop_signal() == 0; });
+    context.ended_by = stop_signal();
+    if (!std::ranges::all_of(outcomes, is_resolved)) context.fail_expectation();
+    if (!context.json) print_outcome_counts(context, plan, outcomes);
+    document["ordered"] = true;
+    document["idempotency_key"] = intent.key;
+    Json& results = document["results"] = Json::array();
+    for (std::size_t i = 0; i < outcomes.size(); ++i)
+        results.push_back({{"xid", plan.payments[i].payment.xid.text()},
+                           {"reference", plan.payments[i].payment.reference},
+                           {"result", batch::word(outcomes[i].end)},
+                           {"resolved", is_resolved(outcomes[i])},
+                           {"text", outcomes[i].text},
+                           {"error", outcomes[i].error ? error_json(*outcomes[i].error) : Json()}});
+    return outcomes;
 }
 
 }  // namespace
@@ -122,8 +161,9 @@ void resolve_many(Context& context, client::OperatorClient& client, batch::Resol
         if (plan.error().code == base::ErrorCode::permission_denied) context.fail_expectation();
         return;
     }
-    if (!context.json) print_plan(*plan, dry_run || !options.yes);
+    if (!context.json) print_plan(*plan, dry_run || !options.yes || plan->to_send().payments == 0);
     warn_if_incomplete(context, plan->complete_until);
+    if (!resolution.commit && !resolution.closes) tell_of_waiting(context, client, options.filter);
     Json document{{"filter", options.filter}};
     if (resolution.closes)
         document["result"] = resolution.commit ? "paid" : "unpaid";
@@ -139,26 +179,42 @@ void resolve_many(Context& context, client::OperatorClient& client, batch::Resol
     }
 
     const batch::Intent intent{context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key};
-    const auto on_progress = [&](std::size_t index, const batch::Outcome& outcome) {
-        if (!context.json) print_outcome(plan->payments[index].payment, outcome);
-    };
-    stop_on_signal();
-    const auto outcomes = batch::run_resolution(client, *plan, intent, on_progress, [] { return stop_signal() == 0; });
-    context.ended_by = stop_signal();
-    if (!std::ranges::all_of(outcomes, [](const batch::Outcome& outcome) { return outcome.end == batch::End::done || outcome.ended; }))
-        context.fail_expectation();
-    if (!context.json) return print_outcome_counts(context, *plan, outcomes);
-    document["ordered"] = true;
-    document["idempotency_key"] = intent.key;
-    Json& results = document["results"] = Json::array();
-    for (std::size_t i = 0; i < outcomes.size(); ++i)
-        results.push_back({{"xid", plan->payments[i].payment.xid.text()},
-                           {"reference", plan->payments[i].payment.reference},
-                           {"result", batch::word(outcomes[i].end)},
-                           {"resolved", outcomes[i].end == batch::End::done || outcomes[i].ended},
-                           {"text", outcomes[i].text},
-                           {"error", outcomes[i].error ? error_json(*outcomes[i].error) : Json()}});
-    context.print(document);
+    const auto outcomes = carry_out_plan(context, *plan, intent, document,
+                                         std::bind_front(batch::run_resolution, std::ref(client), std::cref(*plan), std::cref(intent)));
+    const std::string id = batch_requested(client, *plan, outcomes);
+    document["batch"] = nullable(id);
+    if (context.json) return context.print(document);
+    if (!id.empty())
+        say("Another user can approve these requests together: {}\n", base::command_text("indoubtctl tx approve --batch {}", id));
+}
+
+void answer_many(Context& context, client::OperatorClient& client, client::Action answer, const std::string& id, const ForMany& options) {
+    const auto requests = batch::read_approval_batch(client, id);
+    if (!context.take(requests)) return;
+    const batch::ResolutionPlan& plan = requests->plan;
+    const view::ForceRequest& common = requests->common();
+    const bool approves = answer == client::Action::approve_request;
+    if (!context.json) {
+        say("{} requests approval to {}: {}\n", common.asked_by, events::whole_action(common.facts.request), common.reason);
+        if (approves) print_plan(plan, true);
+    }
+    warn_if_incomplete(context, plan.complete_until);
+    Json document{{"batch", common.facts.batch},
+                  {"asked_by", common.asked_by},
+                  {"action", events::whole_action(common.facts.request)},
+                  {"reason", common.reason},
+                  {"ticket", common.ticket},
+                  {"preview", plan_json(plan)},
+                  {"ordered", false}};
+    if (plan.total(batch::Course::skipped).payments > 0 || !plan.complete_until.exact()) context.fail_expectation();
+    const std::size_t count = plan.to_send().payments;
+    const std::string intention = approves ? plan_intention(plan) : "Decline " + counted(count, "request");
+    if (count > 0 && confirmed(context, options.yes, intention, approves ? std::to_string(count) : "")) {
+        const batch::Intent intent{context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key};
+        carry_out_plan(context, plan, intent, document,
+                       std::bind_front(batch::answer_batch, std::ref(client), std::cref(*requests), answer, std::cref(intent)));
+    }
+    if (context.json) context.print(document);
 }
 
 }  // namespace indoubt::cli

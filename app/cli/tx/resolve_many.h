@@ -8,4 +8,7 @@ namespace indoubt::cli {
 
 void resolve_many(Context& context, client::OperatorClient& client, batch::Resolution resolution, const ForMany& options, bool dry_run);
 
+// tx approve|decline --batch: answers the requests of one bulk action together.
+void answer_many(Context& context, client::OperatorClient& client, client::Action answer, const std::string& id, const ForMany& options);
+
 }  // namespace indoubt::cli

@@ -29,6 +29,7 @@
 #include "cli/tx/force_request.h"
 #include "cli/common/json.h"
 #include "cli/tx/many_payments.h"
+#include "cli/tx/named_payments.h"
 #include "cli/common/payments_at.h"
 #include "cli/common/render.h"
 #include "cli/common/table_options.h"
@@ -52,7 +53,8 @@ namespace {
 
 struct PaymentOptions {
     std::string filter, reference, branch, reason, ticket, key, at, due;
-    std::string result;
+    std::string result, list, batch;
+    std::vector<std::string> more;  // the names after `reference`
     bool commit = false, rollback = false, yes = false, csv = false, informed = false, all_branches = false, dry_run = false;
     std::size_t limit = 100;
     std::int64_t asked_at = 0;
@@ -289,7 +291,23 @@ std::string forget_warning(const view::Transaction& tx, base::NodeId node) {
                        node.name(), stake.empty() ? "" : " by " + amounts(stake), base::command_text("indoubtctl tx close {} --as {}", tx.xid.short_text(), branch->heuristic == events::Heuristic::rollback ? "paid" : "unpaid"));
 }
 
-void order(Context& context, const PaymentOptions& options, client::Action action) {
+// Turns several names, or a list of them, into the filter. False after a failure.
+bool select_named(Context& context, PaymentOptions& options) {
+    if (options.more.empty() && options.list.empty()) return true;
+    if (!options.filter.empty() || !options.branch.empty()) return context.take(base::Result<>(base::invalid_argument("several payments cannot be combined with --filter or --branch")));
+    auto* client = context.client();
+    if (!client) return false;
+    if (!options.reference.empty()) options.more.insert(options.more.begin(), std::exchange(options.reference, {}));
+    const auto filter = filter_of_named(context, *client, std::exchange(options.more, {}), std::exchange(options.list, {}), options.key);
+    if (context.take(filter)) options.filter = *filter;
+    return filter.ok();
+}
+
+void order(Context& context, PaymentOptions options, client::Action action) {
+    if (!options.batch.empty()) return context.connected(answer_many, action, options.batch, ForMany{{}, options.reason, options.ticket, options.key, options.yes});
+    if (options.reference.empty() && (action == client::Action::approve_request || action == client::Action::decline_request))
+        return context.fail(base::invalid_argument("no payment given; name one, or the requests of a bulk action with --batch"));
+    if (!select_named(context, options)) return;
     if (!options.filter.empty() && !options.reference.empty()) return context.fail(base::invalid_argument("give either a payment or --filter, not both"));
     const auto look_again = options.due.empty() ? base::Result<std::int64_t>(std::int64_t{0}) : view::read_due(options.due, now_ns(), view::local_zone);
     if (!look_again) return context.fail(base::invalid_argument("--due: " + look_again.error().message));
@@ -391,12 +409,14 @@ void add_due(CLI::App* command, const std::shared_ptr<PaymentOptions>& options) 
     command->add_option("--due", options->due, "set a reminder: 14:00, '10 min', 'tomorrow 9:00' or 2026-12-22T09:00; none clears it")->type_name("TIME");
 }
 
-// One payment, or with --filter many.
-void or_many(CLI::App* command, const std::shared_ptr<PaymentOptions>& options) {
+// One payment, or many: by their names, with --list or with --filter.
+void or_many(CLI::App* command, const std::shared_ptr<PaymentOptions>& options, bool takes_names = true) {
     command->get_option("payment")->required(false);
-    auto* filter = command->add_option("--filter", options->filter, "act on all matching payments instead of one; a preview is shown "
+    if (takes_names) command->add_option("more", options->more, "further payments, for a bulk action")->type_name("XID");
+    command->add_option("--list", options->list, "act on exactly the payments that this file names, one on each line; - is the standard input")->type_name("FILE");
+    command->add_option("--filter", options->filter, "act on all matching payments instead of one; a preview is shown "
                                                                     "first")->type_name("EXPR");
-    command->add_flag("--yes", options->yes, "with --filter, do not ask for confirmation")->needs(filter);
+    command->add_flag("--yes", options->yes, "in a bulk action, do not ask for confirmation");
 }
 
 void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options, const char* name, const char* help,
@@ -410,6 +430,11 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
     command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
     if (answers) command->add_option("--requested-at", options->asked_at, "apply only to the approval request made at this time "
                                                                           "(asked_at in `tx show --json`)");
+    if (answers) {
+        auto* batch = command->add_option("--batch", options->batch, "answer all requests of one bulk action; a preview is shown first")->type_name("ID");
+        batch->excludes(command->get_option("payment")->required(false))->excludes("--requested-at");
+        command->add_flag("--yes", options->yes, "with --batch, do not ask for confirmation")->needs(batch);
+    }
     command->callback([&context, options, action] { order(context, *options, action); });
     if (many) or_many(command, options);
     if (action == client::Action::forget) command->add_flag("--dry-run", options->dry_run, "only show whether damage would remain");
@@ -418,7 +443,8 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
 }
 
 // Rolls back, commits or closes the named payment, or all that match the filter.
-void resolve_payments(Context& context, const PaymentOptions& options, batch::Resolution resolution) {
+void resolve_payments(Context& context, PaymentOptions options, batch::Resolution resolution) {
+    if (!select_named(context, options)) return;
     if (options.filter.empty() == options.reference.empty())
         return context.fail(base::invalid_argument(options.filter.empty() ? "no payment given; name one, or select several with --filter" : "give either a payment or --filter, not both"));
     if (options.filter.empty())
@@ -445,7 +471,7 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
     or_many(command, options);
     branch->excludes(command->get_option("--filter"));  // A filter always resolves all branches.
     command->callback([&context, options, command] {
-        if (!options->all_branches && options->branch.empty() && options->filter.empty()) return context.fail(base::invalid_argument("--branch is required, or --all-branches"));
+        if (!options->all_branches && options->branch.empty() && options->filter.empty() && options->list.empty() && options->more.empty()) return context.fail(base::invalid_argument("--branch is required, or --all-branches"));
         if (!options->dry_run && command->count("--reason") == 0) return context.fail(base::invalid_argument("--reason is required"));
         if (!options->commit && !options->rollback) return context.fail(base::invalid_argument("--commit or --rollback is required"));
         if (options->branch.empty()) return resolve_payments(context, *options, {options->commit, false});
@@ -455,7 +481,7 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
 
 void add_close(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options) {
     auto* command = on_payment(tx, options, "close", "end a payment with forced branches as paid or unpaid: compensate or keep them, and forget them. "
-                                                     "Above the approval threshold, this only creates an approval request (exit code 1)");
+                                                     "Above the approval threshold, keeping them only creates an approval request (exit code 1)");
     command->add_option("--as", options->result, "the result of the payment")->required()->check(CLI::IsMember({"paid", "unpaid"}))->type_name("RESULT");
     command->add_flag("--dry-run", options->dry_run, "only show the preview");
     command->add_option("--reason", options->reason, "the reason to record in the audit log; required, except with --dry-run")->type_name("TEXT");
@@ -505,7 +531,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     add_order(tx, context, options, "approve", "approve and carry out a forced outcome or a closing that another user requested", events::OrderKind::approve_request, false);
     add_order(tx, context, options, "decline", "decline an approval request, or withdraw your own", events::OrderKind::decline_request, false);
     add_order(tx, context, options, "forget", "forget a finished branch with a forced outcome; it can then no longer be compensated. "
-                                              "Requires --reason if the outcome contradicts the decision", client::Action::forget, true);
+                                              "If the outcome contradicts the decision, this requires --reason, and above the threshold an approval", client::Action::forget, true);
     add_compensate(tx, context);
     add_order(tx, context, options, "retry", "query the coordinator again, or resend its decision", client::Action::retry, false);
     add_order(tx, context, options, "refuse", "make a branch that has not voted yet log a NO vote", client::Action::refuse, true);
@@ -515,7 +541,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     note->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
     note->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
     note->callback([&context, options] {
-        if (!options->filter.empty() && options->reason.empty()) std::swap(options->reason, options->reference);  // the only word is the remark
+        if ((!options->filter.empty() || !options->list.empty()) && options->reason.empty()) std::swap(options->reason, options->reference);  // the only word is the remark
         if (options->informed && (!options->reason.empty() || !options->reference.empty())) {
             const auto informed = informed_words(context, options->reference, options->reason, options->key);
             if (!informed) return;
@@ -525,7 +551,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
         if (options->reason.empty() && options->informed_words.empty() && options->due.empty()) return context.fail(base::invalid_argument("the note has no text; give it after the payment, or after --filter EXPR"));
         order(context, *options, client::Action::note);
     });
-    or_many(note, options);
+    or_many(note, options, false);
     add_due(note, options);
     add_order(tx, context, options, "claim", "claim a payment to show that you are working on it, or take it over from another user", client::Action::claim, false);
     add_order(tx, context, options, "release", "release your claim on a payment", events::OrderKind::release_claim, false);
