@@ -4841,10 +4841,6 @@
         <translation>驳回</translation>
     </message>
     <message>
-        <source>The evidence is checked again before the outcome is forced. Both names are recorded in the audit log.</source>
-        <translation>强制结果前会再次检查证据。申请人和审批人都会记入审计日志。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -4871,6 +4867,117 @@
     <message>
         <source>Reason</source>
         <translation>理由</translation>
+    </message>
+    <message>
+        <source>The evidence is checked again before the request is carried out. Both names are recorded in the audit log.</source>
+        <translation>执行请求前会再次核对证据。两人的姓名都会记入审计日志。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::BatchList</name>
+    <message>
+        <source>Bulk requests</source>
+        <translation>批量请求</translation>
+    </message>
+    <message>
+        <source>requested</source>
+        <translation>申请时间</translation>
+    </message>
+    <message>
+        <source>by</source>
+        <translation>申请人</translation>
+    </message>
+    <message>
+        <source>action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>payments</source>
+        <translation>支付</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Show payments</source>
+        <translation>查看支付</translation>
+    </message>
+    <message>
+        <source>Decline...</source>
+        <translation>驳回…</translation>
+    </message>
+    <message>
+        <source>Approve...</source>
+        <translation>批准…</translation>
+    </message>
+    <message>
+        <source>No bulk request is awaiting approval.</source>
+        <translation>没有待审批的批量请求。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ...</source>
+        <translation>%1 / %2…</translation>
+    </message>
+    <message>
+        <source>%1 requests approval to %2.</source>
+        <translation>%1 申请%2。</translation>
+    </message>
+    <message>
+        <source>Ticket: %1</source>
+        <translation>工单：%1</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>理由：%1</translation>
+    </message>
+    <message>
+        <source>no request is selected</source>
+        <translation>未选择请求</translation>
+    </message>
+    <message>
+        <source>A bulk action is in progress.</source>
+        <translation>批量操作正在进行。</translation>
+    </message>
+    <message>
+        <source>you cannot approve your own request</source>
+        <translation>不能批准自己的请求</translation>
+    </message>
+    <message>
+        <source>Withdraw...</source>
+        <translation>撤回…</translation>
+    </message>
+    <message>
+        <source>Withdraw a bulk request</source>
+        <translation>撤回批量请求</translation>
+    </message>
+    <message>
+        <source>Decline a bulk request</source>
+        <translation>驳回批量请求</translation>
+    </message>
+    <message>
+        <source>1 payment stays as it is.</source>
+        <translation>1 笔支付保持不变。</translation>
+    </message>
+    <message>
+        <source>%1 payments stay as they are.</source>
+        <translation>%1 笔支付保持不变。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Withdraw</source>
+        <translation>撤回</translation>
+    </message>
+    <message>
+        <source>Decline</source>
+        <translation>驳回</translation>
     </message>
 </context>
 <context>
@@ -5004,16 +5111,32 @@
         <translation>1 笔支付需要双人审批，因此只提交申请。</translation>
     </message>
     <message>
-        <source>%1 payments require four-eyes approval, so each is only requested.</source>
-        <translation>%1 笔支付需要双人审批，因此只逐笔提交申请。</translation>
-    </message>
-    <message>
         <source>Approvers: %1.</source>
         <translation>审批人：%1。</translation>
     </message>
     <message>
         <source>Number of payments</source>
         <translation>支付笔数</translation>
+    </message>
+    <message>
+        <source>Approve a bulk request</source>
+        <translation>批准批量请求</translation>
+    </message>
+    <message>
+        <source>The evidence of each payment is checked again. Both names are recorded in the audit log.</source>
+        <translation>每笔支付的证据都会再次核对。两人的姓名都会记入审计日志。</translation>
+    </message>
+    <message>
+        <source>%1 payments require four-eyes approval, so they are only requested. One approval covers all of them.</source>
+        <translation>%1 笔支付需要双人审批，因此只会提出申请。一次审批即可涵盖全部。</translation>
+    </message>
+    <message>
+        <source>Approve 1 request</source>
+        <translation>批准 1 个请求</translation>
+    </message>
+    <message>
+        <source>Approve %1 requests</source>
+        <translation>批准 %1 个请求</translation>
     </message>
 </context>
 <context>
@@ -5220,6 +5343,14 @@
     <message>
         <source>what is selected on the Desk</source>
         <translation>处置台上选中的支付</translation>
+    </message>
+    <message>
+        <source>Confirmation...</source>
+        <translation>确认书…</translation>
+    </message>
+    <message>
+        <source>Open a page that confirms this payment to its payer or payee</source>
+        <translation>打开可发给付款方或收款方的支付确认书</translation>
     </message>
 </context>
 <context>
@@ -6905,6 +7036,18 @@
     <message>
         <source>Ticket: %1</source>
         <translation>工单：%1</translation>
+    </message>
+    <message>
+        <source>Forgetting books nothing, and the branch can then no longer be compensated.</source>
+        <translation>清除不会记账，之后该分支将无法再补偿。</translation>
+    </message>
+    <message>
+        <source>forget the forced outcome</source>
+        <translation>清除强制结果</translation>
+    </message>
+    <message>
+        <source>forget the forced outcome at %1</source>
+        <translation>清除 %1 上的强制结果</translation>
     </message>
 </context>
 <context>
@@ -15659,6 +15802,14 @@
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>Confirmation...</source>
+        <translation>确认书…</translation>
+    </message>
+    <message>
+        <source>of the selected payment, for its payer or payee</source>
+        <translation>所选支付的确认书，供付款方或收款方使用</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::RestoreDialog</name>
@@ -19647,6 +19798,22 @@
     <message>
         <source>Saved %1</source>
         <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>Who reads it</source>
+        <translation>阅读对象</translation>
+    </message>
+    <message>
+        <source>Internal</source>
+        <translation>内部</translation>
+    </message>
+    <message>
+        <source>For the payer</source>
+        <translation>给付款方</translation>
+    </message>
+    <message>
+        <source>For the payee</source>
+        <translation>给收款方</translation>
     </message>
 </context>
 <context>

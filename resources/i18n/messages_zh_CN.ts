@@ -1864,6 +1864,30 @@
         <translation>缺失</translation>
     </message>
     <message>
+        <source>approved by %1</source>
+        <translation>由 %1 批准</translation>
+    </message>
+    <message>
+        <source>withdrawn by %1</source>
+        <translation>已由 %1 撤回</translation>
+    </message>
+    <message>
+        <source>declined by %1</source>
+        <translation>已被 %1 驳回</translation>
+    </message>
+    <message>
+        <source>the request expired because the evidence changed: %1</source>
+        <translation>证据已变化，请求已失效：%1</translation>
+    </message>
+    <message>
+        <source>no request for approval belongs to the batch %1</source>
+        <translation>没有属于批次 %1 的审批请求</translation>
+    </message>
+    <message>
+        <source>different requests have the batch id %1; answer them one by one</source>
+        <translation>不同的请求使用了批次标识 %1；请逐一处理</translation>
+    </message>
+    <message>
         <source>They are retried automatically within seconds.</source>
         <translation>几秒内将自动重试。</translation>
     </message>
@@ -2776,6 +2800,138 @@
         <translation>%1 早于 2000 年</translation>
     </message>
     <message>
+        <source>amount credited</source>
+        <translation>入账金额</translation>
+    </message>
+    <message>
+        <source>amount paid</source>
+        <translation>支付金额</translation>
+    </message>
+    <message>
+        <source>fees deducted</source>
+        <translation>已扣手续费</translation>
+    </message>
+    <message>
+        <source>fees included</source>
+        <translation>所含手续费</translation>
+    </message>
+    <message>
+        <source>Later refunds and returns</source>
+        <translation>之后的退款和退汇</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>经过</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>sent back to the payer</source>
+        <translation>已退回付款方</translation>
+    </message>
+    <message>
+        <source>paid to the payee again</source>
+        <translation>已再次付给收款方</translation>
+    </message>
+    <message>
+        <source>%1, not confirmed yet</source>
+        <translation>%1，尚未确认</translation>
+    </message>
+    <message>
+        <source>an XA transaction has no payer or payee</source>
+        <translation>XA 事务没有付款方或收款方</translation>
+    </message>
+    <message>
+        <source>only a paid payment can be confirmed</source>
+        <translation>只有已支付的支付才能出具确认书</translation>
+    </message>
+    <message>
+        <source>not every bank has booked the payment yet</source>
+        <translation>尚有银行未对该支付记账</translation>
+    </message>
+    <message>
+        <source>an outcome of the payment was forced; close its case first</source>
+        <translation>该支付的结果曾被强制；请先结案</translation>
+    </message>
+    <message>
+        <source>the payment's details are not known</source>
+        <translation>该支付的详情未知</translation>
+    </message>
+    <message>
+        <source>this payment only reserves the money; confirm its capture instead</source>
+        <translation>该支付只是预留资金；请改为确认其请款</translation>
+    </message>
+    <message>
+        <source>this payment only releases reserved money</source>
+        <translation>该支付只是释放预留的资金</translation>
+    </message>
+    <message>
+        <source>this payment credits no account of the payee</source>
+        <translation>该支付没有记入收款方的任何账户</translation>
+    </message>
+    <message>
+        <source>a later refund or return could be missing from the confirmation, because the payment's history is incomplete</source>
+        <translation>该支付的历史不完整，确认书可能遗漏之后的退款或退汇</translation>
+    </message>
+    <message>
+        <source>Payment confirmation for the payer</source>
+        <translation>支付确认书（付款方）</translation>
+    </message>
+    <message>
+        <source>Payment confirmation for the payee</source>
+        <translation>支付确认书（收款方）</translation>
+    </message>
+    <message>
+        <source>This payment was made, and every bank has booked it.</source>
+        <translation>该支付已完成，所有银行均已记账。</translation>
+    </message>
+    <message>
+        <source>Money was sent back later, as listed below.</source>
+        <translation>之后有资金被退回，详见下表。</translation>
+    </message>
+    <message>
+        <source>It was made in a cluster for tests or practice.</source>
+        <translation>该支付发生在用于测试或演练的集群中。</translation>
+    </message>
+    <message>
+        <source>booked</source>
+        <translation>已入账</translation>
+    </message>
+    <message>
+        <source>payer</source>
+        <translation>付款方</translation>
+    </message>
+    <message>
+        <source>payee</source>
+        <translation>收款方</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>end-to-end id</source>
+        <translation>端到端标识</translation>
+    </message>
+    <message>
+        <source>UETR</source>
+        <translation>UETR</translation>
+    </message>
+    <message>
+        <source>transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>as of</source>
+        <translation>截至</translation>
+    </message>
+    <message>
         <source>created by</source>
         <translation>创建者</translation>
     </message>
@@ -2954,10 +3110,6 @@
     <message>
         <source>%1 (history unavailable)</source>
         <translation>%1（历史记录不可用）</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>金额</translation>
     </message>
     <message>
         <source>Last week</source>
@@ -3884,14 +4036,6 @@
         <translation>已发起</translation>
     </message>
     <message>
-        <source>What happened</source>
-        <translation>经过</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
         <source>Step</source>
         <translation>步骤</translation>
     </message>
@@ -3922,10 +4066,6 @@
     <message>
         <source>cluster</source>
         <translation>集群</translation>
-    </message>
-    <message>
-        <source>as of</source>
-        <translation>截至</translation>
     </message>
     <message>
         <source>generated for</source>
@@ -7400,10 +7540,6 @@
         <translation>已告知客户</translation>
     </message>
     <message>
-        <source>approved by %1</source>
-        <translation>由 %1 批准</translation>
-    </message>
-    <message>
         <source>taken over from %1</source>
         <translation>从 %1 接管</translation>
     </message>
@@ -7588,20 +7724,8 @@
         <translation>保存该支付的节点丢失了记录，其中可能包含取消记录；如仍需支付，请重新提交</translation>
     </message>
     <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>end-to-end id</source>
-        <translation>端到端标识</translation>
-    </message>
-    <message>
         <source>instruction id</source>
         <translation>指令标识</translation>
-    </message>
-    <message>
-        <source>UETR</source>
-        <translation>UETR</translation>
     </message>
     <message>
         <source>message id</source>
@@ -13020,6 +13144,10 @@
         <translation>change：必填</translation>
     </message>
     <message>
+        <source>forget the forced outcome at %1</source>
+        <translation>清除 %1 上的强制结果</translation>
+    </message>
+    <message>
         <source>force COMMIT at %1</source>
         <translation>在 %1 强制 COMMIT</translation>
     </message>
@@ -13078,6 +13206,10 @@
     <message>
         <source>closing a payment</source>
         <translation>支付结案</translation>
+    </message>
+    <message>
+        <source>forgetting a forced outcome</source>
+        <translation>清除强制结果</translation>
     </message>
     <message>
         <source>done: the request was approved</source>
@@ -13994,6 +14126,10 @@
     <message>
         <source>no request waits for approval</source>
         <translation>没有等待审批的请求</translation>
+    </message>
+    <message>
+        <source>%1 asks for approval to forget a forced outcome of payment %2 (requests waiting: %3)</source>
+        <translation>%1 申请清除支付 %2 的强制结果（待审批请求：%3）</translation>
     </message>
     <message>
         <source>%1 asks for approval to force %2 of payment %3 (requests waiting: %4)</source>
@@ -17740,10 +17876,6 @@
         <translation>冲正强制入账的分录，该支付计为未支付。</translation>
     </message>
     <message>
-        <source>booked</source>
-        <translation>已入账</translation>
-    </message>
-    <message>
         <source>not booked</source>
         <translation>未入账</translation>
     </message>
@@ -18622,6 +18754,10 @@
     <message>
         <source>the caller's metadata, as KEY=VALUE</source>
         <translation>调用方的元数据，格式为 KEY=VALUE</translation>
+    </message>
+    <message>
+        <source>id of a bulk request for approval</source>
+        <translation>批量审批请求的标识</translation>
     </message>
     <message>
         <source>vote of this branch</source>

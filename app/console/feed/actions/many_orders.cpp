@@ -125,13 +125,26 @@ void ManyOrders::start(const QString& what, const batch::Wanted& wanted, std::ve
 }
 
 void ManyOrders::start(const QString& what, const batch::ResolutionPlan& plan, const batch::Intent& intent) {
+    launch(what, plan, [plan, intent](client::OperatorClient& client, const Progress& progress, const std::function<bool()>& goOn) {
+        return batch::run_resolution(client, plan, intent, progress, goOn);
+    });
+}
+
+void ManyOrders::start(const QString& what, const batch::ApprovalBatch& requests, client::Action answer, const batch::Intent& intent) {
+    launch(what, requests.plan,
+           [requests, answer, intent](client::OperatorClient& client, const Progress& progress, const std::function<bool()>& goOn) {
+               return batch::answer_batch(client, requests, answer, intent, progress, goOn);
+           });
+}
+
+void ManyOrders::launch(const QString& what, const batch::ResolutionPlan& plan, const PlanRun& run) {
     if (m_state) return;
     std::vector<batch::Member> payments;
     for (const batch::PlannedPayment& planned : plan.payments) payments.push_back(planned.payment);
     m_leftOut = {};
-    launch(what, std::move(payments), [plan, intent](client::OperatorClient& client, State& state) {
-        auto outcomes = batch::run_resolution(
-            client, plan, intent, [&](std::size_t, const batch::Outcome&) { ++state.over; }, [&] { return !state.cancelled; });
+    launch(what, std::move(payments), [plan, run](client::OperatorClient& client, State& state) {
+        auto outcomes = run(
+            client, [&](std::size_t, const batch::Outcome&) { ++state.over; }, [&] { return !state.cancelled; });
         Results results;
         for (std::size_t i = 0; i < outcomes.size(); ++i) results.push_back({plan.payments[i].payment, std::move(outcomes[i])});
         return results;

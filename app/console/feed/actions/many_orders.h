@@ -50,6 +50,7 @@ class ManyOrders : public QObject {
     // Runs the action of each group that has one. `what` is its label in the list of running calls.
     void start(const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups, const batch::Intent& intent);
     void start(const QString& what, const batch::ResolutionPlan& plan, const batch::Intent& intent);  // a rollback, commit or closing
+    void start(const QString& what, const batch::ApprovalBatch& requests, client::Action answer, const batch::Intent& intent);
     void cancel();  // waits for the actions in progress and starts no more
     bool running() const { return m_state != nullptr; }
     std::size_t over() const { return m_state ? m_state->over.load() : m_results.size(); }
@@ -69,6 +70,9 @@ class ManyOrders : public QObject {
         std::size_t counted = 0;  // how many of them have been reported to the executor
     };
     using Work = std::function<Results(client::OperatorClient& client, State& state)>;
+    using Progress = std::function<void(std::size_t, const batch::Outcome&)>;
+    using PlanRun = std::function<std::vector<batch::Outcome>(client::OperatorClient&, const Progress&, const std::function<bool()>& goOn)>;
+    void launch(const QString& what, const batch::ResolutionPlan& plan, const PlanRun& run);
     void launch(const QString& what, std::vector<batch::Member> payments, Work work);
     Context m_context;
     QPointer<Executor> m_executor;  // may be destroyed first

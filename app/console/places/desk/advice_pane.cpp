@@ -556,7 +556,8 @@ void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional
             }
             if (reply.ok()) return follow(request.action, request.branch);
             m_order.reset();
-            showResult(theme::Glyph::Crash, notCarriedOut(reply.error()));
+            if (reply.error().reason == base::ReasonCode::approval_pending) showResult(theme::Glyph::Clock, tr("Approval requested. Nothing changes until another user approves it."));
+            else showResult(theme::Glyph::Crash, notCarriedOut(reply.error()));
             m_resultStays = reply.error().code == base::ErrorCode::failed_precondition;
         });
 }

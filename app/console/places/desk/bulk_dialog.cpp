@@ -50,29 +50,40 @@ QString BulkDialog::actionName(batch::Resolution resolution) {
     return resolution.commit ? tr("Commit at all banks") : tr("Roll back at all banks");
 }
 
-BulkDialog::BulkDialog(const feed::Context& context, std::vector<base::Xid> payments, batch::Resolution resolution, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), actionName(resolution), parent),
+BulkDialog::BulkDialog(const feed::Context& context, const QString& title, bool approves, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), title, parent),
       m_context(context),
+      m_approves(approves),
       m_summary(widgets::wrappedLabel("bulkSummary", theme::TextRole::Body, widgets::Ink::Text, this)),
       m_stake(widgets::wrappedLabel("bulkStake", theme::TextRole::Strong, widgets::Ink::Text, this)),
       m_approval(widgets::wrappedLabel("bulkApproval", theme::TextRole::Body, widgets::Ink::Text, this)) {
     setObjectName(QStringLiteral("bulkDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(900);
-    m_summary->setText(feed::counted(payments.size(), tr("Checking 1 payment..."), tr("Checking %1 payments...")));
     body()->addWidget(m_summary);
     addTables();
     body()->addWidget(m_stake);
     body()->addWidget(m_approval);
     m_approval->hide();
     beginRow();  // showPlan() adds the last field of this row.
-    m_reason = addField(tr("Reason"));
+    m_reason = addField(tr("Reason"), !approves);
     m_reason->setObjectName(QStringLiteral("bulkReason"));
     m_reason->setMaxLength(120);  // 500 bytes in any script
     m_ticket = addField(tr("Ticket"), false);
     m_ticket->setMaximumWidth(180);
-    setActButton(actionName(resolution));
+    setActButton(title);
     actButton()->setObjectName(QStringLiteral("bulkConfirm"));
+}
+
+BulkDialog::BulkDialog(const feed::Context& context, const batch::ResolutionPlan& requested, const QString& about, QWidget* parent)
+    : BulkDialog(context, tr("Approve a bulk request"), true, parent) {
+    showPlan(requested);
+    m_summary->setText(about + u'\n' + tr("The evidence of each payment is checked again. Both names are recorded in the audit log."));
+}
+
+BulkDialog::BulkDialog(const feed::Context& context, std::vector<base::Xid> payments, batch::Resolution resolution, QWidget* parent)
+    : BulkDialog(context, actionName(resolution), false, parent) {
+    m_summary->setText(feed::counted(payments.size(), tr("Checking 1 payment..."), tr("Checking %1 payments...")));
     setBusy(true, tr("Nothing is sent until you confirm."));
 
     const auto prepare = [view = context.feed->newest(), payments = std::move(payments), resolution, actor = context.session->actor(),
@@ -162,9 +173,10 @@ void BulkDialog::showPlan(const batch::ResolutionPlan& plan) {
                                               : tr("Nothing is forced, so no heuristic damage is possible."));
     if (const std::size_t requests = plan.needing_approval(); requests > 0) {
         const view::Users& users = m_context.session->people();
-        m_approval->setText(feed::counted(requests, tr("1 payment requires four-eyes approval, so it is only requested."),
-                                          tr("%1 payments require four-eyes approval, so each is only requested.")) +
-                            u' ' + tr("Approvers: %1.").arg(approversText(users, m_context.session->actor(), users.owner)));
+        m_approval->setText(
+            feed::counted(requests, tr("1 payment requires four-eyes approval, so it is only requested."),
+                          tr("%1 payments require four-eyes approval, so they are only requested. One approval covers all of them.")) +
+            u' ' + tr("Approvers: %1.").arg(approversText(users, m_context.session->actor(), users.owner)));
         m_approval->show();
     }
     auto* typed = addTypeToContinue(tr("Number of payments"), QString::number(count),
@@ -173,7 +185,8 @@ void BulkDialog::showPlan(const batch::ResolutionPlan& plan) {
     typed->setMaximumWidth(150);
     setTabOrder(m_ticket, typed);
     endRow();
-    setActButton(confirmLabel(plan.resolution, count));
+    setActButton(m_approves ? feed::counted(count, tr("Approve 1 request"), tr("Approve %1 requests"))
+                            : confirmLabel(plan.resolution, count));
     resize(width(), std::max(height(), layout()->totalHeightForWidth(width())));
     connect(this, &DialogFrame::acted, this, [this, plan] {
         emit confirmed(plan, m_reason->text().trimmed(), m_ticket->text().trimmed());

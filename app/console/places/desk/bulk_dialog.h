@@ -16,6 +16,8 @@ class BulkDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:
     BulkDialog(const feed::Context& context, std::vector<base::Xid> payments, batch::Resolution resolution, QWidget* parent);
+    // For the approver of a bulk request. `about` says who asks for what, and why.
+    BulkDialog(const feed::Context& context, const batch::ResolutionPlan& requested, const QString& about, QWidget* parent);
     ~BulkDialog() override { m_planning.request_stop(); }
     static QString actionName(batch::Resolution resolution);  // "Close as paid"
 
@@ -23,11 +25,13 @@ class BulkDialog : public widgets::DialogFrame {
     void confirmed(const batch::ResolutionPlan& plan, const QString& reason, const QString& ticket);
 
   private:
+    BulkDialog(const feed::Context& context, const QString& title, bool approves, QWidget* parent);
     void addTables();
     void showPlan(const batch::ResolutionPlan& plan);
     void showRows(const batch::ResolutionPlan& plan);
 
     const feed::Context m_context;
+    const bool m_approves;
     std::stop_source m_planning;
     widgets::CellsModel *m_groups = nullptr, *m_payments = nullptr;
     widgets::TextLabel *m_summary, *m_stake, *m_approval;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "client/api/operator_client.h"
+#include "client/report/confirmation.h"
 #include "events/order.h"
 #include "feed/actions/may_order.h"
 #include "feed/queries/story_reader.h"
@@ -33,12 +34,16 @@ CaseControls::CaseControls(const feed::Context& context, timeline::PaymentHead* 
       m_forced(new widgets::Chip({}, theme::Glyph::Heuristic, head)),
       m_waits(new widgets::Chip({}, theme::Glyph::Lock, head)),
       m_claim(widgets::namedButton("claim", tr("Claim"), head, true)),
-      m_note(widgets::namedButton("note", tr("Add note..."), head, true)) {
+      m_note(widgets::namedButton("note", tr("Add note..."), head, true)),
+      m_confirm(widgets::namedButton("confirmation", tr("Confirmation..."), head, true)) {
     m_due->setObjectName(QStringLiteral("caseDue"));
     m_claimed->setObjectName(QStringLiteral("claimedBy"));
     m_forced->setObjectName(QStringLiteral("caseForced"));
     for (QWidget* chip : {m_forced, m_due, m_claimed, m_waits}) head->addChip(chip);
     m_note->setAccessibleName(tr("Add a note to this payment"));
+    m_confirm->setToolTip(tr("Open a page that confirms this payment to its payer or payee"));
+    connect(m_confirm, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("report.confirmation")); });
+    head->addButton(m_confirm);  // It comes and goes there without moving another button.
     head->addButton(m_claim);
     head->addButton(m_note);
     connect(m_claim, &QPushButton::clicked, this, &CaseControls::handOver);
@@ -54,6 +59,7 @@ void CaseControls::showFor(const view::Transaction& payment) {
     const std::size_t waiting = m_context.feed->view().waiting_behind(payment.xid).size();
     m_waits->setVisible(waiting > 0);
     m_waits->setText(feed::counted(waiting, tr("blocks 1 payment"), tr("blocks %1 payments")));
+    m_confirm->setVisible(report::why_no_confirmation(payment, report::Recipient::payer).empty());
     showDue(payment);
     showClaim(payment);
 }

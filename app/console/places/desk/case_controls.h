@@ -41,7 +41,7 @@ class CaseControls : public QObject {
     base::Xid m_xid;
     std::string m_claimant;  // as the button shows it; empty: unclaimed
     widgets::Chip *m_due, *m_claimed, *m_forced, *m_waits;
-    QPushButton *m_claim, *m_note;
+    QPushButton *m_claim, *m_note, *m_confirm;
 };
 
 }  // namespace indoubt::console::desk

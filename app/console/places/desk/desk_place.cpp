@@ -11,6 +11,7 @@
 
 #include "feed/queries/story_reader.h"
 #include "places/desk/advice_pane.h"
+#include "places/desk/batch_list.h"
 #include "places/desk/difference_list.h"
 #include "places/desk/many_pane.h"
 #include "places/desk/payment_page.h"
@@ -125,6 +126,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     connect(m_queues->model(), &QueueModel::refreshed, this, [this] {
         if (isVisible() && selection().xid().empty() && m_queues->model()->queue() == Queue::Review) selectSomething();
     }, Qt::QueuedConnection);
+    addList(new BatchList(context, this));
     addList(new DifferenceList(context, this));
 }
 
@@ -132,6 +134,7 @@ void DeskPlace::addList(WorkList* list) {
     m_workLists << list;
     m_shown->addWidget(list);
     m_queues->addList(list);
+    connect(list, &WorkList::searchWanted, m_queues, &QueuesPane::setFilter);
     addCommand({QStringLiteral("desk.") + list->id(), tr("Desk: %1").arg(list->title()), {}, {}, list->glyph(), [this, list] { m_queues->chooseList(list); }, {}});
 }
 

@@ -19,6 +19,7 @@
 #include "feed/actions/payments_file.h"
 #include "feed/filter/cause_filter.h"
 #include "places/desk/cause_rows.h"
+#include "places/desk/pasted_names.h"
 #include "places/desk/result_delegates.h"
 #include "places/desk/search_summary.h"
 #include "places/desk/work_list.h"
@@ -74,6 +75,12 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     outer->addWidget(line);
     m_filter->setResults([this] { return m_table; });
     connect(m_filter, &widgets::FilterField::filterChanged, this, &QueuesPane::applyFilter);
+    connect(m_filter, &QLineEdit::textEdited, this, [this](const QString& text) {  // Pasted lines each name one payment.
+        if (text.trimmed().contains(u'\n')) {
+            setFilter({});
+            findPastedNames(m_context, this, text, [this](const QString& filter) { setFilter(filter); });
+        }
+    }, Qt::QueuedConnection);
     connect(m_filter, &QLineEdit::returnPressed, this, [this] {
         m_enterWaits = m_filter->verdict().ok && m_model->found().hasWords();
         openFirst();

@@ -18,6 +18,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/controls.h"
 #include "view/advice/whole_outcome.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/force_request.h"
 #include "view/queries/approval_threshold.h"
 
@@ -34,6 +35,11 @@ namespace {
 // What a closing does, or the damage if the decision was the opposite one, worded as in the preview.
 QString riskText(const view::View& view, const view::Transaction& payment, const view::ForceRequest& request) {
     if (request.facts.request.closes) return feed::localized(advice::plan_intent(view, payment, request.facts.request).report.way);
+    if (request.kind() == events::OrderKind::forget) {
+        const events::Sums damage = view::known_damage_sums(payment);
+        return RequestBox::tr("Forgetting books nothing, and the branch can then no longer be compensated.") +
+               (damage.empty() ? QString() : u' ' + RequestBox::tr("Heuristic damage: %1.").arg(feed::amountsText(damage)));
+    }
     if (!payment.payment) return {};
     advice::Forcing forcing{request.commit ? events::Outcome::commit : events::Outcome::abort, {}};
     for (const auto& branch : payment.branches)
@@ -69,6 +75,9 @@ QString anyOneOf(QStringList names) {
 
 QString wantedText(const view::View& view, const view::ForceRequest& request) {
     if (request.facts.request.all_branches) return feed::localized(events::whole_action(request.facts.request));
+    if (request.kind() == events::OrderKind::forget)
+        return request.branch.empty() ? RequestBox::tr("forget the forced outcome")
+                                      : RequestBox::tr("forget the forced outcome at %1").arg(feed::nodeTitle(view, request.branch));
     if (request.branch.empty()) return request.commit ? RequestBox::tr("force COMMIT") : RequestBox::tr("force ROLLBACK");
     const QString where = feed::nodeTitle(view, request.branch);
     return (request.commit ? RequestBox::tr("force COMMIT at %1") : RequestBox::tr("force ROLLBACK at %1")).arg(where);
@@ -213,7 +222,8 @@ AnswerDialog::AnswerDialog(const feed::Context& context, const Request& request,
         addWords(feed::amountText(m_payment->payment->amount.minor, m_payment->payment->amount.currency) + QStringLiteral("  ·  ") +
                  feed::partiesText(*m_payment));
     addWords(request.about);
-    if (approves) addWords(tr("The evidence is checked again before the outcome is forced. Both names are recorded in the audit log."));
+    if (approves)
+        addWords(tr("The evidence is checked again before the request is carried out. Both names are recorded in the audit log."));
     auto* reason = addInput("Reason", tr("Reason"), !approves && !own);
     reason->setMaxLength(120);  // 500 bytes in any script
     setButtons(tr("Cancel"), approves ? tr("Approve") : own ? tr("Withdraw") : tr("Decline"), approves);

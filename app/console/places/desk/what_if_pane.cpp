@@ -73,7 +73,9 @@ void WhatIfPane::preview(const Force& force) {
 void WhatIfPane::showFor(const view::TransactionPtr& payment) {
     const bool other = !m_payment || m_payment->xid != payment->xid;
     m_payment = payment;
-    const auto* asked = payment->to_approve() && !payment->request->branch.empty() ? payment->request.get() : nullptr;
+    const auto* asked = payment->to_approve() && !payment->request->branch.empty() && payment->request->kind() != events::OrderKind::forget
+                            ? payment->request.get()
+                            : nullptr;
     const std::int64_t before = std::exchange(m_askedHlc, asked ? asked->asked_hlc : 0);
     if (asked && (other || m_askedHlc != before))
         return preview({asked->branch, asked->commit ? events::Outcome::commit : events::Outcome::abort});

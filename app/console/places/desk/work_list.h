@@ -24,6 +24,7 @@ class WorkList : public QWidget {
 
   signals:
     void countChanged();
+    void searchWanted(const QString& filter);  // The Desk lists these payments instead.
 
   protected:
     void setCount(qint64 count) {

@@ -6,6 +6,7 @@
 #include <QPrintDialog>
 #include <QPrinter>
 
+#include "client/report/confirmation.h"
 #include "client/report/payment.h"
 #include "feed/actions/report_page.h"
 #include "feed/actions/reports.h"
@@ -21,6 +22,8 @@ ReportView::ReportView(const feed::Context& context, QWidget* parent)
       m_context(context),
       m_toolbar(new ReportToolbar(this)),
       m_range(new QWidget(m_toolbar)),
+      m_reader(
+          widgets::segments("reportReader", tr("Who reads it"), {tr("Internal"), tr("For the payer"), tr("For the payee")}, m_toolbar)),
       m_page(new widgets::Paper(this)),
       m_notice(new widgets::Notice(m_page)) {
     theme::padded<QHBoxLayout>(m_range, {}, 8);
@@ -29,6 +32,11 @@ ReportView::ReportView(const feed::Context& context, QWidget* parent)
     m_range->setFocusProxy(m_from);
     m_range->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_toolbar->add("reportRange", m_range);
+    m_toolbar->add("reportReader", m_reader);
+    m_reader->hide();
+    connect(m_reader, &widgets::SegmentedControl::currentChanged, this, [this](int index) {
+        if (isOfPayment() && m_of != static_cast<ReportOf>(index)) showSpan(static_cast<ReportOf>(index), {});
+    });
     m_stopButton = m_toolbar->addButton("reportStop", tr("Stop"), [this] {
         if (!m_making) return make();
         wait(tr("The report was cancelled."));
@@ -74,9 +82,9 @@ QString ReportView::moment(std::int64_t hlc) const { return feed::momentText(hlc
 
 void ReportView::showEvent(QShowEvent*) { emit spanShown(m_span.from_hlc, m_span.until_hlc); }
 
-void ReportView::showPayment(const base::Xid& xid) {
+void ReportView::showPayment(const base::Xid& xid, ReportOf of) {
     m_xid = xid;
-    showSpan(ReportOf::Payment, {});
+    showSpan(of, {});
 }
 
 void ReportView::showSpan(ReportOf of, report::Span span) {
@@ -117,16 +125,20 @@ void ReportView::showStop(const QString& label) {
 void ReportView::make() {
     wait(tr("Preparing the report..."));
     m_making = true;
-    m_range->setVisible(m_of != ReportOf::Payment);
+    m_range->setVisible(!isOfPayment());
+    m_reader->setVisible(isOfPayment());
+    if (isOfPayment()) m_reader->setCurrentIndex(static_cast<int>(m_of));
     m_from->setText(moment(m_span.from_hlc));
     m_until->setText(moment(m_span.until_hlc));
     report::Reader reader = feed::readerOf(m_context);
     reader.now_hlc = m_context.feed->liveHlc();
     m_stop = std::stop_source();
     const std::stop_token stop = m_stop.get_token();
-    if (m_of != ReportOf::Payment) m_slow.start();
+    if (!isOfPayment()) m_slow.start();
     const auto call = [of = m_of, xid = m_xid, span = m_span, reader, stop](client::OperatorClient& client) {
         auto made = of == ReportOf::Payment    ? report::of_payment(client, xid, reader)
+                    : of == ReportOf::ForPayer ? report::confirmation_of(client, xid, report::Recipient::payer, reader)
+                    : of == ReportOf::ForPayee ? report::confirmation_of(client, xid, report::Recipient::payee, reader)
                     : of == ReportOf::Incident ? report::of_incident(client, span, reader, stop)
                                                : report::of_shift(client, span, reader, stop);
         if (made) feed::sayReport(*made);

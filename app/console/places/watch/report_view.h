@@ -10,20 +10,21 @@
 #include "feed/stream/place.h"
 #include "places/watch/report_toolbar.h"
 #include "ui/widgets/alert_bar.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/paper.h"
 
 class QLineEdit;
 
 namespace indoubt::console::watch {
 
-enum class ReportOf : std::uint8_t { Payment, Incident, Shift };
+enum class ReportOf : std::uint8_t { Payment, ForPayer, ForPayee, Incident, Shift };
 
 class ReportView : public widgets::Surface {
     Q_OBJECT
   public:
     ReportView(const feed::Context& context, QWidget* parent);
     ~ReportView() override;
-    void showPayment(const base::Xid& xid);
+    void showPayment(const base::Xid& xid, ReportOf of = ReportOf::Payment);  // or one of its confirmations
     void showSpan(ReportOf of, report::Span span);
     void setSpan(report::Span span) { showSpan(m_of, span); }
     const std::optional<report::Report>& report() const { return m_report; }  // empty while it is being built, or after a failure
@@ -46,6 +47,7 @@ class ReportView : public widgets::Surface {
     void wait(const QString& words);      // in place of the report
     void showStop(const QString& label);  // An empty label hides the button.
     void readSpan();
+    bool isOfPayment() const { return m_of < ReportOf::Incident; }
     void print();
 
     feed::Context m_context;
@@ -58,6 +60,7 @@ class ReportView : public widgets::Surface {
     QTimer m_slow;  // A report that takes a while can be stopped.
     ReportToolbar* m_toolbar;
     QWidget* m_range;
+    widgets::SegmentedControl* m_reader;  // of a payment
     QLineEdit *m_from = nullptr, *m_until = nullptr;
     QPushButton* m_stopButton = nullptr;
     widgets::Paper* m_page;

@@ -4,6 +4,9 @@
 #include <algorithm>
 
 #include "client/api/operator_client.h"
+#include "client/report/confirmation.h"
+#include "feed/queries/story_reader.h"
+#include "feed/text/localized.h"
 #include "shell/frame/time_bar_link.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/document_window.h"
@@ -21,6 +24,13 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, Q
     const auto payment = [this] { ofPayment(m_context.selection->xid()); };
     const auto incident = [this] { ofShownIncident(); };
     add("report.payment", tr("Payment report"), tr("for the selected payment"), payment, selected);
+    const auto confirmation = [this] { show()->showPayment(m_context.selection->xid(), watch::ReportOf::ForPayer); };
+    const auto whyNoConfirmation = [this, selected] {
+        const auto row = feed::selectedRow(m_context);
+        return row && selected().isEmpty() ? feed::localized(report::why_no_confirmation(*row, report::Recipient::payer)) : selected();
+    };
+    add("report.confirmation", tr("Confirmation..."), tr("of the selected payment, for its payer or payee"), confirmation,
+        whyNoConfirmation);
     add("report.incident", tr("Incident report"), tr("for the current incident, or the last one"), incident, live);
     connect(context.navigator, &feed::Navigator::reportRequested, this, &ReportCommands::ofPayment);
     connect(context.navigator, &feed::Navigator::incidentReportRequested, this, &ReportCommands::ofIncident);

@@ -2,7 +2,9 @@
 // ctest: timeout=120
 // Four-eyes approval at the Desk: one operator requests a forced outcome, and another finds it in a separate queue and approves it.
 #include <QAbstractButton>
+#include <QClipboard>
 #include <QComboBox>
+#include <QGuiApplication>
 #include <QLabel>
 #include <QLayout>
 #include <QLineEdit>
@@ -11,6 +13,7 @@
 #include <QSignalSpy>
 #include <algorithm>
 
+#include "client/api/payment_calls.h"
 #include "net/security/token.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/force_dialog.h"
@@ -115,6 +118,45 @@ class DeskApprovalTest : public QObject {
     Q_OBJECT
   private slots:
     void init() { QSettings().clear(); }
+
+    void a_pasted_list_is_requested_and_approved_as_one() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "INV-1");
+        QVERIFY(!xid.empty());
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.open(); }));
+        auto* search = seat.find<QLineEdit>("deskFilter");
+        auto* listed = seat.find<QTableView>("queueTable")->model();
+        QSignalSpy said(seat.parts.context.navigator, &console::feed::Navigator::noticeRequested);
+        QGuiApplication::clipboard()->setText(QStringLiteral("INV-1\r\nINV\r\n"));
+        search->paste();
+        QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), tests::wait_limit_ms);
+        QVERIFY(said.last().first().toString().contains(QStringLiteral("exactly the name")) && search->text().isEmpty());
+        QGuiApplication::clipboard()->setText(QStringLiteral(" INV-1\n") + QString::fromStdString(xid.short_text()));
+        search->paste();
+        QTRY_VERIFY_WITH_TIMEOUT(search->text().startsWith(QStringLiteral("ref=")) && listed->rowCount() == 1, tests::wait_limit_ms);
+        search->clear();
+
+        const client::WholeRequest rollback{.xid = xid, .may_force = true, .actor = "Ana Ruiz", .reason = "T is lost", .batch_key = "run"};
+        QCOMPARE(client::resolve_whole(cluster.client(), rollback).error().reason, base::ReasonCode::approval_pending);
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        auto* row = seat.find<QAbstractButton>("queue.batches");
+        QTRY_VERIFY(row->isVisible());
+        row->click();
+        auto* approve = seat.find<QPushButton>("batches.approve");
+        QVERIFY(approve->isVisible() && !approve->isEnabled());  // She has made the request.
+        seat.parts.session.setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Operator);
+        QTRY_VERIFY(approve->isEnabled());
+        approve->click();
+        QVERIFY(seat.find<QLabel>("bulkStake")->text().contains(QStringLiteral("120.00")));
+        QVERIFY(!seat.find<QPushButton>("bulkConfirm")->isEnabled());
+        QTest::keyClicks(seat.find<QLineEdit>("bulkCount"), QStringLiteral("1"));
+        seat.find<QPushButton>("bulkConfirm")->click();
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) {
+            return t.request->ended_by == "Ben Roth" && t.heuristic == events::Heuristic::rollback;
+        }));
+    }
 
     void one_operator_requests_and_another_approves() {
         tests::LiveCluster cluster;
