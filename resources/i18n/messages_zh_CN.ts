@@ -136,6 +136,18 @@
         <translation>此操作不适用</translation>
     </message>
     <message>
+        <source>no payment has exactly the name %1</source>
+        <translation>没有名称恰好为 %1 的支付</translation>
+    </message>
+    <message>
+        <source>%1 payments have the name %2; use their keys or XIDs</source>
+        <translation>有 %1 笔支付名为 %2；请使用其幂等键或 XID</translation>
+    </message>
+    <message>
+        <source>a list can name at most %1 payments</source>
+        <translation>一个列表最多可列出 %1 笔支付</translation>
+    </message>
+    <message>
         <source>the need for approval has changed; open the dialog again</source>
         <translation>审批要求已变化；请重新打开对话框</translation>
     </message>
@@ -1864,8 +1876,16 @@
         <translation>缺失</translation>
     </message>
     <message>
+        <source>the case has been corrected or closed since the request</source>
+        <translation>提出请求之后，该案件已被更正或结案</translation>
+    </message>
+    <message>
         <source>approved by %1</source>
         <translation>由 %1 批准</translation>
+    </message>
+    <message>
+        <source>approved by %1, but not finished yet</source>
+        <translation>已由 %1 批准，但尚未完成</translation>
     </message>
     <message>
         <source>withdrawn by %1</source>
@@ -2808,8 +2828,16 @@
         <translation>支付金额</translation>
     </message>
     <message>
-        <source>fees deducted</source>
-        <translation>已扣手续费</translation>
+        <source>securities</source>
+        <translation>证券</translation>
+    </message>
+    <message>
+        <source>fees</source>
+        <translation>手续费</translation>
+    </message>
+    <message>
+        <source>interest included</source>
+        <translation>所含利息</translation>
     </message>
     <message>
         <source>fees included</source>
@@ -2836,12 +2864,16 @@
         <translation>已退回付款方</translation>
     </message>
     <message>
-        <source>paid to the payee again</source>
-        <translation>已再次付给收款方</translation>
+        <source>paid to the payee</source>
+        <translation>已付给收款方</translation>
     </message>
     <message>
-        <source>%1, not confirmed yet</source>
-        <translation>%1，尚未确认</translation>
+        <source>%1, not confirmed</source>
+        <translation>%1，未确认</translation>
+    </message>
+    <message>
+        <source>Money was sent back later, as listed below.</source>
+        <translation>之后有资金被退回，详见下表。</translation>
     </message>
     <message>
         <source>an XA transaction has no payer or payee</source>
@@ -2892,10 +2924,6 @@
         <translation>该支付已完成，所有银行均已记账。</translation>
     </message>
     <message>
-        <source>Money was sent back later, as listed below.</source>
-        <translation>之后有资金被退回，详见下表。</translation>
-    </message>
-    <message>
         <source>It was made in a cluster for tests or practice.</source>
         <translation>该支付发生在用于测试或演练的集群中。</translation>
     </message>
@@ -2908,8 +2936,8 @@
         <translation>付款方</translation>
     </message>
     <message>
-        <source>payee</source>
-        <translation>收款方</translation>
+        <source>payee, as named in the payment</source>
+        <translation>收款方（按支付中所写）</translation>
     </message>
     <message>
         <source>reference</source>

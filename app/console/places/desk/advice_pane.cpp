@@ -11,6 +11,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/reason_code.h"
 #include "feed/actions/may_order.h"
 #include "feed/queries/story_reader.h"
 #include "feed/text/customer_words.h"

@@ -39,7 +39,7 @@ base::Result<> checkPastedNames(client::OperatorClient& client, const QStringLis
 
 void findPastedNames(const feed::Context& context, QObject* receiver, const QString& lines,
                      const std::function<void(const QString&)>& then) {
-    constexpr qsizetype names_max = 1000;
+    static constexpr qsizetype names_max = 1000;
     QStringList names = lines.split(u'\n');
     for (QString& name : names) name = name.trimmed();
     names.removeAll(QString());
