@@ -4825,6 +4825,10 @@
         <source>what is selected on the Desk</source>
         <translation>处置台上选中的支付</translation>
     </message>
+    <message>
+        <source>Approval requested. Nothing changes until another user approves it.</source>
+        <translation>已申请审批。在另一位用户批准之前不会有任何变化。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AnswerDialog</name>
@@ -7048,6 +7052,10 @@
     <message>
         <source>forget the forced outcome at %1</source>
         <translation>清除 %1 上的强制结果</translation>
+    </message>
+    <message>
+        <source>Heuristic damage: %1.</source>
+        <translation>启发式损害：%1。</translation>
     </message>
 </context>
 <context>
