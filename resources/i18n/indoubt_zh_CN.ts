@@ -7055,7 +7055,7 @@
     </message>
     <message>
         <source>Heuristic damage: %1.</source>
-        <translation>启发式损害：%1。</translation>
+        <translation>启发式不一致：%1。</translation>
     </message>
 </context>
 <context>
