@@ -2897,11 +2897,11 @@
     </message>
     <message>
         <source>this payment only reserves the money; confirm its capture instead</source>
-        <translation>该支付只是预留资金；请改为确认其请款</translation>
+        <translation>该支付只是冻结资金；请改为确认其请款</translation>
     </message>
     <message>
         <source>this payment only releases reserved money</source>
-        <translation>该支付只是释放预留的资金</translation>
+        <translation>该支付只是释放冻结的资金</translation>
     </message>
     <message>
         <source>this payment credits no account of the payee</source>

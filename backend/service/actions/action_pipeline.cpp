@@ -25,7 +25,6 @@
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
 #include "view/advice/closing.h"
-#include "view/fold/outcomes/damage.h"
 #include "view/fold/xa.h"
 #include "view/queries/payment_status.h"
 
@@ -59,7 +58,7 @@ class ActionPipeline::Job {
         const auto plan = plan_order(m_action, m_branch, m_note.reason.english(), *m_payment, m_host.nodes());
         if (!plan) return competitor.explain(plan.error(), m_action, m_branch);
         if (auto fresh = competitor.reject_duplicate(*plan); !fresh) return fresh.error();
-        if (forces_outcome(m_action) || (m_action == Action::forget && forgets_departure(*plan))) {
+        if (forces_outcome(m_action) || (m_action == Action::forget && forgetting_departs(*m_payment, *plan))) {
             if (const auto known = m_host.settings().check(storage::users_file); !known) return known.error();  // It has the thresholds.
             if (const auto threshold = m_users.second_above(*m_payment)) return approvals().request(forced_outcome(), *threshold);
         }
@@ -73,13 +72,6 @@ class ActionPipeline::Job {
 
   private:
     using Whole = ActionRequest::Whole;
-
-    // Forgetting keeps or dismisses a forced outcome that no known decision confirms.
-    bool forgets_departure(const OrderPlan& plan) const {
-        if (m_payment->decision == events::Outcome::none) return true;
-        return std::ranges::any_of(plan.steps,
-                                   [this](const OrderStep& step) { return view::contradicts(*m_payment, *m_payment->branch(step.node)); });
-    }
 
     // One batch has one requester, one action and one reason, whatever keys its callers choose.
     std::string batch_of(const events::ApprovalRequest& asked) const {
@@ -99,8 +91,7 @@ class ActionPipeline::Job {
         if (m_request.whole != Whole::preview)
             if (auto earlier = replay_whole(asked)) return std::move(*earlier);
 
-        // Where the decision is lost, a closing chooses the result.
-        const bool departs = report->forces || (asked.closes && m_payment->decision == events::Outcome::none);
+        const bool departs = report->forces || (asked.closes && closing_chooses_result(*m_payment));
         if (const auto known = m_host.settings().check(storage::users_file); !known && departs) return known.error();
         const auto threshold = departs ? m_users.second_above(*m_payment) : std::nullopt;
         if (threshold) report->approval_above = *threshold;

@@ -213,6 +213,13 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
     return plan;
 }
 
+bool forgetting_departs(const view::Transaction& transaction, const OrderPlan& plan) {
+    const auto contradicts = [&](const OrderStep& step) { return view::contradicts(transaction, *transaction.branch(step.node)); };
+    return transaction.decision == events::Outcome::none || std::ranges::any_of(plan.steps, contradicts);
+}
+
+bool closing_chooses_result(const view::Transaction& transaction) { return transaction.decision == events::Outcome::none; }
+
 Text done_text(Action action, const std::vector<OrderStep>& steps) {
     std::vector<NodeId> nodes;
     for (const OrderStep& step : steps) nodes.push_back(step.node);

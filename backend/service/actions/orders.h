@@ -33,6 +33,11 @@ struct OrderPlan {
 Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const std::string& reason, const view::Transaction& transaction,
                              const std::vector<NodeFacts>& nodes);
 
+// These actions depart from the decision although they force nothing, so they need approval too. Forgetting keeps or dismisses a forced
+// outcome that no known decision confirms. Where the decision is lost, a closing chooses the result.
+bool forgetting_departs(const view::Transaction& transaction, const OrderPlan& plan);
+bool closing_chooses_result(const view::Transaction& transaction);
+
 // "A, B and C": what was done there, in words.
 Text done_text(Action action, const std::vector<OrderStep>& steps);
 

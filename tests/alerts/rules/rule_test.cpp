@@ -141,7 +141,7 @@ class RuleTest : public QObject {
         QVERIFY(rules::read_book(replaced("refused>20%", "refused>200%")).error().message.find("rule \"many refusals\": when:") !=
                 std::string::npos);
         QCOMPARE(rules::read_book(replaced("\"within_s\": 300", "\"within_s\": \"x\"")).error().code, base::ErrorCode::data_loss);
-        const auto newer = rules::read_book(replaced("\"format\": 1", "\"format\": 2"));
+        const auto newer = rules::read_book(replaced("\"format\": 2", "\"format\": 3"));
         QVERIFY(newer.error().code == base::ErrorCode::failed_precondition &&
                 newer.error().message.find("newer version") != std::string::npos);
     }

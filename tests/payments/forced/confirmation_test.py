@@ -30,7 +30,8 @@ def each_party_sees_its_own_amounts(bank):
     bank.expect_balances({"PAYEE": 11940})
     equal(amounts(bank, "INV-1", "payer"), {"amount paid": "120.00 EUR"})
     equal(amounts(bank, "INV-1", "payee"), {"amount credited": "119.40 EUR", "fees": "0.60 EUR"})
-    bank.pay("CASH", 50, "--type", "withdraw", "--wait", "applied")
+    bank("account", "open", "WALLET", "--node", "A", "--kind", "wallet", "--balance", 50)
+    bank.pay("CASH", 50, "--type", "withdraw", "--wait", "applied", payer="WALLET")
     equal(amounts(bank, "CASH", "payer"), {"amount paid": "50.00 EUR", "fees included": "0.50 EUR"})
     equal(amounts(bank, "CASH", "payee"), {"amount credited": "49.50 EUR"})
 

@@ -44,8 +44,8 @@ MenuBar::MenuBar(const feed::Context& context, QWidget* parent) : QMenuBar(paren
     addCommandMenu("view", tr("&View"),
                    {"places", "open.timeline", "-", "time.pause", "time.live", "time.go", "-", "zoom", "view.full", "window.tearoff"});
     addCommandMenu("payments", tr("&Payment"),
-                   {"payment.new", "payment.file", "-", "payment.claim", "payment.note", "payment.retry", "report.payment",
-                    "report.confirmation", "-", "payment.rollback", "payment.commit", "payment.force", "close"});
+                   {"payment.new", "payment.file", "-", "payment.claim", "payment.note", "payment.retry", "report.payment", "-",
+                    "payment.rollback", "payment.commit", "payment.force", "close"});
     addCommandMenu("cluster", tr("&Cluster"),
                    {"traffic", "open.lab.faults", "fault.clear", "nodes", "-", "cause.retry", "cause.deliver", "-", "backup.make",
                     "cluster.settings"});
