@@ -2937,7 +2937,7 @@
     </message>
     <message>
         <source>payee, as named in the payment</source>
-        <translation>收款方（按支付中所写）</translation>
+        <translation>所填收款方</translation>
     </message>
     <message>
         <source>reference</source>

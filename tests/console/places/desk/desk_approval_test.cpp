@@ -13,6 +13,7 @@
 #include <QSignalSpy>
 #include <algorithm>
 
+#include "base/reason_code.h"
 #include "client/api/payment_calls.h"
 #include "net/security/token.h"
 #include "places/desk/desk_place.h"
