@@ -5349,8 +5349,8 @@
         <translation>处置台上选中的支付</translation>
     </message>
     <message>
-        <source>Confirmation...</source>
-        <translation>确认书…</translation>
+        <source>Confirmation</source>
+        <translation>确认书</translation>
     </message>
     <message>
         <source>Open a page that confirms this payment to its payer or payee</source>
@@ -15811,8 +15811,8 @@
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Confirmation...</source>
-        <translation>确认书…</translation>
+        <source>Confirmation</source>
+        <translation>确认书</translation>
     </message>
     <message>
         <source>of the selected payment, for its payer or payee</source>

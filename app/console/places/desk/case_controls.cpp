@@ -35,7 +35,7 @@ CaseControls::CaseControls(const feed::Context& context, timeline::PaymentHead* 
       m_waits(new widgets::Chip({}, theme::Glyph::Lock, head)),
       m_claim(widgets::namedButton("claim", tr("Claim"), head, true)),
       m_note(widgets::namedButton("note", tr("Add note..."), head, true)),
-      m_confirm(widgets::namedButton("confirmation", tr("Confirmation..."), head, true)) {
+      m_confirm(widgets::namedButton("confirmation", tr("Confirmation"), head, true)) {
     m_due->setObjectName(QStringLiteral("caseDue"));
     m_claimed->setObjectName(QStringLiteral("claimedBy"));
     m_forced->setObjectName(QStringLiteral("caseForced"));

@@ -29,8 +29,7 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, Q
         const auto row = feed::selectedRow(m_context);
         return row && selected().isEmpty() ? feed::localized(report::why_no_confirmation(*row, report::Recipient::payer)) : selected();
     };
-    add("report.confirmation", tr("Confirmation..."), tr("of the selected payment, for its payer or payee"), confirmation,
-        whyNoConfirmation);
+    add("report.confirmation", tr("Confirmation"), tr("of the selected payment, for its payer or payee"), confirmation, whyNoConfirmation);
     add("report.incident", tr("Incident report"), tr("for the current incident, or the last one"), incident, live);
     connect(context.navigator, &feed::Navigator::reportRequested, this, &ReportCommands::ofPayment);
     connect(context.navigator, &feed::Navigator::incidentReportRequested, this, &ReportCommands::ofIncident);
