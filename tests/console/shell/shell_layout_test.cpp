@@ -239,7 +239,8 @@ class ShellLayoutTest : public QObject {
                 window->context().navigator->open(QString::fromLatin1(place));
                 QTest::qWait(60);
                 for (auto* table : window->places()->currentPlace()->findChildren<QTableView*>())
-                    if (table->isVisible() && table->horizontalScrollBar()->isVisible()) sideways << QStringLiteral("%1 in %2 at %3").arg(table->objectName(), QLatin1String(place)).arg(size.width());
+                    // Qt hides a scroll bar only in a later pass of the event loop than the one in which the columns begin to fit.
+                    if (!QTest::qWaitFor([table] { return !table->isVisible() || !table->horizontalScrollBar()->isVisible(); }, 3000)) sideways << QStringLiteral("%1 in %2 at %3").arg(table->objectName(), QLatin1String(place)).arg(size.width());
             }
         }
         QVERIFY2(sideways.isEmpty(), qPrintable(sideways.join(QStringLiteral("; "))));
