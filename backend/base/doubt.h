@@ -28,6 +28,7 @@ enum class DoubtKind : std::uint8_t {
     weaker_rules,
     unfinished_request,
     namesake,
+    cancelled,
 };
 
 // The terminal, the console and scripts take their words from this table.
@@ -41,7 +42,7 @@ struct DoubtWords {
 };
 
 // clang-format off
-inline constexpr std::array<DoubtWords, 16> doubt_table{{
+inline constexpr std::array<DoubtWords, 17> doubt_table{{
     {DoubtKind::other_name, "other-name", "--allow-other-names", "BE01",
      "Pay although the name is not that of the account's holder", translatable("Pay although the name differs")},
     {DoubtKind::duplicate, "duplicate", "--allow-duplicates", "AM05",
@@ -72,6 +73,8 @@ inline constexpr std::array<DoubtWords, 16> doubt_table{{
      "Make another payment, although the earlier one may be paid", translatable("Make another payment")},
     {DoubtKind::namesake, "namesake", "--allow-namesakes", "NARR",
      "Allow opposite outcomes for transactions with the same name", translatable("Allow opposite outcomes for unrelated transactions with the same name")},
+    {DoubtKind::cancelled, "cancelled", "--allow-cancelled", "DS02",
+     "Pay a row that repeats a cancelled payment", translatable("Also pay rows that were cancelled")},
 }};
 // clang-format on
 

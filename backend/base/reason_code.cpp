@@ -32,6 +32,8 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::adoption_required, "ADOPTION_REQUIRED"},
     {ReasonCode::api_level_differs, "API_LEVEL_DIFFERS"},
     {ReasonCode::weaker_rules, "WEAKER_RULES"},
+    {ReasonCode::payment_cancelled, "PAYMENT_CANCELLED"},
+    {ReasonCode::choice_required, "CHOICE_REQUIRED"},
 };
 constexpr std::pair<ReasonCode, std::string_view> cause_names[] = {
     {ReasonCode::key_reused, "KEY_REUSED"},

@@ -52,6 +52,9 @@ enum class ReasonCode : unsigned char {
     api_level_differs,  // the client and the daemon cannot work together, so the client has not sent the call
 
     weaker_rules,  // the risk rules would lift a control, and the request does not allow that
+
+    payment_cancelled,  // an operator has cancelled the payment with this idempotency key
+    choice_required,    // a rollback does not say whether the schedule may try the payment again
 };
 
 // gRPC's name for a status code, such as "NOT_FOUND".

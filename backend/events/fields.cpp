@@ -20,7 +20,7 @@ static_assert(whole<AccountLine> && whole<ClusterShape::Member> && whole<Cluster
               whole<Parking>);
 static_assert(whole<ApprovalRequest> && whole<Expiry> && whole<Rejection> && whole<Alert> && whole<ManagerLog> && whole<NoteFacts, 2>);
 static_assert(whole<EvidenceFact> && whole<AtServer::Table> && whole<AtServer::Waiter> && whole<AtServer> && whole<ServerReport, 1>);
-static_assert(whole<Safeguard> && whole<Record>);
+static_assert(whole<Cancellation> && whole<SupportRequest> && whole<Safeguard> && whole<Record>);
 static_assert(whole<StatementEntry> && whole<Difference> && whole<ClosedDifference> && whole<Reconciliation>);
 static_assert(whole<Note>);
 static_assert(whole<Event>);

@@ -401,6 +401,18 @@ constexpr void visit_fields(V& v, In<V, ManagerLog>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, SupportRequest>& x) {
+    v.name(1, "id", x.id);
+    v.name(2, "payment", x.payment);
+    v.flag(3, "series", x.series);
+    v.name(4, "type", x.type);
+    v.part(5, "amount", x.amount);
+    v.name(6, "reason_code", x.reason_code);
+    v.name(7, "follow_up_key", x.follow_up_key);
+    v.word(8, "answer", x.answer, 255);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.word(1, "kind", x.kind, 255);  // a newer version may add kinds
     v.text(2, "comment", x.comment);
@@ -421,6 +433,7 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.word(17, "label", x.label, fraud_labels);
     v.name(18, "batch", x.batch);
     v.shared(20, "reconciliation", x.reconciliation);
+    v.shared(21, "support_request", x.support_request);
 }
 
 template <class V>
@@ -461,6 +474,15 @@ constexpr void visit_fields(V& v, In<V, Parking>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, Cancellation>& x) {
+    v.name(1, "actor", x.actor);
+    v.text(2, "reason", x.reason);
+    v.ids(3, "reason_ids", x.reason);
+    v.name(4, "ticket", x.ticket);
+    v.fixed(5, "at_ns", x.at_ns);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Safeguard>& x) {
     v.word(1, "kind", x.kind, 255);  // a newer version may add kinds
     v.name(2, "name", x.name);
@@ -476,6 +498,9 @@ constexpr void visit_fields(V& v, In<V, Safeguard>& x) {
     v.text(12, "evidence", x.evidence);
     v.ids(13, "evidence_ids", x.evidence);
     v.flag(20, "unattended", x.unattended);
+    v.texts(21, "keys", x.keys);
+    v.texts(22, "series", x.series);
+    v.part(23, "cancellation", x.cancellation);
 }
 
 template <class V>

@@ -24,6 +24,7 @@ std::string_view iso_reason(Refusal refusal) {
         case Refusal::over_limit: return "AM02";
         case Refusal::balance_overflow: return "AM12";
         case Refusal::suspected_duplicate: return "AM05";
+        case Refusal::cancelled:
         case Refusal::operator_order: return "DS02";
         case Refusal::account_closed: return "AC04";
         case Refusal::account_frozen: return "AC06";

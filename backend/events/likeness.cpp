@@ -145,9 +145,13 @@ std::string dated_key(std::string_view row, std::string_view execution_date) {
     return std::string(row) + '-' + std::string(execution_date.empty() ? undated : execution_date);
 }
 
+static constexpr std::string_view again_prefix = "-again-";
+
 std::string_view key_without_banks(std::string_view key) {
-    return row_of(key).empty() ? key : key.substr(0, key.find(banks_prefix, row_size));
+    return row_of(key).empty() ? key : key.substr(0, std::min(key.find(banks_prefix, row_size), key.find(again_prefix, row_size)));
 }
+
+std::string key_after_cancellation(const std::string& key, int number) { return key + std::string(again_prefix) + std::to_string(number); }
 
 Payment with_date(const Payment& payment) {
     Payment dated = payment;

@@ -80,6 +80,8 @@ std::string dated_key(std::string_view row, std::string_view execution_date);
 // The digits do not cover the banks. A row that gives a bank beside a number that is not an IBAN has a suffix for them, which the keys of
 // earlier versions lack.
 std::string_view key_without_banks(std::string_view key);
+// The key under which a row is paid after its own key was cancelled. key_without_banks() removes this suffix too.
+std::string key_after_cancellation(const std::string& key, int number);
 // The same payment as the current importer would submit it.
 Payment with_date(const Payment& payment);
 

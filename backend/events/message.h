@@ -77,9 +77,9 @@ enum class Refusal : std::uint8_t {
     timeout = 12, operator_order = 13, coordinator_restart = 14, too_many_waiters = 15, not_leader = 16, deposed = 17, terminated = 18,
     paid_before = 19, suspected_duplicate = 20, bank_unclear = 21,
     account_closed = 22, account_frozen = 23, over_ceiling = 24, over_day_limit = 25, type_not_allowed = 26, over_cap = 27, beyond_rest = 28,
-    accounts_error = 29, declined = 30, risk_control = 31,
+    accounts_error = 29, declined = 30, risk_control = 31, cancelled = 32,
 };
-inline constexpr int refusal_kinds = 31;
+inline constexpr int refusal_kinds = 32;
 std::string_view word(Refusal refusal);  // "insufficient funds", ...
 
 // What a peer may answer in cooperative termination. `refused` only behind a forced refusal (DESIGN.md, identity and amnesia).

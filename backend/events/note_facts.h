@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/ids.h"
+#include "base/money.h"
 #include "base/text.h"
 #include "events/message.h"
 #include "events/order.h"
@@ -15,25 +16,28 @@ namespace indoubt::events {
 
 // The numbers are those of v1::NoteKind. A kind that only a newer version knows is treated like `action`.
 enum class NoteKind : std::uint8_t {
-    none = 0,        // a plain action that the program recorded by itself
-    action = 1,      // any operator action without a kind of its own; OperatorNote::action names it
-    remark = 2,      // a comment on a payment, or the record that its customer was informed
-    claim = 3,       // the actor works on the payment
-    release = 4,     // `previous_owner` no longer works on it
-    request = 5,     // a forced outcome awaits four-eyes approval
-    approval = 6,    // the actor approves the open request
-    decline = 7,     // the actor declines it
-    withdrawal = 8,  // the requester withdraws it
-    expiry = 9,      // it expired, because its evidence changed
-    rejection = 10,  // an operator action was rejected
-    alert = 11,      // an alert fires or resolves
-    label = 12,      // the payment is marked as fraud or as good
-    intent = 13,     // one outcome is to be brought about at all branches; the steps follow as actions
+    none = 0,              // a plain action that the program recorded by itself
+    action = 1,            // any operator action without a kind of its own; OperatorNote::action names it
+    remark = 2,            // a comment on a payment, or the record that its customer was informed
+    claim = 3,             // the actor works on the payment
+    release = 4,           // `previous_owner` no longer works on it
+    request = 5,           // a forced outcome awaits four-eyes approval
+    approval = 6,          // the actor approves the open request
+    decline = 7,           // the actor declines it
+    withdrawal = 8,        // the requester withdraws it
+    expiry = 9,            // it expired, because its evidence changed
+    rejection = 10,        // an operator action was rejected
+    alert = 11,            // an alert fires or resolves
+    label = 12,            // the payment is marked as fraud or as good
+    intent = 13,           // one outcome is to be brought about at all branches; the steps follow as actions
+    cancellation = 14,     // the actor cancels the payment; a safeguard follows (events/safeguard.h)
+    support_request = 15,  // a user asks for what they may not do themselves, or that request is answered
 };
 
 // Such a note changes nothing at a node, and is written only for a payment that other records have already described.
 constexpr bool only_annotates(NoteKind kind) {
-    return kind == NoteKind::remark || kind == NoteKind::claim || kind == NoteKind::release || kind == NoteKind::label;
+    return kind == NoteKind::remark || kind == NoteKind::claim || kind == NoteKind::release || kind == NoteKind::label ||
+           kind == NoteKind::cancellation;
 }
 
 // The actions that programs treat differently from others. The numbers are those of v1::NoteFacts::ActionKind.
@@ -46,6 +50,24 @@ enum class ActionKind : std::uint8_t {
     reject_review = 5,
     accept_recovery = 6,  // The operator confirms what no log proves after a loss or a restore.
     write_off = 7,        // In a remark on an instalment that was closed as unpaid: its loan was cancelled.
+    skip_occurrence = 8,  // It withdraws one payment of a standing order, which continues.
+};
+
+// What a rollback means for the later attempts of its payment. The numbers are those of v1::AfterRollback.
+enum class AfterRollback : std::uint8_t { unspecified, attempt_only, cancel };
+
+// A cancellation or a follow-up that another user has to approve. The note of an answer repeats the request.
+struct SupportRequest {
+    enum class Answer : std::uint8_t { none, approved, declined, withdrawn };
+    std::string id = {};
+    std::string payment = {};  // its idempotency key
+    bool series = false;       // A cancellation ends the whole standing order or loan.
+    std::string type = {};     // of the follow-up; empty for a cancellation
+    base::Amount amount = {};
+    std::string reason_code = {}, follow_up_key = {};
+    Answer answer = Answer::none;
+    bool cancels() const { return type.empty(); }
+    friend bool operator==(const SupportRequest&, const SupportRequest&) = default;
 };
 
 struct ApprovalRequest {
@@ -125,8 +147,9 @@ struct NoteFacts {
     base::NodeId target = {};             // action, rejection: the node that is started, stopped or paused, or that a fault rule crashes
     base::NodeId unconfirmed_at = {};     // action: this XA server does not remember the outcome, so the actor has stated it
     FraudLabel label = FraudLabel::none;  // label
-    std::shared_ptr<const Reconciliation> reconciliation = nullptr;  // action
-    std::string batch = {};                                          // request: shared by those of one bulk action
+    std::shared_ptr<const Reconciliation> reconciliation = nullptr;   // action
+    std::string batch = {};                                           // request: shared by those of one bulk action
+    std::shared_ptr<const SupportRequest> support_request = nullptr;  // support_request
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.

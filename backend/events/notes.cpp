@@ -39,6 +39,16 @@ Text shortened(const Text& sentence, std::size_t bytes_max) {
     return sentence.substr(0, base::beginning(sentence.english(), bytes_max).size());
 }
 
+Text support_action(const SupportRequest& asked) {
+    using enum SupportRequest::Answer;
+    const Text wanted = wanted_text(asked);
+    return shortened(asked.answer == none       ? msg("ask to %1", wanted)
+                     : asked.answer == approved ? msg("approve the request to %1", wanted)
+                     : asked.answer == declined ? msg("decline the request to %1", wanted)
+                                                : msg("withdraw the request to %1", wanted),
+                     base::limits::text_bytes_max);
+}
+
 void render_sentences(const NoteFacts& facts, OperatorNote& note) {
     const auto say = [&note](Text action, Text reason) {
         note.action = std::move(action);
@@ -56,6 +66,11 @@ void render_sentences(const NoteFacts& facts, OperatorNote& note) {
             else if (Text words = requester_words(facts); !words.empty())
                 note.reason = std::move(words);
             return;
+        case NoteKind::cancellation:
+            note.reason = facts.comment;
+            return;
+        case NoteKind::support_request:
+            return facts.support_request ? say(support_action(*facts.support_request), facts.comment) : void();
         case NoteKind::remark:
             return say(base::term(word(OrderKind::note)), facts.informed.empty() ? facts.comment : informed_reason(facts.informed));
         case NoteKind::claim:
@@ -107,6 +122,11 @@ Text whole_action(const ApprovalRequest& asked) {
     if (asked.closes) return commit ? msg("close as paid") : msg("close as unpaid");
     if (asked.safe_only) return commit ? msg("commit all branches") : msg("roll back all branches");
     return commit ? msg("force COMMIT at all branches") : msg("force ROLLBACK at all branches");
+}
+
+Text wanted_text(const SupportRequest& asked) {
+    if (asked.cancels()) return asked.series ? msg("cancel the series of %1", asked.payment) : msg("cancel %1", asked.payment);
+    return msg("pay back %1 of %2 (%3)", base::text(asked.amount), asked.payment, asked.type);
 }
 
 Text text(const Evidence& evidence) {

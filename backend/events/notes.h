@@ -15,6 +15,7 @@ OperatorNote with_facts(OperatorNote note, NoteFacts facts);
 inline OperatorNote note_of(const Alert& alert) { return with_facts({}, {.kind = NoteKind::alert, .alert = alert}); }
 
 Text whole_action(const ApprovalRequest& asked);  // "force ROLLBACK at all branches"
+Text wanted_text(const SupportRequest& asked);    // "cancel RENT"
 Text text(const Evidence& evidence);              // "A prepared, T down after start 1"
 
 // False if the stored facts contradict the sentences. The hash chain covers only the sentences.

@@ -5,25 +5,36 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "base/ids.h"
 #include "base/text.h"
 
 namespace indoubt::events {
 
+// Who has cancelled a payment, and why.
+struct Cancellation {
+    std::string actor = {};
+    Text reason = {};
+    std::string ticket = {};
+    std::int64_t at_ns = 0;  // 0: nobody has
+    friend bool operator==(const Cancellation&, const Cancellation&) = default;
+};
+
 // The numbers are those of v1::Safeguard.
 struct Safeguard {
     enum class Kind : std::uint8_t {
         none,
-        copy,            // The node `name` has written record `lsn`, and the record's `accounts` copy its controls up to there.
-        loss,            // This log has lost records. A LOST record carries the first version.
-        restore,         // This log was restored from the backup made at `since_ns`.
-        setting,         // The setting `name` has the digest `value`, or is being changed to `next_value`.
-        takeover,        // This copy of a cluster has begun to publish its feed, when its highest incarnation was `incarnation`.
-        last_change,     // Only in snapshots: `lsn` is the last record that another log must know of.
-        clock,           // The machine's clock was last trusted at `since_ns`, and a gap was found at `found_ns` (events/clock_gap.h).
-        openings = 10,   // A restored opening balance in this log contradicts the surviving records.
-        loss_seen = 11,  // An operator has acknowledged the unattended loss that was noticed at `found_ns`.
+        copy,               // The node `name` has written record `lsn`, and the record's `accounts` copy its controls up to there.
+        loss,               // This log has lost records. A LOST record carries the first version.
+        restore,            // This log was restored from the backup made at `since_ns`.
+        setting,            // The setting `name` has the digest `value`, or is being changed to `next_value`.
+        takeover,           // This copy of a cluster has begun to publish its feed, when its highest incarnation was `incarnation`.
+        last_change,        // Only in snapshots: `lsn` is the last record that another log must know of.
+        clock,              // The machine's clock was last trusted at `since_ns`, and a gap was found at `found_ns` (events/clock_gap.h).
+        openings = 10,      // A restored opening balance in this log contradicts the surviving records.
+        loss_seen = 11,     // An operator has acknowledged the unattended loss that was noticed at `found_ns`.
+        cancellation = 12,  // No attempt may commit under `keys`, or under a key of one of `series`. Each name has only one version.
     };
     enum class State : std::uint8_t {
         settled,
@@ -43,6 +54,8 @@ struct Safeguard {
     std::string value = {}, next_value = {};
     Text evidence = {};
     bool unattended = false;  // loss: The daemon's option accepted it, perhaps without anybody noticing.
+    std::vector<std::string> keys = {}, series = {};
+    Cancellation cancellation = {};
     friend bool operator==(const Safeguard&, const Safeguard&) = default;
 };
 using SafeguardPtr = std::shared_ptr<const Safeguard>;

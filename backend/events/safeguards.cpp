@@ -25,6 +25,7 @@ void Safeguards::add(const Record& record, std::uint64_t lsn) {
         m_changed_lsn = std::max(m_changed_lsn, changes ? lsn : record.safeguard->lsn);
         return;
     }
+    if (is_cancellation(record)) return m_cancelled.add(record.safeguard);
     if (record.safeguard->at_ns == 0) return;  // This is a part of a copy, whose last record follows.
     SafeguardPtr& newest = m_newest[{record.safeguard->kind, record.safeguard->name}];
     if (!newest || record.kind == RecordKind::lost || record.safeguard->at_ns > newest->at_ns) newest = record.safeguard;
@@ -59,6 +60,7 @@ std::vector<RecordPtr> Safeguards::records() const {
     std::vector<RecordPtr> list;
     list.reserve(m_newest.size() + 1);
     for (const auto& [key, safeguard] : m_newest) list.push_back(safeguard_record(*safeguard));
+    for (const SafeguardPtr& batch : m_cancelled.batches()) list.push_back(safeguard_record(*batch));
     if (m_changed_lsn != 0) list.push_back(safeguard_record({.kind = Safeguard::Kind::last_change, .lsn = m_changed_lsn}));
     return list;
 }

@@ -6,12 +6,14 @@
 #include <utility>
 #include <vector>
 
+#include "events/cancelled_keys.h"
 #include "events/likeness.h"
 #include "events/record.h"
 
 namespace indoubt::events {
 
 std::shared_ptr<Record> safeguard_record(Safeguard safeguard);
+inline bool is_cancellation(const Record& record) { return record.safeguard && record.safeguard->kind == Safeguard::Kind::cancellation; }
 
 class Safeguards {
   public:
@@ -19,7 +21,8 @@ class Safeguards {
 
     void add(const Record& record, std::uint64_t lsn);  // any record of the log; `lsn` is 0 in a snapshot
     const Safeguard* find(Safeguard::Kind kind, const std::string& name = {}) const;
-    const std::map<Key, SafeguardPtr>& all() const { return m_newest; }
+    const std::map<Key, SafeguardPtr>& all() const { return m_newest; }  // except the cancellations
+    const CancelledKeys& cancelled() const { return m_cancelled; }
     Safeguard::State loss_state() const;
     const Safeguard* unacknowledged_loss() const;  // null unless the latest loss is unattended, and no operator has seen it
     std::int64_t accepted_ns() const;              // of the latest acceptance, except that of the clock
@@ -31,6 +34,7 @@ class Safeguards {
 
   private:
     std::map<Key, SafeguardPtr> m_newest;
+    CancelledKeys m_cancelled;
     std::uint64_t m_changed_lsn = 0, m_version = 0;
 };
 

@@ -166,6 +166,7 @@ constexpr Kind about(Refusal refusal) {
         case Refusal::accounts_error: return {translatable("external accounts error")};
         case Refusal::declined: return {translatable("declined by the bank")};
         case Refusal::risk_control: return {translatable("not permitted")};
+        case Refusal::cancelled: return {translatable("cancelled")};
     }
     return {"unknown"};
 }

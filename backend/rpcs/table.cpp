@@ -62,6 +62,7 @@ constexpr auto rpc_table = std::to_array<Policy>({
     {"GetFollowUps", Right::look, primary, safe},
     {"GetRiskRules", Right::look, primary, safe},
     {"ListSubscriptions", Right::look, primary, safe},
+    {"ListRequests", Right::look, primary, safe},
 
     also_for_applications({"Submit", Right::submit, primary, safe, translatable("pay")}),
     {"Pay", Right::submit, primary, safe, translatable("pay")},
@@ -71,6 +72,9 @@ constexpr auto rpc_table = std::to_array<Policy>({
     {"Order", Right::resolve, primary, safe},
     {"ResolvePayment", Right::resolve, primary, safe, translatable("resolve all branches")},
     {"ClosePayment", Right::resolve, primary, safe, translatable("close payment")},
+    {"CancelPayments", Right::submit | Right::resolve, primary, safe, translatable("cancel payment")},
+    {"RequestApproval", Right::submit | Right::resolve, primary, safe, translatable("request approval")},
+    {"AnswerRequest", Right::submit | Right::resolve | Right::approve, primary, safe, translatable("answer request"), "id"},
     {"MarkPayment", Right::act, primary, unsafe, translatable("mark payment")},
     {"OpenAccounts", Right::accounts, primary, safe, translatable("open accounts")},
     {"CloseAccount", Right::accounts, primary, unsafe, translatable("close account"), "account"},

@@ -6,7 +6,7 @@ import select
 
 from support.checks import PATIENCE_S
 
-PROMPT_ENDS = b"/quit] ", b"y/N ", b"correctly? "
+PROMPT_ENDS = b"/quit] ", b"y/N ", b"correctly? ", b"only the attempt: "
 
 
 def converse(daemon, arguments, answer):

@@ -26,7 +26,7 @@ void note_stop_signal(int signal) {
 
 bool can_answer(const Context& context) { return !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1; }
 
-static std::string typed_answer() {
+std::string typed_answer() {
     constexpr std::size_t answer_bytes_max = 4096;
     const auto answer = base::read_line(STDIN_FILENO, "standard input", answer_bytes_max);
     return answer ? *answer : "";

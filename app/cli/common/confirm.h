@@ -8,6 +8,7 @@
 namespace indoubt::cli {
 
 bool can_answer(const Context& context);     // a person is at a terminal, and the output is not JSON
+std::string typed_answer();                  // one line from the terminal
 bool says_yes(const std::string& question);  // at a terminal
 // `intention` is a sentence without final punctuation. Unless `yes` is set, asks for confirmation. On false, the message and the exit code
 // are set. If `to_type` is given, that text is the only answer that confirms.

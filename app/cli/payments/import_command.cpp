@@ -431,7 +431,7 @@ void add_import(CLI::App& app, Context& context) {
     command->add_option("--skip-if", options->skip_if, "do not pay the rows with this value")->type_name("COLUMN=VALUE")->allow_extra_args(false);
     command->add_flag("--ask-again", options->ask_again, "at a terminal, ask about every unused column and title, and replace your saved answers for this layout")->excludes(strict);
     using enum base::DoubtKind;
-    add_doubt_options(*command, context, {other_name, duplicate, repeated_row, total, shifted_cells, zeros, minor_units});
+    add_doubt_options(*command, context, {other_name, duplicate, cancelled, repeated_row, total, shifted_cells, zeros, minor_units});
     command->add_flag("--dry-run", options->check_only, "show the result for each payment without paying; without a cluster, "
                                                       "only validate the file");
     command->add_option("--in-flight", options->in_flight, "the number of concurrent payments")

@@ -16,6 +16,7 @@
 #include "cli/common/noted_request.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
+#include "cli/payments/request_commands.h"
 #include "cli/payments/submit_checks.h"
 #include "cli/payments/typed_payment.h"
 #include "client/api/named_account.h"
@@ -33,6 +34,8 @@ namespace indoubt::cli {
 namespace {
 
 struct SubmitOptions {
+    std::string reason, ticket;  // of a request for approval
+    bool request = false;
     events::Payment payment;
     std::string amount, currency, fee, protocol, wait = "decided", on, of, expires, every;
     std::uint32_t count = 0;
@@ -287,6 +290,8 @@ void submit(Context& context, SubmitOptions options) {
     const bool has_key = !payment.idempotency_key.empty(), names_payee = !payment.creditor.name.empty();
     if (!has_key && options.of.empty()) payment.idempotency_key = Context::new_key();
     if (!context.take(complete(context, *client, options)) || (names_payee && !accept_payee(context, *client, payment))) return;
+    if (options.request)
+        return request_approval(context, *client, {.payment = payment.follows, .type = payment.type, .amount = payment.amount, .reason_code = payment.reason_code}, options.reason, options.ticket);
     const auto repeatable = key_by_uetr(*client, payment, has_key);
     if (!context.take(repeatable)) return;
     std::optional<events::ProtocolChoice> protocol;
@@ -343,6 +348,9 @@ void add_submit(CLI::App& app, Context& context) {
     auto* of = command->add_option("--of", options->of, "the original payment of a follow-up: its XID, or its full key or reference")->type_name("XID")->needs(type);
     command->add_option("--code", payment.reason_code, "the ISO 20022 reason code of a return, such as AC04")->needs(type);
     command->add_option("--expires", options->expires, "when an authorisation is released if it has not been captured: 7d, 'tomorrow 9:00', 2027-01-03T09:00 (default: never)")->type_name("TIME")->needs(type);
+    auto* request = command->add_flag("--request", options->request, "ask an approver to make this return, refund or release (exit code 1)")->needs(of)->excludes("--key");
+    request->needs(command->add_option("--reason", options->reason, "with --request, the reason for the approver")->type_name("TEXT")->needs(request));
+    command->add_option("--ticket", options->ticket, "with --request, a ticket number to record in the audit log")->needs(request);
     for (const char* given : {"--from-name", "--to-name", "--every"}) of->excludes(command->get_option(given));
     for (const char* given : {"--amount", "--currency", "--of", "--expires", "--execution-date", "--type", "--key"})  // an unset shell variable must not mean the default
         command->get_option(given)->check([](const std::string& value) { return value.empty() ? std::string("the value is empty") : std::string(); });

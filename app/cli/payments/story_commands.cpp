@@ -12,9 +12,11 @@
 #include "cli/common/render.h"
 #include "cli/common/table_options.h"
 #include "cli/payments/business_commands.h"
+#include "cli/payments/request_commands.h"
 #include "client/api/payment_calls.h"
 #include "client/api/payment_lists.h"
 #include "view/advice/account_activity.h"
+#include "view/advice/cancellation.h"
 #include "view/advice/story_steps.h"
 #include "view/filter/near_search.h"
 #include "view/filter/search_ranking.h"
@@ -55,6 +57,11 @@ Json payment_json(const view::Transaction& row, std::int64_t now_hlc) {
     for (const auto& [key, value] : payment.metadata) json["metadata"][key] = value;
     json["traceparent"] = payment.traceparent.empty() ? Json() : Json(payment.traceparent);
     json["captured_minor"] = facts.captured_minor;
+    json["cancellation"] = facts.cancel_state == view::CancelState::none ? Json()
+                                                                         : Json{{"result", view::word(facts.cancel_state)},
+                                                                                {"by", facts.cancellation.actor},
+                                                                                {"at", view::utc_text(facts.cancellation.at_ns)},
+                                                                                {"reason", facts.cancellation.reason}};
     json["refunded_minor"] = facts.refunded_minor;
     json["reserved_minor"] = advice::reserved_minor(row);
     json["expires_at"] = payment.expires_at_ns == 0 ? Json() : Json(view::utc_text(payment.expires_at_ns));
@@ -63,6 +70,10 @@ Json payment_json(const view::Transaction& row, std::int64_t now_hlc) {
 
 std::string status_detail(const view::Transaction& row, view::PaymentStatus status) {
     const events::Payment& payment = content_of(row);
+    if (const view::CancelState state = view::cancel_state_of(row);
+        state == view::CancelState::cancelled || state == view::CancelState::cancelling)
+        return (state == view::CancelState::cancelling ? "cancelling, by " : "") + row.whole->cancellation.actor + ": " +
+               events::display_text(row.whole->cancellation.reason);
     if (status == view::PaymentStatus::scheduled) return "for " + row.stored->due;
     if (row.whole && row.whole->refunded_minor > 0) return money(row.whole->refunded_minor, payment.amount.currency) + " paid back";
     if (row.whole && row.whole->captured_minor > 0) return money(row.whole->captured_minor, payment.amount.currency) + " captured";
@@ -162,7 +173,9 @@ std::vector<std::string> next_commands(const view::PaymentStory& story) {
     if (status == view::PaymentStatus::held)
         return {base::command_text("indoubtctl review release {} --reason TEXT", key),
                 base::command_text("indoubtctl review reject {} --reason TEXT", key)};
-    if (status == view::PaymentStatus::scheduled) return {base::command_text("indoubtctl scheduled cancel {} --reason TEXT", key)};
+    if (status == view::PaymentStatus::scheduled && advice::is_worth_cancelling(*story.payment))
+        return {base::command_text("indoubtctl payment cancel {} --reason TEXT", key) +
+                (content_of(*story.payment).recurrence ? " --series" : "")};
     if (story.payment->open() || story.payment->forced_open())
         return {base::command_text("indoubtctl tx advise {}", story.payment->xid.text())};
     return {};
@@ -213,6 +226,9 @@ void show_story(Context& context, client::OperatorClient& client, const StoryOpt
     say("\n");
     if (!story->advice.empty()) say("Advice: {}\n", story->advice);
     for (const std::string& command : next_commands(*story)) say("  {}\n", command);
+    for (const view::GivenOrder& request : advice::open_support_requests(story->actions, story->now_hlc))
+        say("A request from {} awaits approval: {}\n", request.actor,
+            base::command_text("indoubtctl tx approve --request {}", request.facts.support_request->id));
     say("For the customer: {}\n", customer);
     warn_if_incomplete(context, story->complete_until);
 }
@@ -220,7 +236,7 @@ void show_story(Context& context, client::OperatorClient& client, const StoryOpt
 }  // namespace
 
 void add_story_commands(CLI::App& app, Context& context) {
-    auto* payment = add_group(app, "payment", "find payments in any state, and show what happened to them");
+    auto* payment = add_group(app, "payment", "find payments in any state, show what happened to them, and cancel them");
     auto options = std::make_shared<StoryOptions>();
 
     auto* all = payment->add_subcommand(
@@ -239,6 +255,8 @@ void add_story_commands(CLI::App& app, Context& context) {
         ->required()
         ->type_name("REF");
     one->callback([&context, options] { context.connected(show_story, *options); });
+    add_cancel_command(*payment, context);
+    add_requests_command(*payment, context);
 }
 
 }  // namespace indoubt::cli

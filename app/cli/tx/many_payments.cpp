@@ -12,6 +12,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_progress.h"
+#include "cli/tx/rollback_choice.h"
 #include "client/batch/run.h"
 #include "view/filter/filter_node.h"
 
@@ -238,8 +239,8 @@ void tell_of_waiting(Context& context, client::OperatorClient& client, const std
         return context.message(
             "It is unknown whether the filter also matches scheduled or held payments, which this command does not stop.");
     context.message("The filter also matches " + counted(*found->matched, "scheduled or held payment") +
-                    ", which this command does not stop. `" + base::command_text("indoubtctl payment list --filter {}", waiting) +
-                    "` shows each key for `indoubtctl scheduled cancel`.");
+                    ", which this command does not stop. `" +
+                    base::command_text("indoubtctl payment cancel --filter {} --reason TEXT", filter) + "` stops them.");
 }
 
 void order_many(Context& context, Action action, const ForMany& options) {
@@ -258,15 +259,20 @@ void order_many(Context& context, Action action, const ForMany& options) {
     warn_if_incomplete(context, summary->complete_until);
     if (action == Action::abort || action == Action::refuse) tell_of_waiting(context, *client, options.filter);
     const std::size_t all = summary->ordered();
-    const batch::Intent intent{context.actor,         options.reason,
-                               options.ticket,        options.key.empty() ? Context::new_key() : options.key,
-                               options.look_again_ns, options.informed};
+    batch::Intent intent{context.actor,         options.reason,  options.ticket, options.key.empty() ? Context::new_key() : options.key,
+                         options.look_again_ns, options.informed};
     Json document{{"filter", options.filter},
                   {"order", events::word(action)},
                   {"summary", summary_json(*summary, options.filter)},
                   {"ordered", false}};
     if (!summary->rest_is_over()) context.fail_expectation();  // some payments remain unresolved
-    if (all == 0 || !confirmed(context, options.yes, intention(action, *summary))) {
+    view::WholeOutcome next;
+    if (action == Action::abort) next.next_attempt = view::NextAttempt::on_request;
+    next.next_attempt_text = "Unless they are cancelled, a repeated request or import pays them.";
+    const auto after = all == 0 ? std::nullopt : choose_after_rollback(context, options.after_rollback, next, true);
+    intent.after_rollback = after.value_or(events::AfterRollback::unspecified);
+    const std::string also = after == events::AfterRollback::cancel ? ", and cancel them permanently" : "";
+    if (!after || !confirmed(context, options.yes, intention(action, *summary) + also)) {
         if (context.json) context.print(document);
         return;
     }

@@ -14,6 +14,7 @@ struct ForMany {
     bool yes = false;
     std::int64_t look_again_ns = 0;
     std::vector<Text> informed = {};  // of a note: the sentences given to the customers
+    events::AfterRollback after_rollback = {};
 };
 void order_many(Context& context, client::Action action, const ForMany& options);
 

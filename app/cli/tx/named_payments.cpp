@@ -36,14 +36,20 @@ base::Result<> add_listed_names(const std::string& list, std::vector<std::string
 
 }  // namespace
 
-base::Result<std::string> filter_of_named(const Context& context, client::OperatorClient& client, std::vector<std::string> names,
-                                          const std::string& list, const std::string& key) {
+base::Result<std::vector<std::string>> with_listed_names(std::vector<std::string> names, const std::string& list) {
     if (const auto read = list.empty() ? base::Ok{} : add_listed_names(list, names); !read) return read.error();
     if (names.empty()) return base::invalid_argument("--list: the list names no payment");
     if (names.size() > listed_names_max)
         return base::invalid_argument("at most " + std::to_string(listed_names_max) + " payments can be named; select more with --filter");
+    return names;
+}
+
+base::Result<std::string> filter_of_named(const Context& context, client::OperatorClient& client, std::vector<std::string> names,
+                                          const std::string& list, const std::string& key) {
+    const auto all = with_listed_names(std::move(names), list);
+    if (!all) return all.error();
     std::set<std::string> xids;
-    for (const std::string& name : names) {
+    for (const std::string& name : *all) {
         const auto xid = find_payment(context, client, name, For::acting, key);
         if (!xid) return base::Error{xid.error().code, xid.error().message + ". Nothing was done", xid.error().reason};
         xids.insert(xid->text());

@@ -13,6 +13,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_progress.h"
+#include "cli/tx/rollback_choice.h"
 #include "client/batch/resolution_run.h"
 #include "events/notes.h"
 
@@ -173,12 +174,17 @@ void resolve_many(Context& context, client::OperatorClient& client, batch::Resol
     document["ordered"] = false;
     if (plan->total(batch::Course::skipped).payments > 0 || plan->finished_otherwise > 0) context.fail_expectation();
     const std::size_t count = plan->to_send().payments;
-    if (dry_run || count == 0 || !confirmed(context, options.yes, plan_intention(*plan), std::to_string(count))) {
+    const bool sends = !dry_run && count > 0;
+    const auto after = sends ? choose_after_rollback(context, options.after_rollback, plan->after_rollback(), false) : std::nullopt;
+    if (sends && !after) return;
+    const std::string also = after == events::AfterRollback::cancel ? ", and cancel them permanently" : "";
+    if (!after || !confirmed(context, options.yes, plan_intention(*plan) + also, std::to_string(count))) {
         if (context.json) context.print(document);
         return;
     }
 
-    const batch::Intent intent{context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key};
+    batch::Intent intent{context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key};
+    intent.after_rollback = *after;
     const auto outcomes = carry_out_plan(context, *plan, intent, document,
                                          std::bind_front(batch::run_resolution, std::ref(client), std::cref(*plan), std::cref(intent)));
     const std::string id = batch_requested(client, *plan, outcomes);

@@ -9,6 +9,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/tx/force_request.h"
+#include "cli/tx/rollback_choice.h"
 
 namespace indoubt::cli {
 namespace {
@@ -56,6 +57,10 @@ void resolve_all_branches(Context& context, client::OperatorClient& client, cons
         print_branches(*preview, request.closes && preview->refusal.empty() ? "PLAN" : "NOW");
         if (needs_approval && request.preview) say("It requires four-eyes approval.\n");
     }
+    const auto after = request.preview ? request.after_rollback : choose_after_rollback(context, request.after_rollback, *preview, false);
+    if (!after) return;
+    request.after_rollback = *after;
+    if (request.preview && !context.json && !preview->next_attempt_text.empty()) say("{}\n", preview->next_attempt_text);
     if (request.idempotency_key.empty()) request.idempotency_key = Context::new_key();
     request.may_force = preview->forces;
     auto result = request.preview ? preview : client::resolve_whole(client, request);
@@ -89,6 +94,7 @@ void resolve_all_branches(Context& context, client::OperatorClient& client, cons
     if (request.preview) return;
     say("\n");
     print_branches(*result, "RESULT");
+    if (request.after_rollback == events::AfterRollback::cancel) say("No new attempt of this payment can be paid.\n");
     if (!result->refusal.empty())
         say("Stopped: {}.\n", result->refusal);
     else if (!has_outcome_everywhere(*result))

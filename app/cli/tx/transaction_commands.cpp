@@ -11,6 +11,8 @@
 #include "cli/payments/risk_commands.h"
 #include "cli/tx/resolve_many.h"
 #include "cli/tx/resolve_whole.h"
+#include "cli/payments/request_commands.h"
+#include "cli/tx/rollback_choice.h"
 #include "cli/tx/show_xa.h"
 #include "client/api/payment_lists.h"
 #include "view/advice/if_forced.h"
@@ -53,7 +55,8 @@ namespace {
 
 struct PaymentOptions {
     std::string filter, reference, branch, reason, ticket, key, at, due;
-    std::string result, list, batch;
+    std::string result, list, batch, request;
+    events::AfterRollback after_rollback = {};
     std::vector<std::string> more;  // the names after `reference`
     bool commit = false, rollback = false, yes = false, csv = false, informed = false, all_branches = false, dry_run = false;
     std::size_t limit = 100;
@@ -305,13 +308,15 @@ bool select_named(Context& context, PaymentOptions& options) {
 
 void order(Context& context, PaymentOptions options, client::Action action) {
     if (!options.batch.empty()) return context.connected(answer_many, action, options.batch, ForMany{{}, options.reason, options.ticket, options.key, options.yes});
+    if (!options.request.empty())
+        return context.connected(answer_request, client::RequestAnswer{options.request, action == client::Action::approve_request, context.actor, options.reason, options.ticket, options.key});
     if (options.reference.empty() && (action == client::Action::approve_request || action == client::Action::decline_request))
-        return context.fail(base::invalid_argument("no payment given; name one, or the requests of a bulk action with --batch"));
+        return context.fail(base::invalid_argument("no payment given; name one, the requests of a bulk action with --batch, or one from support with --request"));
     if (!select_named(context, options)) return;
     if (!options.filter.empty() && !options.reference.empty()) return context.fail(base::invalid_argument("give either a payment or --filter, not both"));
     const auto look_again = options.due.empty() ? base::Result<std::int64_t>(std::int64_t{0}) : view::read_due(options.due, now_ns(), view::local_zone);
     if (!look_again) return context.fail(base::invalid_argument("--due: " + look_again.error().message));
-    if (!options.filter.empty()) return order_many(context, action, {options.filter, options.reason, options.ticket, options.key, options.yes, *look_again, options.informed_words});
+    if (!options.filter.empty()) return order_many(context, action, {options.filter, options.reason, options.ticket, options.key, options.yes, *look_again, options.informed_words, options.after_rollback});
     if (options.reference.empty()) return context.fail(base::invalid_argument("no payment given; use its XID, full or short "
                                                                               "(7f3a..91c2), or a reference, or select several with "
                                                                               "--filter"));
@@ -355,6 +360,12 @@ void order(Context& context, PaymentOptions options, client::Action action) {
         if (!consequence) return context.fail(base::failed_precondition("there is no preview, because the payment cannot be read or that branch is not in doubt"));
         return context.json ? context.print({{"xid", xid->text()}, {"consequence", consequence->text()}}) : say("{}\nNothing was forced.\n", consequence->text());
     }
+    if (action == client::Action::abort || action == client::Action::force_rollback) {
+        const auto preview = view::is_xa(*xid) ? view::WholeOutcome() : client::resolve_whole(*client, {.xid = *xid, .preview = true, .actor = context.actor});
+        const auto after = choose_after_rollback(context, options.after_rollback, preview ? *preview : view::WholeOutcome(), action == client::Action::abort);
+        if (!after) return;
+        request.after_rollback = *after;
+    }
     std::string taken_from;  // who has it until now
     if (action == client::Action::claim)
         if (const auto before = client->show(*xid); before && (*before)->claimed_by != context.actor) taken_from = (*before)->claimed_by;
@@ -392,6 +403,7 @@ void order(Context& context, PaymentOptions options, client::Action action) {
     if (!reply->missed.empty() && request.action == client::Action::approve_request)
         context.message("Not done at " + join(names_of(reply->missed), ", ") + " yet. `indoubtctl tx advise` shows what remains.");
     else if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": repeat the command when it is reachable" + (options.key.empty() ? "." : ", with a new --key; the same key returns the same result."));
+    if (request.after_rollback == events::AfterRollback::cancel) say("No new attempt of this payment can be paid.\n");
     if (consequence && !view::is_xa(*xid)) say("{}\n", Lines{consequence->text()});
     context.message(missing_coverage(reply->coverage));
 }
@@ -433,10 +445,12 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
     if (answers) {
         auto* batch = command->add_option("--batch", options->batch, "answer all requests of one bulk action; a preview is shown first")->type_name("ID");
         batch->excludes(command->get_option("payment")->required(false))->excludes("--requested-at");
+        command->add_option("--request", options->request, "answer a request from support; see `payment requests`")->type_name("ID")->excludes(batch)->excludes("--requested-at")->excludes(command->get_option("payment"));
         command->add_flag("--yes", options->yes, "with --batch, do not ask for confirmation")->needs(batch);
     }
     command->callback([&context, options, action] { order(context, *options, action); });
     if (many) or_many(command, options);
+    if (action == client::Action::abort) add_rollback_options(*command, options->after_rollback);
     if (action == client::Action::forget) command->add_flag("--dry-run", options->dry_run, "only show whether damage would remain");
     if (action == client::Action::claim || action == events::OrderKind::release_claim) add_due(command, options);
     if (many && where) where->excludes(command->get_option("--filter"));  // of many payments each has its own
@@ -449,9 +463,9 @@ void resolve_payments(Context& context, PaymentOptions options, batch::Resolutio
         return context.fail(base::invalid_argument(options.filter.empty() ? "no payment given; name one, or select several with --filter" : "give either a payment or --filter, not both"));
     if (options.filter.empty())
         return context.connected(resolve_all_branches, options.reference,
-                                 client::WholeRequest{{}, resolution.commit, options.dry_run, false, {}, options.reason, options.ticket, options.key, {}, resolution.closes});
+                                 client::WholeRequest{{}, resolution.commit, options.dry_run, false, {}, options.reason, options.ticket, options.key, {}, resolution.closes, {}, options.after_rollback});
     if (!options.dry_run && options.reason.empty()) return context.fail(base::invalid_argument("--reason is required"));
-    context.connected(resolve_many, resolution, ForMany{options.filter, options.reason, options.ticket, options.key, options.yes}, options.dry_run);
+    context.connected(resolve_many, resolution, ForMany{options.filter, options.reason, options.ticket, options.key, options.yes, 0, {}, options.after_rollback}, options.dry_run);
 }
 
 void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options) {
@@ -462,6 +476,8 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
     auto* commit = command->add_flag("--commit", options->commit, "commit the branches");
     auto* rollback = command->add_flag("--rollback", options->rollback, "roll back the branches");
     commit->excludes(rollback);
+    add_rollback_options(*command, options->after_rollback);
+    commit->excludes("--cancel")->excludes("--attempt-only");
     auto* all = command->add_flag("--all-branches", options->all_branches, "apply the outcome to every branch, and force it only if there is no safe way");
     auto* branch = command->add_option("--branch", options->branch, "force only the branch of this participant")->excludes(all)->type_name("NODE");
     command->add_flag("--dry-run", options->dry_run, "only show the preview");
@@ -524,11 +540,11 @@ void add_transaction_commands(CLI::App& app, Context& context) {
         if (context.take(xid)) advise(context, *xid);
     });
 
-    add_order(tx, context, options, "abort", "abort a payment at its coordinator; always safe, and rejected after the decision", client::Action::abort,
+    add_order(tx, context, options, "abort", "abort an attempt at its coordinator; always safe, and rejected after the decision", client::Action::abort,
               false);
     add_resolve(tx, context, options);
     add_close(tx, context, options);
-    add_order(tx, context, options, "approve", "approve and carry out a forced outcome or a closing that another user requested", events::OrderKind::approve_request, false);
+    add_order(tx, context, options, "approve", "approve and carry out what another user has requested", events::OrderKind::approve_request, false);
     add_order(tx, context, options, "decline", "decline an approval request, or withdraw your own", events::OrderKind::decline_request, false);
     add_order(tx, context, options, "forget", "forget a finished branch with a forced outcome; it can then no longer be compensated. "
                                               "If the outcome contradicts the decision, this requires --reason, and above the threshold an approval", client::Action::forget, true);

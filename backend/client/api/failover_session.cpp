@@ -61,10 +61,10 @@ class FailoverSession final : public SubmitSession {
         }
     }
 
-    void allow_duplicates() override {
+    void allow(base::DoubtKind kind) override {
         const std::lock_guard lock(m_mutex);
-        m_allow_duplicates = true;
-        if (m_stream) m_stream->allow_duplicates();
+        m_allowed.insert(kind);
+        if (m_stream) m_stream->allow(kind);
     }
 
   private:
@@ -161,7 +161,7 @@ class FailoverSession final : public SubmitSession {
         stream = make_single_stream(m_target, **endpoint, [this](const grpc::Status& status) { stream_ended(status); });
         lock.lock();
         if (m_stop.stop_requested()) return closed();
-        if (m_allow_duplicates) stream->allow_duplicates();
+        for (const base::DoubtKind kind : m_allowed) stream->allow(kind);
         m_stream = stream;
         m_ended.reset();
         m_failure = GatewayFailure::none;
@@ -210,7 +210,7 @@ class FailoverSession final : public SubmitSession {
     std::size_t m_unanswered = 0;
     bool m_ready = false;         // new payments go straight to m_stream
     bool m_stream_worked = true;  // since the last failover began, so the next failure gets the full timeout
-    bool m_allow_duplicates = false;
+    base::Answered m_allowed;
     std::chrono::steady_clock::time_point m_failover_ends;
     std::vector<ItemPtr> m_queue;
     base::PeriodicTask m_task{base::real_clock(), "failover", base::PeriodicTask::on_request, [this] { send_queued(); }};

@@ -372,6 +372,7 @@ Result<OrderReply> GrpcClient::order(const OrderRequest& order) {
     request.set_pays_file(order.pays_file);
     request.set_asked_hlc(order.asked_hlc);
     request.set_look_again_ns(order.look_again_ns);
+    request.set_after_rollback(static_cast<v1::AfterRollback>(order.after_rollback));
     sign(request, order, "order-");
     request.set_comment(order.reason);
     for (const Text& sentence : order.informed) {

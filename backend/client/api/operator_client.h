@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "client/api/connection.h"
+#include "base/doubt.h"
 #include "client/api/replies.h"
 #include "view/fold/users.h"
 #include "view/summary/range_summary.h"
@@ -54,8 +55,8 @@ class SubmitSession {  // many payments in flight over one stream
     // The rows of a payment file, before the first of them is submitted: an answer each, in their order. No outcome: it may be submitted;
     // a commit: paid before; an abort: suspected to be a duplicate. Once a session; blocks until all are judged. An error: none was.
     virtual Result<std::vector<Result<SubmitReply>>> compare(const std::vector<events::Payment>& file) = 0;
-    // From now on suspected duplicates are paid when they are submitted.
-    virtual void allow_duplicates() = 0;
+    // From now on, rows are paid although the service has this doubt about them: `duplicate` or `cancelled`.
+    virtual void allow(base::DoubtKind kind) = 0;
 };
 
 class FeedCalls;  // client/api/feed_calls.h

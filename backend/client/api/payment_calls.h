@@ -25,7 +25,35 @@ struct WholeRequest {
     std::string actor = {}, reason = {}, ticket = {}, idempotency_key = {}, informed = {};
     bool closes = false;  // ClosePayment instead: `commit` means paid
     std::string batch_key = {};
+    events::AfterRollback after_rollback = {};
 };
 Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request);
+
+struct CancelRequest {
+    static constexpr std::string_view method = "CancelPayments";
+    using Reply = view::CancelResults;
+    std::vector<std::string> payments;  // idempotency keys; at most view::cancelled_at_once_max
+    view::CancelExtent extent = {};
+    std::string actor = {}, reason = {}, ticket = {}, idempotency_key = {};
+};
+Result<view::CancelResults> cancel_payments(OperatorClient& client, const CancelRequest& request);
+
+struct ApprovalQuestion {
+    static constexpr std::string_view method = "RequestApproval";
+    using Reply = view::RequestReply;
+    events::SupportRequest request;
+    std::string actor = {}, reason = {}, ticket = {}, idempotency_key = {};
+};
+Result<view::RequestReply> request_approval(OperatorClient& client, const ApprovalQuestion& question);
+
+struct RequestAnswer {
+    static constexpr std::string_view method = "AnswerRequest";
+    using Reply = view::RequestReply;
+    std::string id;
+    bool approve = false;
+    std::string actor = {}, reason = {}, ticket = {}, idempotency_key = {};
+};
+Result<view::RequestReply> answer_request(OperatorClient& client, const RequestAnswer& answer);
+Result<view::OpenRequests> open_requests(OperatorClient& client);
 
 }  // namespace indoubt::client

@@ -110,6 +110,7 @@ struct OrderRequest {
     std::int64_t asked_hlc = 0;       // approve, decline: the request that was read, and no other one; 0: whichever stands
     std::int64_t look_again_ns = 0;   // note, claim, release: when somebody should look at the payment again; 0: as it was, -1: never
     std::vector<Text> informed = {};  // what the customer was told: a note without a reason, or one sentence with a forced outcome
+    events::AfterRollback after_rollback = {};
 };
 struct OrderReply {
     Text text;  // "done: ..." in words

@@ -37,7 +37,7 @@ class PatientSession final : public SubmitSession {
     base::Result<std::vector<base::Result<SubmitReply>>> compare(const std::vector<events::Payment>& file) override {
         return m_session->compare(file);
     }
-    void allow_duplicates() override { m_session->allow_duplicates(); }
+    void allow(base::DoubtKind kind) override { m_session->allow(kind); }
 
   private:
     struct Order {

@@ -72,9 +72,9 @@ class Session : public SingleStream {
         if (m_reading != std::this_thread::get_id()) write_next();
     }
 
-    void allow_duplicates() override {
+    void allow(base::DoubtKind kind) override {
         std::lock_guard lock(m_mutex);
-        m_allow_duplicates = true;
+        m_allowed.insert(kind);
     }
 
     Result<std::vector<Result<SubmitReply>>> compare(const std::vector<events::Payment>& file) override {
@@ -233,7 +233,8 @@ class Session : public SingleStream {
         if (m_writing || (m_queued.items_size() == 0 && m_queued.compare_size() == 0) || !m_call || m_call->m_released) return;
         m_writing = true;
         v1::PayRequest request;
-        request.set_allow_duplicates(m_allow_duplicates);
+        request.set_allow_duplicates(m_allowed.contains(base::DoubtKind::duplicate));
+        request.set_allow_cancelled(m_allowed.contains(base::DoubtKind::cancelled));
         request.set_omit_status(true);
         if (m_queued.compare_size() > 0) {
             take(*m_queued.mutable_compare(), *request.mutable_compare());
@@ -257,7 +258,8 @@ class Session : public SingleStream {
     PayCall* m_call = nullptr;   // the stream that is open
     std::thread::id m_reading;   // the thread in read(), while what it submits is held together
     int m_ending = 0;            // streams that are over and not yet gone
-    bool m_writing = false, m_allow_duplicates = false;
+    bool m_writing = false;
+    base::Answered m_allowed;
     std::condition_variable m_room;  // of what is to be compared, a part has left
     std::uint64_t m_next = 1;
     v1::PayRequest m_queued;

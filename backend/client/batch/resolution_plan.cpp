@@ -106,6 +106,17 @@ std::size_t ResolutionPlan::needing_approval() const {
     return static_cast<std::size_t>(std::ranges::count(payments, true, &PlannedPayment::needs_approval));
 }
 
+view::WholeOutcome ResolutionPlan::after_rollback() const {
+    view::WholeOutcome all;
+    for (const PlannedPayment& planned : payments) all.next_attempt = std::max(all.next_attempt, planned.next_attempt);
+    const auto scheduled = std::ranges::count(payments, view::NextAttempt::scheduled, &PlannedPayment::next_attempt);
+    all.next_attempt_text =
+        scheduled > 0 ? msg("Unless they are cancelled, the schedule may pay %1 of them again by itself, and their senders can repeat all.",
+                            scheduled)
+                      : msg("Unless they are cancelled, a repeated request or import pays them.");
+    return all;
+}
+
 Text ResolutionPlan::stake_text() const {
     if (const events::Sums forced = total(Course::forced).at_stake; !forced.empty())
         return msg("Worst case, if every unknown decision is %1: heuristic damage of %2.", resolution.commit ? "ABORT" : "COMMIT",
@@ -142,6 +153,7 @@ base::Result<PlannedPayment> plan_payment(client::OperatorClient& client, Resolu
         return PlannedPayment{payment, Course::skipped, std::move(obstacle)};
 
     PlannedPayment planned{payment, Course::safe, preview->way, !preview->approval_above.currency.empty()};
+    planned.next_attempt = preview->next_attempt;
     if (preview->forces) {
         planned.course = resolution.closes ? Course::kept : Course::forced;
         planned.at_stake = stake_at_banks(now, [](const view::Branch&) { return true; });

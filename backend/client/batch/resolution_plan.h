@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/batch/summary.h"
+#include "view/queries/payment_story.h"
 
 namespace indoubt::batch {
 
@@ -36,6 +37,7 @@ struct PlannedPayment {
     bool needs_approval = false;
     // The possible heuristic damage if it is forced, the amounts that a correction books, or the amounts that are kept.
     events::Sums at_stake = {};
+    view::NextAttempt next_attempt = {};  // of a rollback
 };
 
 struct PlanTotal {
@@ -62,6 +64,8 @@ struct ResolutionPlan {
     PlanTotal total(Course course) const;
     PlanTotal to_send() const;
     std::size_t needing_approval() const;
+    // What could pay these payments after a rollback that does not cancel them. Only the next attempt of the result is set.
+    view::WholeOutcome after_rollback() const;
     // A sentence with the worst case, or with what a closing books or keeps, for each currency. Empty if no money is at stake.
     Text stake_text() const;
 };

@@ -52,24 +52,28 @@ Outcome resolve_planned(client::OperatorClient& client, Resolution resolution, c
     const auto check = [&] { return plan_payment(client, resolution, intent.actor, shown.payment); };
     const auto now = check();
     if (!now) return {.end = is_unanswered(now.error()) ? End::not_tried : End::refused, .text = now.error().message, .error = now.error()};
-    if (auto changed = change_since_preview(shown, *now)) return std::move(*changed);
+    // A payment that may no longer be forced, or that has aborted by itself, must still be cancelled.
+    const auto after = shown.next_attempt == view::NextAttempt::no_choice ? events::AfterRollback::unspecified : intent.after_rollback;
+    const auto changed = change_since_preview(shown, *now);
+    if (changed && after != events::AfterRollback::cancel) return *changed;
     // A key belongs to one request, and a repeated run may find that a payment no longer has to be forced.
     const std::string key = intent.key + "/" + shown.payment.xid.text() + "/" + std::string(word(now->course));
     const auto reply = client::resolve_whole(client, {.xid = shown.payment.xid,
                                                       .commit = resolution.commit,
-                                                      .may_force = now->course == Course::forced,
+                                                      .may_force = !changed && now->course == Course::forced,
                                                       .actor = intent.actor,
                                                       .reason = intent.reason,
                                                       .ticket = intent.ticket,
                                                       .idempotency_key = key,
                                                       .closes = resolution.closes,
-                                                      .batch_key = intent.key});
+                                                      .batch_key = intent.key,
+                                                      .after_rollback = after});
     if (reply) return outcome_of_reply(*reply, resolution);
     const base::Error& error = reply.error();
     if (error.reason == base::ReasonCode::approval_pending) return {End::requested, msg("nothing changes until another user approves it")};
     // The coordinator may have returned between the check and the action.
     if (error.code == base::ErrorCode::failed_precondition)
-        if (const auto after = check(); after && !is_sent(after->course)) return outcome_without_action(*after, End::changed);
+        if (const auto later = check(); later && !is_sent(later->course)) return outcome_without_action(*later, End::changed);
     return {.end = is_unanswered(error) ? End::not_known : End::refused, .text = error.message, .error = error};
 }
 

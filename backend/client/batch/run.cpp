@@ -79,11 +79,15 @@ class Run {
 
     // `unsure`: the action was rejected, perhaps because another operator was first. look_anew() decides once the view has caught up.
     Outcome order(const Member& member, bool& unsure) {
-        if (auto changed = look_again(member)) return std::move(*changed);
+        // A payment that has aborted by itself since the preview must still be cancelled.
+        if (auto changed = look_again(member);
+            changed && (changed->end != End::changed || m_intent.after_rollback != events::AfterRollback::cancel))
+            return std::move(*changed);
         client::OrderRequest request{
             member.xid, m_group.order->order, {}, m_intent.actor, m_intent.reason, m_intent.ticket, m_intent.key + "/" + member.xid.text()};
         if (!m_group.order->branch.empty()) request.branch = m_group.order->branch;
         request.informed = m_intent.informed;
+        if (request.action == client::Action::abort) request.after_rollback = m_intent.after_rollback;
         request.look_again_ns = m_intent.look_again_ns;
         auto reply = m_client.order(request);
         // The connection may have dropped while the action ran. Repeating it with the same key returns its result.
@@ -160,7 +164,7 @@ std::string_view word(End end) {
 Text label(End end) {
     constexpr std::array labels{translatable("not attempted"),     translatable("done"),          translatable("partly done"),
                                 translatable("rejected"),          translatable("state changed"), translatable("unknown"),
-                                translatable("awaiting approval"), translatable("skipped")};
+                                translatable("sent for approval"), translatable("skipped")};
     return base::term(labels.at(static_cast<std::size_t>(end)));
 }
 

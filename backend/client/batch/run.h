@@ -18,8 +18,9 @@ struct Intent {
     std::string actor, reason, ticket;
     // Each action's idempotency key combines this key with the XID, so repeating a run with the same key executes nothing twice.
     std::string key;
-    std::int64_t look_again_ns = 0;   // the reminder time of a note, claim or release
-    std::vector<Text> informed = {};  // of a note: the sentences given to the customers
+    std::int64_t look_again_ns = 0;             // the reminder time of a note, claim or release
+    std::vector<Text> informed = {};            // of a note: the sentences given to the customers
+    events::AfterRollback after_rollback = {};  // of an abort or a rollback
 };
 
 enum class End : std::uint8_t {

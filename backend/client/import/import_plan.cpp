@@ -293,6 +293,10 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::OperatorClient&
             result->position = order.position;
         }
         if (!result && !answer->text.empty()) plan.tries.emplace(i, answer->text);
+        if (result && result->doubt == base::DoubtKind::cancelled) {
+            plan.doubts.emplace(i, base::Doubt{base::DoubtKind::cancelled, result->reason});
+            if (!result->suspected) result.reset();
+        }
         if (result && result->suspected) {
             plan.doubts.emplace(i, base::Doubt{base::DoubtKind::duplicate, result->reason});
             plan.allowed.emplace(i, *std::exchange(result, std::nullopt));
@@ -327,9 +331,10 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
     result.remark = payment.remark;
     if (!reply) {
         const bool refused = reply.error().code == base::ErrorCode::invalid_argument;
-        const bool spent = reply.error().reason == base::ReasonCode::key_spent;
+        const bool cancelled = reply.error().reason == base::ReasonCode::payment_cancelled;
+        const bool spent = cancelled || reply.error().reason == base::ReasonCode::key_spent;
         result.outcome = refused || spent ? OrderOutcome::rejected : OrderOutcome::unknown;
-        result.code = refused ? "FF01" : spent ? "MS03" : "";
+        result.code = refused ? "FF01" : cancelled ? events::iso_reason(events::Refusal::cancelled) : spent ? "MS03" : "";
         // After a denial the outcome stays unknown, because an earlier import may have paid the row.
         const bool responded = refused || spent || reply.error().reason == base::ReasonCode::forced_outcome_pending ||
                                reply.error().code == base::ErrorCode::permission_denied;
@@ -339,8 +344,9 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
     }
     result.xid = reply->xid;
     result.earlier = reply->earlier;
-    result.suspected = reply->refusal == events::Refusal::suspected_duplicate;
-    if (result.suspected) result.doubt = base::DoubtKind::duplicate;
+    const bool cancelled = reply->refusal == events::Refusal::cancelled;
+    result.suspected = reply->refusal == events::Refusal::suspected_duplicate || (cancelled && reply->earlier);
+    if (result.suspected || cancelled) result.doubt = cancelled ? base::DoubtKind::cancelled : base::DoubtKind::duplicate;
     result.duplicate = reply->duplicate && reply->outcome == events::Outcome::commit;
     switch (reply->outcome) {
         case events::Outcome::commit:

@@ -129,7 +129,9 @@ class Import {
             settle(i, rejection_of(m_file.orders[i], events::iso_reason(forecasts[i].refusal), forecasts[i].reason));
         }
         // Those that are not allowed have their answer.
-        if (m_options.answered.contains(base::DoubtKind::duplicate) || !m_plan.allowed.empty()) session->allow_duplicates();
+        if (m_options.answered.contains(base::DoubtKind::duplicate) || !m_plan.allowed.empty()) session->allow(base::DoubtKind::duplicate);
+        if (std::ranges::any_of(m_plan.doubts, [](const auto& one) { return one.second.kind == base::DoubtKind::cancelled; }))
+            session->allow(base::DoubtKind::cancelled);
         begin(ImportStage::paying);
         sign_file();
         std::vector<int> attempts(m_plan.payments.size(), 0);

@@ -26,6 +26,11 @@ base::Result<> check_payee_names(client::OperatorClient& client, Plan& plan) {
         const std::string holder = account ? account->holder : opening ? opening->holder : "";
         const NameCheck check = statements::check_name(payment->creditor.name, holder == credit.account ? "" : holder);
         if (account || check != NameCheck::match) plan.names[i] = check;  // A new account takes its holder from the file.
+        // As for a payment that is entered by hand, a missing name is the holder's, so that a search finds the payment.
+        if (payment->creditor.name.empty() && holder != credit.account) payment->creditor.name = holder;
+        if (const auto* payer = plan.account_of(payment->legs.front());
+            payer && payment->debtor.name.empty() && payer->holder != payer->account)
+            payment->debtor.name = payer->holder;
         if (check < NameCheck::close_match) continue;
         const std::string shown = fitted(holder, name_bytes_shown);
         client::add_clause(payment->remark, msg("the account belongs to %1 (%2)", shown, base::term(word(check))));

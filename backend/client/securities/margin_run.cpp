@@ -46,7 +46,7 @@ Result<MarginHistory> read_margin_history(client::OperatorClient& client, const 
     for (const auto& [key, row] : schedule->by_key) {
         const bool ended = row.state != "waiting" && row.state != "started";
         const Text detail = ended ? row.reason : row.why == "review" ? msg("held for review") : msg("it is accepted, but has not finished");
-        const bool keeps_key = row.why == "review" && row.state != "expired";  // A user has rejected or cancelled a held payment.
+        const bool keeps_key = row.state == "withdrawn" || (row.why == "review" && row.state != "expired");  // A user has ended it.
         history.add(*row.payment, {!ended ? Standing::pending : keeps_key ? Standing::spent : Standing::failed, detail, row.parked_ns});
     }
     const auto read = client.export_payments({.filter = margin_filter}, [&](const auto& rows) {

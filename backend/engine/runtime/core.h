@@ -83,7 +83,7 @@ class Core {
     // those records, so they may be taken at any moment, unsynced records included.
     ports::Snapshot snapshot() const;
     // How much a snapshot has to say, roughly.
-    std::size_t snapshot_entries() const { return m_books.accounts() + m_keys.to_hand_over() + m_scheduled.size(); }
+    std::size_t snapshot_entries() const { return m_books.accounts() + m_keys.to_hand_over() + m_scheduled.size() + m_safeguards.cancelled().size(); }
     const ScheduledPayments& scheduled() const { return m_scheduled; }
 
     Incarnation incarnation() const { return m_incarnation; }
@@ -177,6 +177,7 @@ class Core {
     static void silence(Instance& instance);
     // ---- branches that guard idempotency keys: core_keys.cpp ----
     bool guard_key(const Key& key, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs);
+    void refuse_cancelled(const events::Safeguard& batch, std::uint64_t token, Outputs& outputs);
     Xid open_holder(const base::Digest128& key, const Xid& except = {}) const;
     bool may_wait_for(const Xid& holder, const Xid& waiter) const;
     void wake_key_waiters(Outputs& outputs);

@@ -72,12 +72,29 @@ bool Core::guard_key(const Key& key, const events::PaymentPtr& payment, std::uin
     }
     if (const auto paid = m_keys.find(*instance.key); other.empty() && paid) other = paid->xid;
     if (other.empty() && instance.paid) other = instance.paid->xid;
+    if (other.empty() && m_safeguards.cancelled().find(payment->idempotency_key)) {
+        run(key, commit::LocalVote{events::Vote::no, events::Refusal::cancelled, msg("the payment was cancelled")}, token, outputs);
+        return false;
+    }
     if (other.empty() || other == key.xid) {
         m_guarded.emplace(*instance.key, key.xid);
         return true;
     }
     run(key, commit::LocalVote{events::Vote::no, events::Refusal::paid_before, key_belongs_to(other)}, token, outputs);
     return false;
+}
+
+// A branch that has passed guard_key() may still wait for a lock or for its external accounts. It votes NO now, so every YES under a
+// cancelled key precedes the cancellation in this log. That is what lets a reader of the log say that the payment is cancelled.
+void Core::refuse_cancelled(const events::Safeguard& batch, std::uint64_t token, Outputs& outputs) {
+    auto note = std::make_shared<events::OperatorNote>();
+    note->actor = batch.cancellation.actor;
+    const commit::Order refuse{commit::OrderKind::refuse, std::move(note), 0, {}};
+    for (const std::string& key : batch.keys) {
+        const Xid holder = open_holder(key_digest(key));
+        if (const commit::Machine* branch = holder.empty() ? nullptr : instance(holder, false); branch && branch->permits(refuse))
+            run({holder, false}, refuse, token, outputs);
+    }
 }
 
 void Core::wake_key_waiters(Outputs& outputs) {

@@ -118,6 +118,7 @@ void Core::take_safeguard(const events::RecordPtr& record, std::vector<ledger::G
     if (is_copy && record->safeguard->name == m_config.self.name()) return restore_controls(record->accounts, granted, token, outputs);
     append(record, {}, token, 0, outputs);
     if (is_copy) return;
+    if (events::is_cancellation(*record)) return refuse_cancelled(*record->safeguard, token, outputs);
     for (const Deferred& deferred : std::exchange(m_deferred, {})) step(deferred.input, deferred.token, outputs);
     // Every later version of the clock's safeguard repeats its last acceptance.
     const bool ends_review =

@@ -46,9 +46,10 @@ events::ParkingReason parking_reason(const events::Payment& payment) {
 bool series_continues(const events::Payment& payment, const events::Record& over) {
     using enum events::Refusal;
     if (!payment.recurrence) return false;
+    const bool skips = over.order && over.order->facts.action_kind == events::ActionKind::skip_occurrence;
     if (over.parking->reason != events::ParkingReason::dated)
-        return events::is_repetition(payment) && over.parking->end == ParkedEnd::expired;
-    if (over.parking->end == ParkedEnd::started) return true;
+        return events::is_repetition(payment) && (skips || over.parking->end == ParkedEnd::expired);
+    if (skips || over.parking->end == ParkedEnd::started) return true;
     if (over.parking->end == ParkedEnd::withdrawn || payment.recurrence->is_loan()) return false;
     return over.refusal != account_closed && over.refusal != unknown_account && over.refusal != wrong_currency;
 }
@@ -302,7 +303,8 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     const auto open = m_open_keys.find(key);  // it may have been opened by an earlier incarnation or leader
     const bool begun = open != m_open_keys.end() ? m_instances.at(open->second).outcome != Outcome::abort : m_keys.find(key).has_value();
     if (begun || may_be_paid(key) || entry->step == Step::begins || entry->step == Step::ends)
-        return turn_away(base::failed_precondition(msg("the payment is already being executed; `indoubtctl tx abort` may still stop it")));
+        return turn_away(
+            base::failed_precondition(msg("the payment is already being executed; `indoubtctl payment cancel` may still stop it")));
     auto note = std::make_shared<events::OperatorNote>(withdraw.note ? *withdraw.note : events::OperatorNote{});
     if (note->action.empty()) note->action = msg("withdraw parked");
     observe_order({}, note, token, outputs);

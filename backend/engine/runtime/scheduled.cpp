@@ -310,6 +310,7 @@ bool passes(Refusal refusal) {
         case Refusal::terminated:
         case Refusal::paid_before:
         case Refusal::accounts_error:
+        case Refusal::cancelled:  // The service withdraws the payment, unless an earlier attempt has paid it.
             return true;
     }
     return true;

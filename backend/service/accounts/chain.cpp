@@ -15,6 +15,7 @@
 #include "service/history/forced_attempts.h"
 #include "service/history/past.h"
 #include "service/host/barrier.h"
+#include "service/host/cancellation_logs.h"
 #include "service/host/clock_review.h"
 #include "view/filter/lookups.h"
 #include "view/fold/accounts/account_identity.h"
@@ -165,6 +166,7 @@ Result<view::TransactionPtr> holder_of_key(Host& host, const std::string& key) {
 
 Result<> skip_foreign_keys(Host& host, types::Remainder& left) {
     for (;; ++left.next) {
+        if (cancellation_of(host, left.next_key())) continue;
         const auto holder = holder_of_key(host, left.next_key());
         if (!holder) return holder.error();
         if (!*holder || (*holder)->payment->follows == left.payment->idempotency_key) return base::Ok{};

@@ -38,7 +38,7 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 // The payment or stored request that keeps any other from using the key. Null if the key is free.
 Result<view::TransactionPtr> holder_of_key(Host& host, const std::string& key);
 
-// Skips the numbers whose keys belong to payments that do not continue this one. Any client may use such a key.
+// Skips the numbers whose keys are cancelled, or belong to payments that do not continue this one. Any client may use such a key.
 Result<> skip_foreign_keys(Host& host, types::Remainder& left);
 
 // The payment's direct follow-ups, and the returns of its refunds. `from_ns` is the start time of this process.

@@ -8,11 +8,13 @@
 
 #include "base/encoding.h"
 #include "base/hash.h"
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "events/closing.h"
 #include "events/notes.h"
 #include "service/access/permissions.h"
 #include "service/actions/approvals.h"
+#include "service/actions/cancellations.h"
 #include "service/actions/earlier_actions.h"
 #include "service/actions/intents.h"
 #include "service/actions/remarks.h"
@@ -22,9 +24,12 @@
 #include "service/history/payment_history.h"
 #include "service/history/request_notes.h"
 #include "service/host/barrier.h"
+#include "service/host/cancellation_logs.h"
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
+#include "view/advice/cancellation.h"
 #include "view/advice/closing.h"
+#include "view/fold/outcomes/result.h"
 #include "view/fold/xa.h"
 #include "view/queries/payment_status.h"
 
@@ -48,16 +53,64 @@ class ActionPipeline::Job {
         if (!concerns_payment()) return write_remark();
         if (view::is_request(m_xid)) return annotate_request();
         if (auto loaded = serialise(); !loaded) return loaded.error();
+        return m_request.after_rollback == events::AfterRollback::cancel && m_request.whole != Whole::preview ? cancel_and_act() : act();
+    }
+
+  private:
+    using Whole = ActionRequest::Whole;
+
+    // The cancellation can end the attempt by itself, and the attempt may have ended a moment before. The action has then succeeded.
+    Result<ActionReply> cancel_and_act() {
+        if (const Text why = advice::why_not_cancellable(*m_payment, view::CancelExtent::occurrence); !why.empty())
+            return base::failed_precondition(msg("the payment cannot be cancelled, because %1; nothing was done", why));
+        if (m_note.facts.comment.empty()) return base::invalid_argument(msg("reason: required to cancel a payment"));
+        if (view::is_paid(*m_payment)) return act();
+        const std::string key = m_payment->payment->idempotency_key;
+        if (!cancellation_of(m_host, key)) {
+            if (auto allowed = authorise_cancellation(m_users, m_caller, *m_payment); !allowed) return allowed.error();
+            if (auto logged = audit_and_cancel(m_host, m_note, {m_payment}, {}); !logged) return logged.error();
+            m_host.hub().refresh();
+            if (auto loaded = load_payment(); !loaded) return loaded.error();
+        }
+        auto reply = act();
+        if (reply || reply.error().reason == base::ReasonCode::approval_pending) return reply;
+        m_host.hub().refresh();
+        if (!load_payment() || view::may_have_paid(*m_payment))
+            return base::Error{reply.error().code, msg("no new attempt can be paid, but %1", reply.error().message), reply.error().reason};
+        ActionReply done = whole_reply(m_host, *m_payment, {Action::force_rollback, {}, true, true});
+        if (m_request.whole == Whole::no) done = {msg("done: the payment is cancelled, and its attempt has aborted")};
+        return done;
+    }
+
+    // Indoubt never pays again by itself without being told. An abort needs no choice, because it ends a scheduled payment.
+    Result<> require_choice() const {
+        if (m_action != Action::force_rollback || m_request.closes || m_request.after_rollback != events::AfterRollback::unspecified)
+            return base::Ok{};
+        view::WholeOutcome rollback;
+        const view::Transaction attempt = with_cancellation(m_host, *m_payment);
+        m_host.hub().with_view([&](const view::View& view) { advice::add_next_attempt(view, attempt, false, rollback); });
+        if (rollback.next_attempt != view::NextAttempt::scheduled) return base::Ok{};
+        base::Error error = base::invalid_argument(
+            msg("after_rollback: the payment is still scheduled, so say whether it is cancelled or may be tried again; nothing was done"),
+            base::ReasonCode::choice_required);
+        error.provisional = true;
+        return error;
+    }
+
+    Result<ActionReply> act() {
         if (m_request.whole != Whole::no) return resolve_whole();
         if (auto earlier = replay()) return std::move(*earlier);
         if (events::is_remark(m_action)) return write_remark();
         if (m_action == Action::approve_request) return approvals().approve(m_request.asked_hlc);
         if (m_action == Action::decline_request) return approvals().decline(m_request.asked_hlc);
 
+        if (m_action == Action::forget && is_closed_by_itself()) return ActionReply{msg("done: the case has closed by itself")};
+
         const CompetingAction competitor(m_serializer.last_action(m_xid), *m_payment, m_note.actor, m_received_ns);
         const auto plan = plan_order(m_action, m_branch, m_note.reason.english(), *m_payment, m_host.nodes());
         if (!plan) return competitor.explain(plan.error(), m_action, m_branch);
         if (auto fresh = competitor.reject_duplicate(*plan); !fresh) return fresh.error();
+        if (auto chosen = require_choice(); !chosen) return chosen.error();
         if (forces_outcome(m_action) || (m_action == Action::forget && forgetting_departs(*m_payment, *plan))) {
             if (const auto known = m_host.settings().check(storage::users_file); !known) return known.error();  // It has the thresholds.
             if (const auto threshold = m_users.second_above(*m_payment)) return approvals().request(forced_outcome(), *threshold);
@@ -70,8 +123,13 @@ class ActionPipeline::Job {
         return reply;
     }
 
-  private:
-    using Whole = ActionRequest::Whole;
+    // It concerns the named branch, if there is one.
+    bool is_closed_by_itself() const {
+        const auto is_meant = [this](const view::Branch& branch) {
+            return (!m_branch || branch.node == *m_branch) && was_closed_by_itself(branch);
+        };
+        return std::ranges::any_of(m_payment->branches, is_meant) && (m_branch || !m_payment->forced_open());
+    }
 
     // One batch has one requester, one action and one reason, whatever keys its callers choose.
     std::string batch_of(const events::ApprovalRequest& asked) const {
@@ -95,6 +153,10 @@ class ActionPipeline::Job {
         if (const auto known = m_host.settings().check(storage::users_file); !known && departs) return known.error();
         const auto threshold = departs ? m_users.second_above(*m_payment) : std::nullopt;
         if (threshold) report->approval_above = *threshold;
+        if (asked.closes && report->refusal.empty() && report->way.empty() && is_closed_by_itself()) {
+            if (m_request.whole == Whole::preview) report->way = msg("The case has closed by itself with this result.");
+            return ActionReply{.text = {}, .whole = report};
+        }
         if (report->refusal.empty() && report->way.empty())
             report->refusal =
                 asked.closes ? msg("the case is already closed with this result") : msg("every branch already has this outcome");
@@ -115,6 +177,7 @@ class ActionPipeline::Job {
         if (!report->refusal.empty()) return base::failed_precondition(report->refusal);
         if (report->forces && m_request.whole == Whole::safe_only)
             return base::failed_precondition(msg("the evidence has changed, and the outcome would now have to be forced; review it again"));
+        if (auto chosen = require_choice(); !chosen) return chosen.error();
         if (threshold) return approvals().request(asked, *threshold, batch_of(asked));
         asked.safe_only = !report->forces;
         const events::OperatorNote intent = events::with_facts(
@@ -164,6 +227,9 @@ class ActionPipeline::Job {
             return base::invalid_argument(msg("look_again_ns: invalid reminder time"));
         if (m_action == Action::note && m_note.reason.empty() && reminder_ns == 0)
             return base::invalid_argument(msg("reason: a note must not be empty"));
+        const bool rolls_back = m_action == Action::abort || (m_action == Action::force_rollback && !m_request.closes);
+        if (m_request.after_rollback > (rolls_back ? events::AfterRollback::cancel : events::AfterRollback::unspecified))
+            return base::invalid_argument(msg("after_rollback: it must be a known value, and is allowed only with an abort or a rollback"));
         if (!concerns_payment()) return base::Ok{};
         if (!m_request.xid) return m_request.xid.error();
         m_xid = *m_request.xid;
@@ -296,18 +362,30 @@ void ActionPipeline::resume_intents() {
     constexpr std::chrono::seconds again_after{10};
     const auto now = m_host.clock().now();
     std::erase_if(m_failed_intents, [now](const auto& entry) { return entry.second <= now; });
-    const auto pending = m_host.hub().with_view([](const view::View& view) {
-        std::vector<Xid> xids = view.open_transactions();
-        std::ranges::copy_if(view.forced_transactions(), std::back_inserter(xids), [&](const Xid& xid) { return !view.find(xid)->open(); });
-        std::erase_if(xids, [&](const Xid& xid) { return !advice::has_unfinished_intent(*view.find(xid)); });
-        return xids;
+    const auto candidates = m_host.hub().with_view([](const view::View& view) {
+        std::vector<view::TransactionPtr> payments;
+        for (const Xid& xid : view.open_transactions()) payments.push_back(view.find(xid));
+        for (const Xid& xid : view.forced_transactions())
+            if (auto payment = view.find(xid); !payment->open()) payments.push_back(std::move(payment));
+        return payments;
     });
-    for (const Xid& xid : pending) {
-        if (m_failed_intents.contains(xid)) continue;
+    for (const view::TransactionPtr& candidate : candidates) {
+        const Xid& xid = candidate->xid;
+        if (m_failed_intents.contains(xid) || !pending_intent(m_host, *candidate)) continue;
         const ActionSerializer::Lock lock(m_serializer, xid, {});
         const view::TransactionPtr payment = lock.acquired() ? m_host.hub().find(xid) : nullptr;
-        if (payment && payment->intent && !carry_out_intent(m_host, xid, *payment->intent, true)) m_failed_intents[xid] = now + again_after;
+        const auto intent = payment ? pending_intent(m_host, *payment) : std::nullopt;
+        if (!intent) continue;
+        const advice::WholePlan plan = plan_whole(m_host, *payment, intent->facts.request);
+        const bool has_step = plan.safe_step || !plan.closing_steps.empty() || (!plan.to_force.empty() && !intent->facts.request.safe_only);
+        if (has_step && !carry_out_intent(m_host, xid, *intent, true)) m_failed_intents[xid] = now + again_after;
     }
+}
+
+void ActionPipeline::finish_intent(const Xid& xid) {
+    const ActionSerializer::Lock lock(m_serializer, xid, order_answer_most);
+    const view::TransactionPtr payment = lock.acquired() ? m_host.hub().find(xid) : nullptr;
+    if (const auto intent = payment ? pending_intent(m_host, *payment) : std::nullopt) (void)carry_out_intent(m_host, xid, *intent, false);
 }
 
 }  // namespace indoubt::operators

@@ -4,6 +4,7 @@
 //   authorise   the caller must have the permission (service/access/permissions.h)
 //   validate    the fields must be well formed and fit the action
 //   serialise   wait for other actions on the payment, then load its current state (action_serializer.h)
+//   cancel      a rollback that cancels its payment logs that first (service/host/cancellation_logs.h)
 //   replay      a retry receives the answer of the first attempt, and nothing is done twice (earlier_actions.h)
 //   plan        decide which node receives which step, or why the action is rejected (orders.h)
 //   approve     a large departure from the decision becomes a request for another user (approvals.h)
@@ -37,6 +38,7 @@ struct ActionRequest {
     enum class Whole : std::uint8_t { no, preview, safe_only, may_force } whole = Whole::no;
     bool closes = false;         // with `whole`: it closes a forced payment instead, as paid if the action is force_commit
     std::string batch_key = {};  // with `whole`: the same in each call of a bulk action
+    events::AfterRollback after_rollback = {};
 };
 
 class ActionPipeline {
@@ -45,8 +47,10 @@ class ActionPipeline {
 
     // Thread-safe. It blocks while it waits for nodes and disks.
     Result<ActionReply> run(const Caller& caller, const ActionRequest& request);
-    // Takes the steps that logged intents still need, for example after a crash or when a bank is back. One thread at a time.
+    // Takes the steps that pending intents (intents.h) still need, for example after a crash or when a bank is back. One thread at a time.
     void resume_intents();
+    // The same for one payment, whose result an operator awaits. Thread-safe.
+    void finish_intent(const Xid& xid);
 
   private:
     class Job;

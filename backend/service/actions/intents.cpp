@@ -10,9 +10,12 @@
 #include "events/closing.h"
 #include "events/notes.h"
 #include "service/history/forgotten_branches.h"
+#include "service/host/act_parts.h"
 #include "service/host/barrier.h"
+#include "service/host/cancellation_logs.h"
 #include "service/host/operator_notes.h"
 #include "view/advice/closing.h"
+#include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -53,7 +56,8 @@ bool may_be_overtaken(const advice::ClosingStep& step, const base::Error& error)
 }  // namespace
 
 advice::WholePlan plan_whole(Host& host, const view::Transaction& payment, const events::ApprovalRequest& asked) {
-    return host.hub().with_view([&](const view::View& view) { return advice::plan_intent(view, payment, asked); });
+    const view::Transaction known = with_cancellation(host, payment);
+    return host.hub().with_view([&](const view::View& view) { return advice::plan_intent(view, known, asked); });
 }
 
 Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote& intent, bool resumed) {
@@ -82,6 +86,23 @@ Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote
     }
     return last;
 }
+
+std::optional<events::OperatorNote> pending_intent(const Host& host, const view::Transaction& payment) {
+    if (advice::has_unfinished_intent(payment) && (payment.intent->facts.request.closes || !payment.intent->facts.request.safe_only))
+        return *payment.intent;
+    if (const events::Outcome result = advice::result_by_itself(payment); result != events::Outcome::none)
+        return events::with_facts(daemon_note({}, {}), {.kind = events::NoteKind::intent,
+                                                        .comment = msg("the forced outcome agrees with the decision"),
+                                                        .request = events::closing(result, false)});
+    const bool may_pay = payment.open() && payment.payment && !view::is_paid(payment);
+    if (const auto batch = may_pay ? cancellation_of(host, payment.payment->idempotency_key) : nullptr)
+        return events::with_facts(
+            {batch->cancellation.actor, {}, batch->cancellation.ticket, {}, {}},
+            {.kind = events::NoteKind::intent, .comment = batch->cancellation.reason, .request = {Action::force_rollback, {}, true, true}});
+    return advice::has_unfinished_intent(payment) ? std::optional(*payment.intent) : std::nullopt;
+}
+
+bool was_closed_by_itself(const view::Branch& branch) { return branch.closed_by && branch.closed_by->actor == daemon_actor; }
 
 Result<ActionReply> execute_action(Host& host, Action action, events::OperatorNote& note, const view::Transaction& payment,
                                    const OrderPlan& plan) {

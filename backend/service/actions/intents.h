@@ -9,6 +9,11 @@ namespace indoubt::operators {
 
 advice::WholePlan plan_whole(Host& host, const view::Transaction& payment, const events::ApprovalRequest& asked);
 
+// What the service still has to bring about: an operator's intent, the closing of a case that needs no operator, or the safe rollback of
+// an attempt whose payment is cancelled. The last two need no record of their own. It is quick.
+std::optional<events::OperatorNote> pending_intent(const Host& host, const view::Transaction& payment);
+bool was_closed_by_itself(const view::Branch& branch);
+
 // Takes the steps that are possible now. `resumed`: no operator waits for the result, so nothing is retried or awaited. Fails with the
 // error of the last step if that step is still needed.
 Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote& intent, bool resumed);

@@ -9,6 +9,7 @@
 #include "net/security/files.h"
 #include "service/accounts/opening_review.h"
 #include "service/host/barrier.h"
+#include "service/host/cancellation_logs.h"
 #include "service/host/clock_review.h"
 #include "service/host/operator_notes.h"
 #include "service/host/restored_copy.h"
@@ -46,6 +47,7 @@ void RecoveryReview::run() {
     if (!m_primary) return;
     m_host.settings().log_findings();
     spread_safeguards(m_host);
+    spread_cancellations(m_host);
     copy_controls();
     follow_restored_file();
     const std::lock_guard lock(m_mutex);

@@ -12,13 +12,17 @@
 #include "events/series.h"
 #include "service/access/permissions.h"
 #include "service/accounts/chain.h"
+#include "service/actions/cancellations.h"
+#include "service/actions/cancelled_schedule.h"
 #include "service/actions/loan_arrears.h"
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
+#include "service/host/cancellation_logs.h"
 #include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/outcomes/result.h"
+#include "view/queries/request_rows.h"
 
 namespace indoubt::operators {
 namespace {
@@ -60,22 +64,6 @@ view::TransactionPtr begun_as(const view::View& view, const std::string& key) {
 base::Error paid_already(const Xid& xid) {
     return base::failed_precondition(
         msg("the scheduled payment was already executed as %1; only a reverse payment can return the money", xid.short_text()));
-}
-
-// After a forced outcome, an aborted attempt may be booked, and a committed one may not be.
-Result<> require_unbooked(Host& host, const view::ScheduledRow& row) {
-    const bool started = row.end() == events::ParkedEnd::started;
-    if (!started && (row.over || events::day_of(row.due()) > host.today())) return base::Ok{};
-    if (auto known = require_forced_keys(host); !known) return known;
-    const auto holder = forced_holder(host, row.key());
-    if (!holder) return holder.error();
-    if (!*holder) return started ? paid_already(row.xid()) : Result<>(base::Ok{});
-    if (view::is_paid(**holder)) return paid_already((*holder)->xid);
-    if (!view::is_pending(**holder)) return base::failed_precondition(answer_by_bookings(**holder).text, base::ReasonCode::key_spent);
-    return base::failed_precondition(msg("an outcome of its attempt %1 was forced; close that case first. To prevent a new attempt, freeze "
-                                         "the payer's account before you close it or start the coordinator",
-                                         (*holder)->xid.short_text()),
-                                     base::ReasonCode::forced_outcome_pending);
 }
 
 // A payment that is not in the schedule may have the name as its key, and the operator may mean that one.
@@ -182,44 +170,101 @@ Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, 
     return DecidedPayment{now ? *now : row, row.node};
 }
 
-Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const Requester& by,
-                                          const std::string& name) {
+// After a forced outcome, an aborted attempt may be booked, and a committed one may not be.
+Result<> require_unbooked(Host& host, const view::ScheduledRow& row) {
+    const bool started = row.end() == events::ParkedEnd::started;
+    if (!started && (row.over || events::day_of(row.due()) > host.today())) return base::Ok{};
+    if (auto known = require_forced_keys(host); !known) return known;
+    const auto holder = forced_holder(host, row.key());
+    if (!holder) return holder.error();
+    if (!*holder) return started ? paid_already(row.xid()) : Result<>(base::Ok{});
+    if (view::is_paid(**holder)) return paid_already((*holder)->xid);
+    if (!view::is_pending(**holder)) return base::failed_precondition(answer_by_bookings(**holder).text, base::ReasonCode::key_spent);
+    return base::failed_precondition(msg("an outcome of its attempt %1 was forced; close that case first", (*holder)->xid.short_text()),
+                                     base::ReasonCode::forced_outcome_pending);
+}
+
+// The row as ListParked shows it.
+static DecidedPayment listed_now(Host& host, const view::ScheduledRow& row) {
+    host.hub().refresh();
+    const auto rows = schedule_with_cancellations(host, host.hub().snapshot());
+    const auto now = std::ranges::find(rows, row.key(), &view::ScheduledRow::key);
+    return {now == rows.end() ? row : *now, row.node};
+}
+
+// The interest that is written off depends on the result of an instalment, so none may be under way.
+static Result<DecidedPayment> end_loan(Host& host, const Users& users, const Caller& caller, const events::OperatorNote& note,
+                                       const Result<view::ScheduledRow>& row, const LoanArrears& arrears) {
+    if (auto allowed = authorise(users, caller, {.rights = Right::submit, .loan = true}); !allowed) return allowed.error();
+    const Result<> unbooked = row ? require_unbooked(host, *row) : row.error();
+    if (!arrears.instalments.empty() && (!row || row->over)) {
+        const view::Transaction& missed = *arrears.instalments.front();
+        const auto repaid = is_repaid(host, *missed.payment);
+        if (!repaid) return repaid.error();
+        if (*repaid) return base::failed_precondition(msg("the loan %1 is already repaid", missed.payment->refs.reference));
+        events::OperatorNote cancellation = note;
+        cancellation.action = msg("cancel the loan %1", missed.payment->refs.reference);
+        if (const auto recorded = write_down(host, {}, nullptr, std::move(cancellation)); !recorded) return recorded.error();
+        if (auto written = write_off_interest(host, *missed.payment, arrears, note); !written) return written.error();
+        return as_cancelled(host, missed, note);
+    }
+    if (!unbooked && unbooked.error().reason == base::ReasonCode::key_spent)
+        return base::failed_precondition(msg("the loan %1 is already cancelled", row->payment()->refs.reference));
+    if (!unbooked) return unbooked.error();
+    if (const auto begun = begun_as(host.hub().snapshot(), row->key())) {
+        if (view::is_paid(*begun)) return paid_already(begun->xid);
+        return base::failed_precondition(msg("an instalment is being collected now; cancel the loan when that attempt has finished"));
+    }
+    if (row->over) return send_decision(host, *row, note);
+    if (is_series_cancelled(host, row->key())) return listed_now(host, *row);
+    const auto repaid = is_repaid(host, *row->payment());
+    if (!repaid) return repaid.error();
+    const auto logged = audit_and_cancel(host, note, {view::request_row(*row)}, {std::string(events::series_key(row->key()))});
+    if (!logged) return logged.error();
+    (void)send_decision(host, *row, note);  // If it fails, ScheduleSweeper repeats it.
+    if (auto written = *repaid ? base::Ok{} : write_off_interest(host, *row->payment(), arrears, note); !written) return written.error();
+    return listed_now(host, *row);
+}
+
+Result<> cancel_loan(Host& host, const Users& users, const Caller& caller, const Requester& by, const std::string& key) {
+    const std::string loan(events::series_key(key));
+    const auto note = note_of(by, msg("withdraw parked"));
+    const auto row = find_scheduled(host, loan);
+    const auto arrears = note ? arrears_named(host, row, loan) : note.error();
+    const auto ended = arrears ? end_loan(host, users, caller, *note, row, *arrears) : arrears.error();
+    return ended ? Result<>(base::Ok{}) : ended.error();
+}
+
+Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, ActionPipeline& actions, const Caller& caller,
+                                          const Requester& by, const std::string& name) {
     if (by.actor.empty()) return actor_missing();
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to cancel a scheduled payment"));
     const auto note = note_of(by, msg("withdraw parked"));
     if (!note) return note.error();
     const auto row = find_scheduled(host, name);
-    const Result<> unbooked = row ? require_unbooked(host, *row) : row.error();
-    if (row && !row->over && !unbooked) return unbooked.error();
     const auto arrears = arrears_named(host, row, name);
     if (!arrears) return arrears.error();
-    if (!arrears->instalments.empty() || (row && events::is_of_loan(*row->payment())))
-        if (auto allowed = authorise(users, caller, {.rights = Right::submit, .loan = true}); !allowed) return allowed.error();
-    if (!arrears->instalments.empty() && (!row || row->over)) {
-        const view::Transaction& missed = *arrears->instalments.front();
-        const auto repaid = is_repaid(host, *missed.payment);
-        if (!repaid) return repaid.error();
-        if (*repaid) return base::failed_precondition(msg("the loan %1 is already repaid", missed.payment->refs.reference));
-        events::OperatorNote cancellation = *note;
-        cancellation.action = msg("cancel the loan %1", missed.payment->refs.reference);
-        if (const auto recorded = write_down(host, {}, nullptr, std::move(cancellation)); !recorded) return recorded.error();
-        if (auto written = write_off_interest(host, *missed.payment, *arrears, *note); !written) return written.error();
-        return as_cancelled(host, missed, *note);
-    }
-    if (row && !unbooked && unbooked.error().reason == base::ReasonCode::key_spent && events::is_instalment(*row->payment()))
-        return base::failed_precondition(msg("the loan %1 is already cancelled", row->payment()->refs.reference));
-    if (!unbooked) return unbooked.error();
-    if (const auto begun = begun_as(host.hub().snapshot(), row->key())) {
-        if (view::is_paid(*begun)) return paid_already(begun->xid);
-        return base::failed_precondition(msg("the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it"));
-    }
-    const bool ends_loan = !row->over && events::is_instalment(*row->payment());
-    const Result<bool> repaid = ends_loan ? is_repaid(host, *row->payment()) : false;
-    if (!repaid) return repaid.error();
-    auto cancelled = send_decision(host, *row, *note);
-    if (cancelled && ends_loan && !*repaid)
-        if (auto written = write_off_interest(host, *row->payment(), *arrears, *note); !written) return written.error();
-    return cancelled;
+    if (!arrears->instalments.empty() || (row && events::is_instalment(*row->payment())))
+        return end_loan(host, users, caller, *note, row, *arrears);
+    if (!row) return row.error();
+    if (const auto unbooked = row->over ? require_unbooked(host, *row) : base::Ok{}; !unbooked) return unbooked.error();
+    if (row->over && row->end() != events::ParkedEnd::withdrawn)
+        return base::failed_precondition(
+            msg("this payment is no longer scheduled (%1); no money was moved", base::term(events::word(row->end()))));
+
+    const auto cancelled = cancel_payments(host, users, actions, caller, {{row->key()}, view::CancelExtent::series, by});
+    if (!cancelled) return cancelled.error();
+    const view::CancelResult& result = cancelled->results.front();
+    if (result.state == view::CancelState::too_late) return paid_already(result.payment->xid);
+    if (!result.payment->stored && view::may_have_paid(*result.payment))
+        return base::failed_precondition(
+            msg("the payment is not cancelled yet. %1", result.text),
+            view::is_pending(*result.payment) ? base::ReasonCode::forced_outcome_pending : base::ReasonCode::general);
+    // A replicated schedule may need an election first. Without its coordinator, the banks must have confirmed the cancellation.
+    const auto withdrawn = send_decision(host, *row, *note);
+    if (!withdrawn && result.state != view::CancelState::cancelled)
+        return base::unavailable(msg("the payment is not cancelled yet. %1", result.text));
+    return listed_now(host, *row);
 }
 
 Result<DecidedPayment> decide_review(Host& host, const Users& users, const Caller& caller, const Requester& by, const std::string& name,

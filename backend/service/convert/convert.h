@@ -37,6 +37,8 @@ Result<Xid> from_message(const v1::Xid& xid);              // INVALID_ARGUMENT n
 Result<Xid> own_xid(const Host& host, const v1::Xid& xid); // also INVALID_ARGUMENT: it is another cluster's
 // A value that this version does not know becomes 0, which names no action.
 inline events::OrderKind from_message(v1::OrderAction action) { return v1::OrderAction_IsValid(action) ? static_cast<events::OrderKind>(action) : events::OrderKind{}; }
+// An unknown value becomes one that is greater than all known ones.
+inline events::AfterRollback from_message(v1::AfterRollback after) { return static_cast<events::AfterRollback>(v1::AfterRollback_IsValid(after) ? after : v1::AfterRollback_ARRAYSIZE); }
 inline NodeAction from_message(v1::NodeAction action) { return v1::NodeAction_IsValid(action) ? static_cast<NodeAction>(action) : NodeAction{}; }
 // A reason that is only white space counts as missing.
 inline std::string unless_blank(const std::string& reason) { return reason.find_first_not_of(" \t\r\n") == std::string::npos ? "" : reason; }

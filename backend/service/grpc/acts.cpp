@@ -54,6 +54,7 @@ Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const
         asked.by.reason = unless_blank(read.comment.english());
         asked.informed = read.informed;
     }
+    asked.after_rollback = from_message(request.after_rollback());
     const auto done = pipeline.run(caller, asked);
     if (!done) return done.error();
     to_fields(done->text, reply.mutable_text(), reply.mutable_text_ids());

@@ -68,8 +68,9 @@ void Components::stop() {
     queued.stop();
     if (admission) admission->stop();
     statuses->stop();
-    for (Worker* worker : {&clock, &queries, &payments, &searches, &exports, &records, &past, &causes, &trials, &subscription_calls,
-                           &reports, &rule_calls, &settling, &audit, &differences, &accounts, &orders, &control, &backups})
+    for (Worker* worker :
+         {&clock,   &queries,    &payments, &searches, &exports,     &records,  &past,   &causes,  &trials,  &subscription_calls,
+          &reports, &rule_calls, &settling, &audit,    &differences, &accounts, &orders, &answers, &control, &backups})
         worker->stop();
     refusals.stop();  // The workers may still have reported rejections to it.
 }

@@ -6,6 +6,7 @@
 
 #include "base/periodic_task.h"
 #include "service/actions/action_pipeline.h"
+#include "service/actions/cancelled_schedule.h"
 #include "service/actions/recovery_review.h"
 #include "service/alerts/alert_evaluator.h"
 #include "service/feed/lag_monitor.h"
@@ -72,12 +73,17 @@ struct Components {
     Worker differences{"operator-diff"};           // likewise; one job at a time orders the changes
     Worker accounts{"operator-open"};              // waits for a node to open a whole file of accounts
     Worker orders{"operator-order", 4};            // waits for the answers of nodes
+    Worker answers{"operator-answer"};             // waits for a refund or a cancellation; one job at a time orders the support requests
     Worker control{"operator-node"};               // restarts the nodes that the others may be waiting for
     Worker backups{"operator-backup"};             // copies all logs, and waits for the client to read them
 
     std::optional<AlertEvaluator> alerts;
     std::optional<RecoveryReview> recovery;
-    base::PeriodicTask intents{host.clock(), "operator-intent", std::chrono::seconds(1), [this] { actions.resume_intents(); }};
+    ScheduleSweeper sweeper{host};
+    base::PeriodicTask intents{host.clock(), "operator-intent", std::chrono::seconds(1), [this] {
+                                   actions.resume_intents();
+                                   sweeper.run();
+                               }};
 };
 
 }  // namespace indoubt::operators

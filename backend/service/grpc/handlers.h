@@ -4,6 +4,7 @@
 #pragma once
 #include <grpcpp/server_context.h>
 #include <grpcpp/support/server_callback.h>
+#include "service/actions/action_pipeline.h"
 
 #include <functional>
 #include <string>
@@ -26,8 +27,8 @@ namespace indoubt::operators {
 grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply,
                          const std::function<bool()>& cancelled = {});
 grpc::Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::ListParkedReply& reply);
-Result<> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const v1::WithdrawParkedRequest& request,
-                            v1::WithdrawParkedReply& reply);
+Result<> withdraw_scheduled(Host& host, const Users& users, ActionPipeline& actions, const Caller& caller,
+                            const v1::WithdrawParkedRequest& request, v1::WithdrawParkedReply& reply);
 Result<> decide_review(Host& host, const Users& users, const Caller& caller, const v1::DecideReviewRequest& request,
                        v1::DecideReviewReply& reply);
 

@@ -81,11 +81,11 @@ bool wanted(const Progress& progress, v1::Wait wait) {
 
 // `item` is a SubmitRequest or a PayItem.
 template <class Item>
-Result<PaymentRequest> payment_request(const Item& item, const Caller& caller, bool allow_duplicate) {
+Result<PaymentRequest> payment_request(const Item& item, const Caller& caller, bool allow_duplicate, bool allow_cancelled) {
     if (!v1::Wait_IsValid(item.wait())) return base::invalid_argument(msg("wait: %1 is not a known value", static_cast<int>(item.wait())));
     auto payment = wire::decode_payment(item.payment().SerializeAsString());
     if (!payment) return payment.error();
-    Result<PaymentRequest> request = PaymentRequest{.payment = std::move(payment).value(), .has_amount = item.payment().has_amount(), .allow_duplicate = allow_duplicate};
+    Result<PaymentRequest> request = PaymentRequest{.payment = std::move(payment).value(), .has_amount = item.payment().has_amount(), .allow_duplicate = allow_duplicate, .allow_cancelled = allow_cancelled};
     if (!caller.owner) request->user = caller.person.name;
     if (!item.protocol().name().empty()) request->protocol = events::ProtocolChoice{item.protocol().name(), item.protocol().cooperative()};
     return request;
@@ -128,7 +128,7 @@ class SubmitCall : public std::enable_shared_from_this<SubmitCall> {
         m_wait = request.wait();
         m_counted = {host.requests(), requested_amount(request.payment())};
         m_slot = std::move(admitted.slot);
-        auto asked = payment_request(request, admitted.caller, request.allow_duplicate());
+        auto asked = payment_request(request, admitted.caller, request.allow_duplicate(), request.allow_cancelled());
         if (asked && admitted.caller.application)
             if (auto valid = sign_for_application(*asked, *admitted.caller.application, host.machine_ns()); !valid) asked = valid.error();
         m_for_application = asked && asked->by_application;
@@ -323,7 +323,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         const bool submits = admit == &PaymentAdmission::Session::submit, with_status = submits && !m_request->omit_status();
         const Clock::time_point start = Clock::now();
         CountedRequest counted = submits ? CountedRequest(m_counter, requested_amount(item.payment())) : CountedRequest();
-        auto asked = payment_request(item, m_caller, m_request->allow_duplicates());
+        auto asked = payment_request(item, m_caller, m_request->allow_duplicates(), m_request->allow_cancelled());
         ProgressCallback answer = answer_to(item, with_status, counted, start);
         asked ? (m_session.*admit)(std::move(asked).value(), std::move(answer)) : answer(rejected_with(asked.error()));
     }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/payment_calls.h"
 
+#include "service/actions/cancellations.h"
+#include "service/actions/support_requests.h"
 #include "service/convert/convert.h"
+#include "service/grpc/components.h"
 #include "service/grpc/queries.h"
 #include "service/history/story.h"
 #include "service/host/barrier.h"
@@ -67,6 +70,7 @@ static Result<> act_on_whole(ActionPipeline& pipeline, const Caller& caller, con
     asked.whole = request.preview() ? Whole::preview : may_force ? Whole::may_force : Whole::safe_only;
     asked.closes = std::is_same_v<Request, v1::ClosePaymentRequest>;
     asked.batch_key = request.batch_key();
+    if constexpr (requires { request.after_rollback(); }) asked.after_rollback = from_message(request.after_rollback());
     if (!request.informed().empty()) asked.informed.push_back(base::verbatim(request.informed()));
     const auto done = pipeline.run(caller, asked);
     if (!done) return done.error();
@@ -86,5 +90,36 @@ Result<> close_payment(ActionPipeline& pipeline, const Caller& caller, const v1:
         return base::invalid_argument(msg("result: specify paid or unpaid"));
     return act_on_whole(pipeline, caller, request, paid, true, reply);
 }
+
+template <class Answer, class Reply>
+static Result<> reply_with(const Result<Answer>& answer, Reply& reply) {
+    if (!answer) return answer.error();
+    wire::to_generated(*answer, reply);
+    return base::Ok{};
+}
+
+Result<> cancel_payments(Components& c, const Caller& caller, const v1::CancelPaymentsRequest& request, v1::CancelPaymentsReply& reply) {
+    if (!v1::CancelPaymentsRequest::Extent_IsValid(request.extent()))
+        return base::invalid_argument(msg("extent: it must be a known value"));
+    const CancelOrder order{
+        {request.payments().begin(), request.payments().end()}, static_cast<view::CancelExtent>(request.extent()), requester_of(request)};
+    return reply_with(cancel_payments(c.host, c.users, c.actions, caller, order), reply);
+}
+
+Result<> request_approval(Components& c, const Caller& caller, const v1::RequestApprovalRequest& request, v1::RequestReply& reply) {
+    const v1::SupportRequest& given = request.request();
+    const auto currency = given.has_amount() ? base::Currency::parse(given.amount().currency()) : base::Currency();
+    if (!currency) return in_field("request.amount.currency", currency.error());
+    const events::SupportRequest asked{
+        {}, given.payment(), given.series(), given.type(), {given.amount().minor(), *currency}, given.reason_code()};
+    return reply_with(SupportRequests(c.host, c.users, c.actions, *c.admission).request(caller, requester_of(request), asked), reply);
+}
+
+Result<> answer_request(Components& c, const Caller& caller, const v1::AnswerRequestRequest& request, v1::RequestReply& reply) {
+    SupportRequests requests(c.host, c.users, c.actions, *c.admission);
+    return reply_with(requests.answer(caller, requester_of(request), request.id(), request.approve()), reply);
+}
+
+Result<> list_requests(Host& host, v1::ListRequestsReply& reply) { return reply_with(list_support_requests(host), reply); }
 
 }  // namespace indoubt::operators

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The handlers of GetPayment, ResolvePayment and ClosePayment. They block, so they run on a worker.
+// The handlers of the RPCs of payment.proto. They block, so they run on a worker.
 #pragma once
 #include <grpcpp/support/status.h>
 
@@ -15,5 +15,11 @@ Result<> resolve_payment(ActionPipeline& pipeline, const Caller& caller, const v
                          v1::ResolvePaymentReply& reply);
 Result<> close_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ClosePaymentRequest& request,
                        v1::ResolvePaymentReply& reply);
+
+struct Components;
+Result<> cancel_payments(Components& c, const Caller& caller, const v1::CancelPaymentsRequest& request, v1::CancelPaymentsReply& reply);
+Result<> request_approval(Components& c, const Caller& caller, const v1::RequestApprovalRequest& request, v1::RequestReply& reply);
+Result<> answer_request(Components& c, const Caller& caller, const v1::AnswerRequestRequest& request, v1::RequestReply& reply);
+Result<> list_requests(Host& host, v1::ListRequestsReply& reply);
 
 }  // namespace indoubt::operators

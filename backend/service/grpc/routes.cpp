@@ -117,6 +117,14 @@ void add_payment_routes(UnaryCalls& calls, Components& c) {
     calls.add_change<v1::ClosePaymentRequest, v1::ResolvePaymentReply>(c.orders, [&c](const auto& request, auto& reply, const Call& call) {
         return close_payment(c.actions, call.caller, request, reply);
     });
+    calls.add_change<v1::CancelPaymentsRequest, v1::CancelPaymentsReply>(
+        c.orders, [&c](const auto& request, auto& reply, const Call& call) { return cancel_payments(c, call.caller, request, reply); });
+    calls.add_change<v1::RequestApprovalRequest, v1::RequestReply>(
+        c.answers, [&c](const auto& request, auto& reply, const Call& call) { return request_approval(c, call.caller, request, reply); });
+    calls.add_change<v1::AnswerRequestRequest, v1::RequestReply>(
+        c.answers, [&c](const auto& request, auto& reply, const Call& call) { return answer_request(c, call.caller, request, reply); });
+    calls.add<v1::ListRequestsRequest, v1::ListRequestsReply>(
+        c.searches, [&c](const auto&, auto& reply, const Call&) { return list_requests(c.host, reply); });
     calls.add_query<v1::GetTimelineRequest, v1::GetTimelineReply>(
         c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_timeline(c.host, request, reply); });
     calls.add<v1::KeepTraceRequest, v1::KeepTraceReply>(c.queries, [&c](const auto& request, auto& reply, const Call&) {
@@ -132,7 +140,7 @@ void add_payment_routes(UnaryCalls& calls, Components& c) {
         c.queries, [&c](const auto& request, auto& reply, const Call&) { return list_scheduled(c.host, request, reply); });
     calls.add_change<v1::WithdrawParkedRequest, v1::WithdrawParkedReply>(
         c.orders, [&c](const auto& request, auto& reply, const Call& call) {
-            return withdraw_scheduled(c.host, c.users, call.caller, request, reply);
+            return withdraw_scheduled(c.host, c.users, c.actions, call.caller, request, reply);
         });
     calls.add_change<v1::DecideReviewRequest, v1::DecideReviewReply>(c.orders, [&c](const auto& request, auto& reply, const Call& call) {
         return decide_review(c.host, c.users, call.caller, request, reply);

@@ -2,6 +2,7 @@
 // The handlers that list, withdraw and review scheduled payments.
 
 #include "base/text.h"
+#include "service/actions/cancelled_schedule.h"
 #include "service/actions/scheduled_actions.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
@@ -52,7 +53,7 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     std::uint64_t matched = 0;
     std::size_t bytes = 0, listed = 0;
     std::string last;
-    for (const view::ScheduledRow& row : view.scheduled()) {
+    for (const view::ScheduledRow& row : schedule_with_cancellations(host, view)) {
         if (!reached) {
             reached = row.key() == token.substr(11) || row.due() > token.substr(0, 10);
             if (!reached || row.key() == token.substr(11)) continue;
@@ -84,9 +85,9 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     return Status::OK;
 }
 
-Result<> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const v1::WithdrawParkedRequest& request,
-                            v1::WithdrawParkedReply& reply) {
-    const auto withdrawn = withdraw_scheduled(host, users, caller, requester_of(request), request.payment());
+Result<> withdraw_scheduled(Host& host, const Users& users, ActionPipeline& actions, const Caller& caller,
+                            const v1::WithdrawParkedRequest& request, v1::WithdrawParkedReply& reply) {
+    const auto withdrawn = withdraw_scheduled(host, users, actions, caller, requester_of(request), request.payment());
     if (!withdrawn) return withdrawn.error();
     tell(withdrawn->row, *reply.mutable_payment());
     cover(host, withdrawn->node, *reply.mutable_coverage());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/unary_calls.h"
 
+#include "indoubt/v1/payment.pb.h"
+
 #include <algorithm>
 #include <memory>
 
@@ -52,6 +54,8 @@ bool UnaryCalls::serves(const google::protobuf::MethodDescriptor& method) const 
 
 // Settle succeeds even if one of its payments was aborted or is unresolved. A retry must then learn that payment's present result.
 static bool is_complete(const google::protobuf::Message& reply) {
+    if (const auto* cancelled = dynamic_cast<const v1::CancelPaymentsReply*>(&reply))
+        return std::ranges::none_of(cancelled->results(), [](const auto& one) { return one.state() == v1::CANCEL_STATE_CANCELLING; });
     const auto* settled = dynamic_cast<const v1::SettleReply*>(&reply);
     return !settled || std::ranges::all_of(settled->payments(), [](const auto& one) { return one.outcome() == v1::OUTCOME_COMMIT; });
 }

@@ -151,8 +151,7 @@ void HistoryReading::report(const base::Error& error) const {
 }
 
 Result<> HistoryReading::group(view::Scope scope) {
-    const view::StoredRows nothing{[](const std::string&) { return false; }, [](const std::string&) { return view::Rows(); }};
-    auto regrouped = checked(view::regroup(m_live, m_file ? m_file->stored_rows() : nothing));
+    auto regrouped = checked(view::regroup(m_live, m_file ? m_file->stored_rows() : view::StoredRows()));
     if (!regrouped) return regrouped.error();
     std::vector<Xid> outdated;
     for (std::size_t i = m_live.size(); i < regrouped->rows.size(); ++i) outdated.push_back(regrouped->rows[i]->xid);

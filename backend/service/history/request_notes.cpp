@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/history/request_notes.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/reason_code.h"
 #include "service/history/past.h"
 #include "service/host/operator_notes.h"
 #include "storage/read_model/actions.h"
+#include "view/filter/order_filter.h"
 
 namespace indoubt::operators {
 
@@ -19,6 +21,20 @@ Result<std::vector<events::Event>> notes_on_request(HistoryReading& reading, con
     };
     const auto read = reading.checked(read_model::scan_actions(*reading.file(), {.topic = read_model::ActionTopic::request_note}, add));
     if (!read) return read.error();
+    return notes;
+}
+
+Result<std::vector<view::GivenOrder>> support_notes(HistoryReading& reading, std::int64_t from_hlc, const std::string& key) {
+    std::vector<view::GivenOrder> notes;
+    if (!reading.file()) return notes;
+    const auto add = [&](const events::Event& event) {
+        if (!key.empty() && event.record()->order->facts.support_request->payment != key) return true;
+        if (auto note = view::given_order(event)) notes.push_back(std::move(*note));
+        return true;
+    };
+    const read_model::ActionRange range{.from_hlc = from_hlc, .topic = read_model::ActionTopic::support_request};
+    if (const auto read = reading.checked(read_model::scan_actions(*reading.file(), range, add)); !read) return read.error();
+    std::ranges::reverse(notes);
     return notes;
 }
 

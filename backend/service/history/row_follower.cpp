@@ -67,6 +67,7 @@ Result<> RowFollower::load() {
     m_cache.clear();
     m_actions.clear();
     m_requests.clear();
+    m_cancellations.clear();
     m_uncommitted = false;
     const read_model::Progress& progress = m_writer->progress();
     State state;
@@ -233,6 +234,7 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
         work += record.record()->accounts.size();
         if (read_model::is_action(record) || read_model::may_change_review(record)) m_actions.push_back(record);
         if (read_model::may_change_request(*record.record())) m_requests.push_back(record);
+        if (events::is_cancellation(*record.record())) m_cancellations.push_back(record);
         if (record.xid.empty()) {
             context_changed = m_state->context.add(record) || context_changed;
             continue;
@@ -297,6 +299,7 @@ Result<> RowFollower::commit(std::int64_t watermark_hlc) {
     }
     batch.records = std::exchange(m_actions, {});
     batch.requests = std::exchange(m_requests, {});
+    batch.cancellations = std::exchange(m_cancellations, {});
     for (const auto& [node, position] : m_state->positions) batch.progress.logs.push_back(position);
     batch.progress.watermark_hlc = watermark_hlc;
     batch.progress.follower_state = saved_state();

@@ -87,7 +87,7 @@ class RowFollower {
     std::optional<State> m_state;
     std::optional<LogCursor> m_cursor;
     std::unordered_map<Xid, Cached, base::IdHash> m_cache;  // the payments of this transaction and of the previous one
-    std::vector<events::Event> m_actions, m_requests;
+    std::vector<events::Event> m_actions, m_requests, m_cancellations;
     bool m_uncommitted = false, m_yields = false, m_all_reachable = false;
     std::int64_t m_mirrored_hlc = 0;  // the logs that are read have every durable record up to this time
     FollowerStatus m_status;

@@ -160,6 +160,11 @@ class StoryReader {
     }
 
     Result<> add_request_notes() {
+        if (const events::PaymentPtr& payment = m_story.payment->payment; payment && !payment->idempotency_key.empty()) {
+            const auto asked = support_notes(m_reading, m_story.rows.front().begun_hlc, payment->idempotency_key);
+            if (!asked) return asked.error();
+            m_story.actions.append_range(*asked);
+        }
         for (const view::Transaction& row : m_story.rows) {
             if (!row.stored) continue;
             const auto notes = notes_on_request(m_reading, row.xid);
@@ -253,18 +258,16 @@ Result<view::PaymentStory> story_of_key(Host& host, const std::string& key, cons
     if (!reading) return reading.error();
     const auto rows = reading->related(key);
     if (!rows) return rows.error();
-    const auto is_unpaid = [](const view::TransactionPtr& row) { return !row || view::is_unpaid(view::status_of(*row, 0)); };
-    view::TransactionPtr meant;
     auto payments = view::payments_with_key(*rows, key);
     const auto is_of_others = [&](const view::PaymentGroup& payment) {
         return std::ranges::none_of(payment.rows, [&](const view::TransactionPtr& row) { return row->payment->by == user; });
     };
     if (!user.empty() && !std::ranges::all_of(payments, is_of_others)) std::erase_if(payments, is_of_others);
-    for (const view::PaymentGroup& payment : payments)
-        if (is_unpaid(meant) || !is_unpaid(payment.lead)) meant = payment.lead;
+    const view::TransactionPtr meant = view::meant_payment(payments);
     const std::string_view shown = base::beginning(key, base::limits::text_bytes_max);
     if (!meant) return no_story(*reading, msg("no payment has the idempotency key \"%1\"", shown));
-    if (is_unpaid(meant) && !reading->has_every_payment()) return no_story(*reading, msg("no known attempt has paid \"%1\"", shown));
+    if (view::is_unpaid(view::status_of(*meant, 0)) && !reading->has_every_payment())
+        return no_story(*reading, msg("no known attempt has paid \"%1\"", shown));
     return with_incident(host, StoryReader(host, *reading).read(meant), given_up);
 }
 

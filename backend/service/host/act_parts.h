@@ -73,8 +73,9 @@ inline Result<events::OperatorNote> signed_note_of(const Requester& by, Text act
     return note_of(by, std::move(action));
 }
 
+inline constexpr const char* daemon_actor = "indoubtd";
 // The audit record of an action that the daemon takes by itself.
-inline events::OperatorNote daemon_note(Text action, Text reason) { return {"indoubtd", std::move(reason), {}, std::move(action), {}}; }
+inline events::OperatorNote daemon_note(Text action, Text reason) { return {daemon_actor, std::move(reason), {}, std::move(action), {}}; }
 
 inline Text word_of(NodeAction action) {
     static constexpr const char* words[] = {

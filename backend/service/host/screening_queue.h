@@ -2,6 +2,7 @@
 // The stored payments that coordinators want to start. Each waits here until payment admission has checked it again, so none starts
 // while admission is not running. Thread-safe. The callbacks run under its lock, and must only enqueue.
 #pragma once
+#include <atomic>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -35,6 +36,10 @@ class ScreeningQueue {
     // Whether a payment was postponed since the last call, because the block lists were unavailable.
     bool take_postponed();
 
+    // Whether a cancelled payment has fallen due since the last call.
+    void note_cancelled() { m_met_cancelled = true; }
+    bool take_cancelled() { return m_met_cancelled.exchange(false); }
+
     void set_listener(std::function<void()> added);
     bool has_listener() const;
 
@@ -49,6 +54,7 @@ class ScreeningQueue {
     std::uint64_t m_last_number;
     std::function<void()> m_listener;
     bool m_postponed = false;
+    std::atomic<bool> m_met_cancelled = false;
 };
 
 }  // namespace indoubt::operators

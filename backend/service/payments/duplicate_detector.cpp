@@ -7,6 +7,7 @@
 
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
+#include "service/host/cancellation_logs.h"
 #include "view/fold/outcomes/result.h"
 
 namespace indoubt::operators {
@@ -202,8 +203,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     for (std::size_t i = 0; i < file.size(); ++i) {
         answers[i] = booked_answer_of(m_host, judged[i]);
         const PreviewedRow row{file[i].payment, &answers[i]};
-        if (judged[i].repeat == DuplicateKind::none || judged[i].repeat == DuplicateKind::tried_before || row.is_suspected())
-            payable.push_back(row);
+        if (judged[i].is_new() || row.is_suspected()) payable.push_back(row);
     }
     m_check(std::move(payable));
     for (std::size_t i = 0; i < file.size(); ++i) file[i].submission->resume(Answer{std::move(answers[i])});
@@ -223,12 +223,12 @@ void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::v
         for (const FileRow& row : strangers) import->rows.looked_up(row.like.money, payer_of(*row.payment));
         import->rows.heard_of(std::move(found.earlier));
     }
-    std::vector<bool> allowed;
-    for (const FileRow& row : rows) allowed.push_back(row.submission->request.allow_duplicate);
+    std::vector<Allowed> allowed;
+    for (const FileRow& row : rows) allowed.push_back(row.allowed());
     const auto judged = import->rows.judge(likes_of(rows), allowed, m_host.today());
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const bool known = import->rows.knows(rows[i].like.money, payer_of(*rows[i].payment));
-        if (known && judged[i].repeat == DuplicateKind::none) {
+        if (known && judged[i].repeat == DuplicateKind::none && !judged[i].cancelled) {
             submit(import, std::move(rows[i]));
             continue;
         }
@@ -247,7 +247,7 @@ bool DuplicateDetector::pay_at_once(const std::shared_ptr<Import>& import, std::
         std::lock_guard lock(m_mutex);
         if (import->working || !import->alone || others_at_work(*import)) return false;
         for (const FileRow& row : rows)
-            if (!import->rows.may_be_paid(row.payment->idempotency_key, row.submission->request.allow_duplicate)) return false;
+            if (!import->rows.may_be_paid(row.payment->idempotency_key, row.allowed())) return false;
         for (const FileRow& row : rows) ++m_groups[row.like.money].under_way[import.get()];
     }
     for (FileRow& row : rows) submit(import, std::move(row));
@@ -288,6 +288,13 @@ void DuplicateDetector::leave_group(const Import& import, const std::string& mon
 }
 
 void DuplicateDetector::submit(const std::shared_ptr<Import>& import, FileRow row) {
+    if (row.allowed().cancelled && cancellation_of(m_host, row.like.key)) {
+        auto again = std::make_shared<events::Payment>(*row.payment);
+        for (int number = 1; cancellation_of(m_host, again->idempotency_key); ++number)
+            again->idempotency_key = events::key_after_cancellation(row.like.key, number);
+        row.like.key = again->idempotency_key;
+        row.submission->expanded = std::move(again);
+    }
     row.submission->watcher = [this, flight = Flight{import, std::move(row.like), row.payment->refs.file},
                                lifetime = m_lifetime](const Progress& progress) mutable {
         const std::lock_guard alive(lifetime->mutex);
@@ -340,7 +347,14 @@ DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow
             result.unknown.emplace(payer, settled.error());
     }
     // The view is read after the logs, so a scheduled payment that has started since is found there as paid.
-    auto waiting = m_scheduled.like(m_host.hub(), likes_of(rows));
+    const std::vector<Likeness> likes = likes_of(rows);
+    auto waiting = m_scheduled.like(m_host.hub(), likes);
+    const auto cancelled = m_cancelled.like(m_host, likes);
+    std::erase_if(waiting, [this](const EarlierPayment& one) { return cancellation_of(m_host, one.like.key) != nullptr; });
+    if (cancelled)
+        waiting.append_range(*cancelled);
+    else
+        for (const auto& [payer, unused] : by_payer) result.unknown.emplace(payer, cancelled.error());
     std::move(waiting.begin(), waiting.end(), std::back_inserter(result.earlier));
     return result;
 }
@@ -350,6 +364,7 @@ DuplicateDetector::Earlier DuplicateDetector::look_up_remapped(const events::Sou
     if (source.table == 0) return {};
     // The view is read before the logs, which have a scheduled payment that starts in between.
     Earlier remapped = m_scheduled.remapped_by(m_host.hub(), source);
+    std::erase_if(remapped, [this](const EarlierPayment& one) { return cancellation_of(m_host, one.like.key) != nullptr; });
     const events::ClusterShape shape =
         m_host.hub().with_view([](const view::View& view) { return view.shape() ? *view.shape() : events::ClusterShape(); });
     std::vector<Likeness> query(1);

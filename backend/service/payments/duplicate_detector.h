@@ -12,6 +12,7 @@
 #include <mutex>
 
 #include "service/host/worker.h"
+#include "service/payments/cancelled_lookalikes.h"
 #include "service/payments/file_import.h"
 #include "service/payments/preview.h"
 #include "service/payments/scheduled_lookalikes.h"
@@ -40,6 +41,7 @@ class DuplicateDetector {
     using Earlier = FileImport::Earlier;
     struct FileRow {
         explicit FileRow(SubmissionPtr row);  // A row from an older importer is converted to the current form.
+        Allowed allowed() const { return {submission->request.allow_duplicate, submission->request.allow_cancelled}; }
         SubmissionPtr submission;
         events::PaymentPtr payment;
         events::Likeness like;
@@ -80,6 +82,7 @@ class DuplicateDetector {
     const PreviewCheck m_check;
     const std::shared_ptr<Lifetime> m_lifetime = std::make_shared<Lifetime>();
     ScheduledLookalikes m_scheduled;
+    CancelledLookalikes m_cancelled;
     std::mutex m_mutex;
     std::vector<std::weak_ptr<Import>> m_imports;
     std::unordered_map<std::string, Group> m_groups;  // by Likeness::money

@@ -44,17 +44,14 @@ class Pairing {
     }
 
     std::vector<Verdict> run(RepeatedFiles& files) {
-        for (const Made made : {Made::paid, Made::withdrawn}) {
+        for (const Made made : {Made::paid, Made::maybe_cancelled}) {
             m_made = made;
             find_the_same();
         }
         add_matched_files(0, files);
-        for (const Made made : {Made::paid, Made::withdrawn}) {
+        for (const Made made : {Made::paid, Made::maybe_cancelled}) {
             m_made = made;
-            for (const Match match : {Match::exact, Match::any_spelling, Match::any_participant, Match::any_bank}) {
-                m_match = match;
-                if (m_payers.needs(match) || m_payees.needs(match)) suspect(files);
-            }
+            suspect_by_every_match(files);
         }
         m_made = Made::in_vain;
         m_match = Match::exact;
@@ -62,9 +59,20 @@ class Pairing {
         return std::move(m_verdicts);
     }
 
+    // A row that repeats a cancelled payment gets the verdict `suspected`. `known` are the verdicts of run().
+    std::vector<Verdict> find_cancelled(const std::vector<Verdict>& known, RepeatedFiles& files) {
+        m_left -= std::erase_if(m_likely, [&](std::size_t row) { return known[row].repeat == DuplicateKind::paid_before; });
+        m_made = Made::cancelled;
+        find_the_same();
+        add_matched_files(0, files);
+        suspect_by_every_match(files);
+        return std::move(m_verdicts);
+    }
+    bool has_cancelled() const { return m_there[static_cast<std::size_t>(Made::cancelled)]; }
+
   private:
     enum class By : std::uint8_t { key_and_banks, key, row, row_begun, ids, reference, end_to_end_id, money };
-    enum class Made : std::uint8_t { paid, withdrawn, in_vain };  // the outcome of the payments that a step considers
+    enum class Made : std::uint8_t { paid, maybe_cancelled, cancelled, in_vain };  // the outcome of the payments that a step considers
     enum class Match : std::uint8_t { exact, any_spelling, any_participant, any_bank };  // how accounts are compared
     // What tells apart the payers, or the payees, of payments with the same Likeness::money.
     struct Side {
@@ -85,8 +93,8 @@ class Pairing {
 
     static Made made(const EarlierPayment& paid) {
         if (!paid.over) return Made::paid;
-        const bool maybe_withdrawn = paid.over->parking->end == events::ParkedEnd::withdrawn || events::is_end_after_loss(*paid.over);
-        return maybe_withdrawn ? Made::withdrawn : Made::in_vain;
+        if (paid.over->parking->end == events::ParkedEnd::withdrawn) return Made::cancelled;
+        return events::is_end_after_loss(*paid.over) ? Made::maybe_cancelled : Made::in_vain;
     }
 
     static constexpr auto all = [](const auto&) { return true; };
@@ -117,6 +125,13 @@ class Pairing {
     void add_matched_files(std::size_t from, RepeatedFiles& files) const {
         for (std::size_t i = from; i < m_matched.size(); ++i)
             if (const std::string& message = m_paid[m_matched[i]].like.message_id; !message.empty()) files.insert(message);
+    }
+
+    void suspect_by_every_match(RepeatedFiles& files) {
+        for (const Match match : {Match::exact, Match::any_spelling, Match::any_participant, Match::any_bank}) {
+            m_match = match;
+            if (m_payers.needs(match) || m_payees.needs(match)) suspect(files);
+        }
     }
 
     void suspect(RepeatedFiles& files) {
@@ -289,7 +304,7 @@ class Pairing {
 
     void pair(DuplicateKind repeat, const char* why, Window window, By by, const RowTest& row_fits, const PaidTest& paid_fits) {
         if (m_left == 0 || !m_there[static_cast<std::size_t>(m_made)]) return;
-        if (m_made != Made::paid) repeat = m_made == Made::withdrawn ? DuplicateKind::suspected : DuplicateKind::tried_before;
+        if (m_made != Made::paid) repeat = m_made == Made::in_vain ? DuplicateKind::tried_before : DuplicateKind::suspected;
         std::vector<Item> rows, paid;
         for (std::size_t i = 0; i < m_paid.size(); ++i) {
             Item item{{}, {}, {}, {}, {}, m_paid[i].like.date.value_or(m_paid[i].paid), i};
@@ -328,7 +343,7 @@ class Pairing {
     std::vector<bool> m_taken;
     std::vector<std::size_t> m_likely;  // rows whose accounts and amount are those of a payment
     std::size_t m_left = 0;             // how many of these are still unpaired
-    std::array<bool, 3> m_there{};      // which kinds of payments occur
+    std::array<bool, 4> m_there{};      // which kinds of payments occur
     Made m_made = Made::paid;
     std::vector<std::size_t> m_matched;  // payments, in the order in which they were paired
     Match m_match = Match::exact;
@@ -340,7 +355,14 @@ class Pairing {
 
 std::vector<Verdict> find_duplicates(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, Day today,
                                      RepeatedFiles& repeated) {
-    return Pairing(rows, paid, today).run(repeated);
+    Pairing pairing(rows, paid, today);
+    std::vector<Verdict> verdicts = pairing.run(repeated);
+    if (!pairing.has_cancelled()) return verdicts;
+    const std::size_t files = repeated.size();
+    const std::vector<Verdict> cancelled = Pairing(rows, paid, today).find_cancelled(verdicts, repeated);
+    if (repeated.size() > files) verdicts = Pairing(rows, paid, today).run(repeated);  // The paid rows of those files are suspected too.
+    for (std::size_t i = 0; i < verdicts.size(); ++i) verdicts[i].cancelled = cancelled[i].earlier;
+    return verdicts;
 }
 
 }  // namespace indoubt::operators

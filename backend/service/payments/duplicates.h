@@ -20,9 +20,9 @@
 // punctuation, or if its bank was mapped to another participant. The same row of the same file counts as paid before under any mapping of
 // banks to participants.
 //
-// A scheduled payment that was withdrawn was not paid, so a matching row is suspected, never paid before. The same applies if the
-// withdrawal may be among lost records. A scheduled payment that was rejected on its execution date, or could not start, blocks nothing:
-// the same row is a new attempt. These payments are matched only with rows that duplicate no other payment.
+// Every row that was not paid before is also compared with the cancelled payments, by the same rules. If a cancellation may only be among
+// lost records, a matching row is suspected instead. A scheduled payment that was rejected on its execution date, or could not start,
+// blocks nothing: the same row is a new attempt. These payments are matched only with rows that duplicate no other payment.
 //
 // Payments from importers that did not store the execution date are dated by the day on which they were paid. Those importers paid overdue
 // rows late, so a row with the same ids and an earlier date is suspected, however much earlier it is.
@@ -47,8 +47,9 @@ enum class DuplicateKind : std::uint8_t {
 struct Verdict {
     static constexpr std::size_t npos = static_cast<std::size_t>(-1);
     DuplicateKind repeat = DuplicateKind::none;
-    std::size_t earlier = npos;  // the index of the earlier payment that the row duplicates
-    const char* why = "";        // a translatable() entry, shown after "suspected duplicate: "
+    std::size_t earlier = npos;    // the index of the earlier payment that the row duplicates
+    const char* why = "";          // a translatable() entry, shown after "suspected duplicate: "
+    std::size_t cancelled = npos;  // the index of the cancelled payment that the row repeats
 };
 
 using RepeatedFiles = std::set<std::string, std::less<>>;  // message ids

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/file_import.h"
 
+#include <utility>
+
 #include "service/payments/corrected_rows.h"
 #include "service/payments/submission.h"
 
@@ -53,7 +55,20 @@ Text withdrawn_words(const events::Record& over) {
     return msg("cancelled by %1 on %2: %3", over.order->actor, events::date_text(events::day_of_ns(over.at_ns)), over.text);
 }
 
+// If the row is a suspected duplicate too, the answer keeps that earlier payment.
+static Progress answer_of_cancelled(Judged judged) {
+    const auto cancelled = std::exchange(judged.cancelled, nullptr);
+    Progress progress = judged.is_new() ? aborted_with(events::Refusal::cancelled, {}) : answer_of(judged);
+    if (progress.outcome != events::Outcome::abort) return progress;
+    const std::string& name = cancelled->like.reference.empty() ? cancelled->like.key : cancelled->like.reference;
+    const Text why = msg("it repeats \"%1\" for %2, %3", name, events::date_text(cancelled->paid), withdrawn_words(*cancelled->over));
+    progress.refusal = events::Refusal::cancelled;
+    progress.text = progress.text.empty() ? why : msg("%1; %2", why, progress.text);
+    return progress;
+}
+
 Progress answer_of(const Judged& judged) {
+    if (judged.cancelled) return answer_of_cancelled(judged);
     Progress progress = applied_answer(judged);
     if (judged.repeat == DuplicateKind::none) return progress;
     const EarlierPayment& earlier = *judged.earlier;
@@ -91,11 +106,12 @@ std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Ea
         result[i].why = verdicts[i].why;
         if (verdicts[i].repeat != DuplicateKind::none)
             result[i].earlier = std::make_shared<const EarlierPayment>(std::move(earlier[verdicts[i].earlier]));
-        const bool payable = result[i].repeat == DuplicateKind::none || result[i].repeat == DuplicateKind::tried_before;
         if (const auto same = by_row.find(file[i].source.row);
-            payable && same != by_row.end() && same->second->like.source.is_remapped_by(file[i].source))
+            result[i].is_new() && same != by_row.end() && same->second->like.source.is_remapped_by(file[i].source))
             result[i] = {DuplicateKind::suspected, std::make_shared<const EarlierPayment>(*same->second),
                          translatable("the same row of the same file, imported with another column mapping")};
+        if (verdicts[i].cancelled != Verdict::npos)
+            result[i].cancelled = std::make_shared<const EarlierPayment>(earlier[verdicts[i].cancelled]);
         m_judged.insert_or_assign(file[i].key, result[i]);
     }
     return result;
@@ -121,7 +137,7 @@ void FileImport::heard_of(Earlier&& paid) {
     }
 }
 
-std::vector<Judged> FileImport::judge(const std::vector<Likeness>& rows, const std::vector<bool>& allowed, events::Day today) {
+std::vector<Judged> FileImport::judge(const std::vector<Likeness>& rows, const std::vector<Allowed>& allowed, events::Day today) {
     std::vector<Judged> result(rows.size());
     std::vector<std::size_t> places;
     std::vector<Likeness> open;
@@ -141,21 +157,29 @@ std::vector<Judged> FileImport::judge(const std::vector<Likeness>& rows, const s
     const auto verdicts = find_duplicates(open, earlier, today, m_repeated_files);
     std::vector<bool> repeated(earlier.size());
     for (std::size_t i = 0; i < open.size(); ++i) {
+        if (verdicts[i].cancelled != Verdict::npos) {
+            repeated[verdicts[i].cancelled] = true;
+            if (!allowed[places[i]].cancelled)
+                result[places[i]].cancelled = std::make_shared<const EarlierPayment>(earlier[verdicts[i].cancelled]);
+        }
         if (verdicts[i].repeat == DuplicateKind::none || verdicts[i].repeat == DuplicateKind::tried_before) continue;
         repeated[verdicts[i].earlier] = true;
-        if (verdicts[i].repeat == DuplicateKind::suspected && allowed[places[i]] && earlier[verdicts[i].earlier].decided) continue;
-        result[places[i]] = {verdicts[i].repeat, std::make_shared<const EarlierPayment>(earlier[verdicts[i].earlier]), verdicts[i].why};
+        if (verdicts[i].repeat == DuplicateKind::suspected && allowed[places[i]].duplicate && earlier[verdicts[i].earlier].decided)
+            continue;
+        result[places[i]] = {verdicts[i].repeat, std::make_shared<const EarlierPayment>(earlier[verdicts[i].earlier]), verdicts[i].why,
+                             result[places[i]].cancelled};
     }
     for (std::size_t i = 0; i < earlier.size(); ++i)
         if (!repeated[i]) m_left[earlier[i].like.money].push_back(std::move(earlier[i]));
     return result;
 }
 
-bool FileImport::may_be_paid(const std::string& key, bool allowed) const {
-    const auto judged = m_judged.find(key);
-    if (judged == m_judged.end()) return false;
-    return judged->second.repeat == DuplicateKind::none || judged->second.repeat == DuplicateKind::tried_before ||
-           (judged->second.repeat == DuplicateKind::suspected && allowed && judged->second.earlier->decided);
+bool FileImport::may_be_paid(const std::string& key, Allowed allowed) const {
+    const auto found = m_judged.find(key);
+    if (found == m_judged.end()) return false;
+    const Judged& judged = found->second;
+    if (judged.cancelled && !allowed.cancelled) return false;
+    return judged.is_new() || (judged.repeat == DuplicateKind::suspected && allowed.duplicate && judged.earlier->decided);
 }
 
 }  // namespace indoubt::operators

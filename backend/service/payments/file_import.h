@@ -15,8 +15,14 @@ namespace indoubt::operators {
 
 struct Judged {
     DuplicateKind repeat = DuplicateKind::none;
-    std::shared_ptr<const events::EarlierPayment> earlier;  // the payment that the row duplicates
-    const char* why = "";                                   // the reason for a suspicion
+    std::shared_ptr<const events::EarlierPayment> earlier;              // the payment that the row duplicates
+    const char* why = "";                                               // the reason for a suspicion
+    std::shared_ptr<const events::EarlierPayment> cancelled = nullptr;  // the cancelled payment that it repeats
+    bool is_new() const { return repeat == DuplicateKind::none || repeat == DuplicateKind::tried_before; }
+};
+// Which doubts the sender of a row has answered.
+struct Allowed {
+    bool duplicate = false, cancelled = false;
 };
 // The answer to the sender of the row. For a row that may be paid, it has `applied` set and no outcome.
 Progress answer_of(const Judged& judged);
@@ -34,10 +40,9 @@ class FileImport {
     void looked_up(const std::string& money, base::NodeId payer) { m_looked_up[money].insert(payer); }
     bool knows(const std::string& money, base::NodeId payer) const;
     void heard_of(Earlier&& paid);  // found now, or paid by other imports meanwhile
-    // `allowed` says for each row whether to pay it even if it is a suspected duplicate.
-    std::vector<Judged> judge(const std::vector<events::Likeness>& rows, const std::vector<bool>& allowed, events::Day today);
+    std::vector<Judged> judge(const std::vector<events::Likeness>& rows, const std::vector<Allowed>& allowed, events::Day today);
     // Whether the check of the whole file allows the row to be paid. It ignores what other imports have done since.
-    bool may_be_paid(const std::string& key, bool allowed) const;
+    bool may_be_paid(const std::string& key, Allowed allowed) const;
 
   private:
     bool m_whole_file = false;

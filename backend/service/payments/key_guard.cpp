@@ -13,6 +13,7 @@
 #include "service/history/forced_attempts.h"
 #include "service/history/forgotten_branches.h"
 #include "service/history/past.h"
+#include "service/host/cancellation_logs.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/outcomes/result.h"
 
@@ -68,6 +69,10 @@ StageResult KeyGuard::check(Submission& submission) {
         const runtime::Screening found = screen_forced_outcomes(m_host, payment);
         submission.due->forced = found.forced;
         submission.due->attempt = found.attempt;
+        if (cancellation_of(m_host, payment.idempotency_key)) {  // It waits until it is withdrawn.
+            submission.due->postponed = true;
+            m_host.screening().note_cancelled();
+        }
         return Continue{};
     }
     const bool is_users_key =
@@ -79,15 +84,30 @@ StageResult KeyGuard::check(Submission& submission) {
                     "made. Use another key",
                     payment.idempotency_key, failed->short_text()),
                 base::ReasonCode::key_reused));
-    const bool needs_look_up = submission.refusal || m_host.hub().forced_keys().contains(payment.idempotency_key);
+    const std::string& key = payment.idempotency_key;
+    const bool needs_look_up = submission.refusal || m_host.hub().forced_keys().contains(key) || cancellation_of(m_host, key);
     return needs_look_up && !submission.key_is_checked ? StageResult(Wait{&m_queue}) : StageResult();
 }
 
 StageResult KeyGuard::look_up(Submission& submission) {
-    if (submission.payment)
-        if (auto answer = answer_if_forced(*submission.payment)) return Answer{std::move(*answer)};
+    const events::SafeguardPtr cancelled = cancellation_of(m_host, submission.key());
+    if (submission.payment)  // KEY_SPENT would advise a new key.
+        if (auto answer = answer_if_forced(*submission.payment); answer && !(cancelled && answer->reason == base::ReasonCode::key_spent))
+            return Answer{std::move(*answer)};
     submission.key_is_checked = submission.payment != nullptr;
+    if (cancelled) return answer_cancelled(submission, cancelled->cancellation);
     return submission.refusal ? require_retry(submission) : StageResult();
+}
+
+// An attempt that has paid, or still may, answers first.
+StageResult KeyGuard::answer_cancelled(const Submission& submission, const events::Cancellation& by) {
+    m_host.hub().refresh();
+    const auto first = payment_with_key(m_host, submission.key());
+    if (!first) return fail(first.error());
+    if (!*first || !view::may_have_paid(**first)) return fail(cancelled_error(by));
+    if (view::is_paid(**first)) return Continue{};
+    if (view::is_dismissed(**first)) return Answer{answer_by_bookings(**first)};
+    return fail(base::unavailable(msg("the idempotency key is in use by %1, which has not finished", (*first)->xid.short_text())));
 }
 
 // It continues only if the coordinator will answer from the key, and cannot start an attempt.

@@ -3,6 +3,7 @@
 // have booked, so no key pays twice without it. It adds what neither they nor the coordinator know:
 //
 // - the result of an attempt with forced branches (service/history/forced_attempts.h);
+// - that the key is cancelled, which the banks know only once they have logged it;
 // - the user whose payment has failed under the key (service/hub/failed_keys.h);
 // - the banks of the accounts, which the stored digest of a payment does not cover;
 // - whether a request that a stage has refused repeats one that was accepted earlier.
@@ -32,6 +33,7 @@ class KeyGuard {
 
   private:
     StageResult look_up(Submission& submission);
+    StageResult answer_cancelled(const Submission& submission, const events::Cancellation& by);
     StageResult require_retry(Submission& submission);
     std::optional<Progress> correction_of(const events::Payment& payment, const Progress& answer);
     bool names_banks(const events::Payment& payment) const;

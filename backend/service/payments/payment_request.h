@@ -21,6 +21,7 @@ struct PaymentRequest {
     std::shared_ptr<const events::QueuedRequest> queued = nullptr;  // replaces payment.queued, which a client cannot set
     bool by_application = false;                                    // set by sign_for_application()
     bool is_call = false;                     // It has a Submit call of its own, so it need not keep its order with other payments.
+    bool allow_cancelled = false;             // Pay a row of a file, under a new key, even if it repeats a cancelled payment.
     std::function<void()> on_bank_wait = {};  // It is called once if the call gets a place among those that wait for a bank.
 };
 

@@ -30,6 +30,7 @@ void check_preview(AdmissionParts& parts, std::vector<PreviewedRow> rows) {
             if (!row.is_suspected()) *row.answer = *refusal;
             return true;
         }
+        if (row.answer->refusal == events::Refusal::cancelled) return false;  // It would be paid under another key.
         if (!parts.host.hub().forced_keys().contains(row.payment->idempotency_key)) return false;
         const auto answer = parts.keys.answer_if_forced(*as_admitted(row.payment));
         if (answer) *row.answer = *answer;

@@ -13,7 +13,9 @@ struct AdmissionParts;
 struct PreviewedRow {
     events::PaymentPtr payment;
     Progress* answer = nullptr;
-    bool is_suspected() const { return answer->refusal == events::Refusal::suspected_duplicate; }
+    bool is_suspected() const {
+        return answer->refusal == events::Refusal::suspected_duplicate || answer->refusal == events::Refusal::cancelled;
+    }
 };
 
 void check_preview(AdmissionParts& parts, std::vector<PreviewedRow> rows);

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "engine/ledger/wording.h"
 #include "events/clearing_leg.h"
+#include "service/host/cancellation_logs.h"
 #include "service/payments/file_import.h"
 #include "service/payments/submission.h"
 #include "view/fold/causes/reachability.h"
@@ -14,6 +15,7 @@ std::optional<Progress> answer_if_cancelled(Host& host, const events::Payment& r
     if (!host.hub().has_seen_scheduled_payments()) return std::nullopt;
     const auto row = host.hub().with_view([&](const view::View& view) { return view.scheduled(request.idempotency_key); });
     if (!row || row->end() != events::ParkedEnd::withdrawn) return std::nullopt;
+    if (cancellation_of(host, request.idempotency_key)) return std::nullopt;  // The Key stage answers.
     // The key of a held payment stays taken even without a date, so that a reviewer does not release a replacement unseen.
     if (request.execution_date.empty() && (!row->in_review() || row->payment()->queued)) return std::nullopt;
     return aborted_with(events::Refusal::suspected_duplicate,

@@ -21,6 +21,7 @@ ActionTopic action_topic(const events::Record& record) {
     if (record.order->facts.reconciliation) return ActionTopic::reconciliation;
     if (record.order->facts.kind == events::NoteKind::label && record.xid.empty()) return ActionTopic::review_label;
     if (record.order->facts.kind == events::NoteKind::remark && record.xid.empty()) return ActionTopic::request_note;
+    if (record.order->facts.support_request) return ActionTopic::support_request;
     return events::alert_of(*record.order) ? ActionTopic::alert : ActionTopic::any;
 }
 

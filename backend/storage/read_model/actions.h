@@ -25,7 +25,7 @@ bool is_action(const events::Event& event);
 // their logs; the table keeps the earliest of these records.
 Result<> write_actions(storage::Connection& connection, std::span<const events::Event> records);
 
-enum class ActionTopic : std::uint8_t { any, alert, file_import, reconciliation, review_label, request_note };
+enum class ActionTopic : std::uint8_t { any, alert, file_import, reconciliation, review_label, request_note, support_request };
 
 struct ActionRange {
     std::int64_t from_hlc = 0;

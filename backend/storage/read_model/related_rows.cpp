@@ -106,6 +106,22 @@ Result<view::Rows> RelatedRows::related(const std::string& key) {
     return read(m_related);
 }
 
+Result<view::LoggedCancellation> RelatedRows::cancellation(const std::string& key) {
+    constexpr const char* sql = "SELECT node, at, actor, reason, reason_ids, ticket FROM cancelled WHERE key = ?";
+    if (!m_cancelled.is_prepared() && !storage::prepare_all(m_connection, {{&m_cancelled, sql}})) return file_error(m_connection);
+    m_cancelled.bind(1, key);
+    view::LoggedCancellation found;
+    const auto done = for_each_row(m_connection, m_cancelled, [&] {
+        const auto text = [this](int column) { return std::string(m_cancelled.bytes(column)); };
+        if (found.nodes.empty() || m_cancelled.number(1) < found.first.at_ns)
+            found.first = {text(2), Text::decoded(text(3), text(4)), text(5), m_cancelled.number(1)};
+        found.nodes.insert(NodeId::from_packed(static_cast<std::uint64_t>(m_cancelled.number(0))));
+        return Result<bool>(true);
+    });
+    if (!done) return done.error();
+    return found;
+}
+
 Result<view::Rows> RelatedRows::waiting_requests() {
     const std::string bit = std::to_string(flag::request);
     auto rows = prepare_sql(
@@ -116,7 +132,8 @@ Result<view::Rows> RelatedRows::waiting_requests() {
 }
 
 view::StoredRows RelatedRows::stored() {
-    return {std::bind_front(&RelatedRows::is_grouped, this), std::bind_front(&RelatedRows::related, this)};
+    return {std::bind_front(&RelatedRows::is_grouped, this), std::bind_front(&RelatedRows::related, this),
+            std::bind_front(&RelatedRows::cancellation, this)};
 }
 
 Result<view::Rows> RelatedRows::changed_requests(std::span<const events::Event> records) {

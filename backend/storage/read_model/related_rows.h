@@ -15,6 +15,7 @@ class RelatedRows {
 
     Result<bool> is_grouped(const std::string& key);
     Result<view::Rows> related(const std::string& key);
+    Result<view::LoggedCancellation> cancellation(const std::string& key);
     view::StoredRows stored();  // refers to this object
 
     // The requests that these records change: PARKED, PARKED-OVER and LOST records, and view::outage_entry().
@@ -26,7 +27,7 @@ class RelatedRows {
 
     storage::Connection& m_connection;
     const Bodies& m_bodies;
-    storage::Statement m_grouped, m_related;
+    storage::Statement m_grouped, m_related, m_cancelled;
 };
 
 }  // namespace indoubt::read_model

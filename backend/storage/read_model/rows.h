@@ -41,7 +41,8 @@ struct Batch {
     std::vector<PaymentRow> payments;    // each replaces the row of its XID; new ones are in the order in which they began
     std::vector<events::Event> records;  // the records that is_action() or may_change_review() accepts
     Progress progress;
-    std::vector<events::Event> requests = {};  // the records that may_change_request() accepts, and view::outage_entry()
+    std::vector<events::Event> requests = {};       // the records that may_change_request() accepts, and view::outage_entry()
+    std::vector<events::Event> cancellations = {};  // the records for which events::is_cancellation() holds
 };
 
 inline bool may_change_request(const events::Record& record) {

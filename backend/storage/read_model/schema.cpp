@@ -91,6 +91,11 @@ const char* const text_schema = R"(
 CREATE VIRTUAL TABLE grams USING fts5(text, content='', columnsize=0, detail=none, tokenize=ascii);
 CREATE TABLE name(word BLOB PRIMARY KEY) WITHOUT ROWID;
 )";
+// Logs that are older than this table have no cancellation, so it is added to an existing file.
+const char* const cancelled_schema = R"(
+CREATE TABLE IF NOT EXISTS cancelled(key BLOB NOT NULL, node INTEGER NOT NULL, at INTEGER NOT NULL, actor BLOB NOT NULL,
+    reason BLOB NOT NULL, reason_ids BLOB NOT NULL, ticket BLOB NOT NULL, PRIMARY KEY(key, node)) WITHOUT ROWID;
+)";
 const char* const body_schema = R"(
 CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);
 CREATE TABLE grouped(key INTEGER PRIMARY KEY);

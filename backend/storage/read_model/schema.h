@@ -6,6 +6,7 @@
 //   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
 //   grams     the full-text index (grams.h), under the same id.
 //   grouped   key_hash() of the idempotency keys that have or may get several rows (view::regroup).
+//   cancelled each cancelled idempotency key, with every node that has logged it. Only the earliest cancellation of a node is kept.
 //   part      the version of each part (parts.h), and how far its rebuild has come.
 //   position, progress: the members of Progress.
 //   excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
@@ -22,7 +23,7 @@ namespace indoubt::read_model {
 
 // Increment it when the fold of a payment, its encoding, or a table outside parts.h changes. The whole file is then rebuilt from the logs.
 inline constexpr int file_version = 13;
-extern const char *const body_schema, *const rows_schema, *const text_schema;
+extern const char *const body_schema, *const rows_schema, *const text_schema, *const cancelled_schema;
 
 // The flag of the rows that a list does not show.
 std::int64_t hidden_flag(view::Scope scope);

@@ -43,7 +43,7 @@ constexpr const char* writer_settings =
 struct WriterFile {
     Connection connection;
     Statement find, find_route, put_route, put_payment, put_body, put_grams, remove_grams, put_grouped, put_name, put_position,
-        put_progress;
+        put_progress, put_cancelled;
     Bodies bodies;
 };
 
@@ -89,6 +89,7 @@ struct Writer::Parts {
 
     // Runs inside a transaction, and commits it.
     Result<> load(bool is_new_file) {
+        if (auto added = execute(cancelled_schema); !added) return added;
         const auto outdated = empty_outdated_parts(file->connection, is_new_file);
         if (!outdated) return outdated.error();
         unbuilt = *outdated;
@@ -110,6 +111,9 @@ struct Writer::Parts {
                                {&file->put_grams, "INSERT INTO grams(rowid, text) VALUES(?, ?)"},
                                {&file->remove_grams, "INSERT INTO grams(grams, rowid, text) VALUES('delete', ?, ?)"},
                                {&file->put_grouped, "INSERT OR IGNORE INTO grouped VALUES(?)"},
+                               {&file->put_cancelled,
+                                "INSERT INTO cancelled VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT DO UPDATE "
+                                "SET at = ?3, actor = ?4, reason = ?5, reason_ids = ?6, ticket = ?7 WHERE ?3 < at"},
                                {&file->put_name, "INSERT OR IGNORE INTO name VALUES(?)"},
                                {&file->put_position, "INSERT INTO position(node, lsn, hlc) VALUES(?, ?, ?)"},
                                {&file->put_progress, "UPDATE progress SET watermark = ?, follower = ?"}});
@@ -236,6 +240,23 @@ struct Writer::Parts {
         return run(file->put_body, id, *body, sources ? *sources : old->row.sources);
     }
 
+    // Returns the keys.
+    Result<std::set<std::string>> store_cancellations(const Batch& batch) const {
+        std::set<std::string> keys;
+        for (const events::Event& event : batch.cancellations) {
+            const events::Safeguard& logged = *event.record()->safeguard;
+            const events::Cancellation& by = logged.cancellation;
+            const std::string reason_ids(by.reason.ids());
+            for (const std::string& key : logged.keys) {
+                const auto stored = run(file->put_cancelled, key, static_cast<std::int64_t>(event.node.packed()), by.at_ns, by.actor,
+                                        by.reason.english(), reason_ids, by.ticket);
+                if (!stored) return stored.error();
+                keys.insert(key);
+            }
+        }
+        return keys;
+    }
+
     // The rows of the batch and its requests, and the stored rows of the same payments whose facts have changed.
     Result<> store_all(const Batch& batch, std::map<std::int64_t, GramChange>& changes) const {
         RelatedRows related(file->connection, file->bodies);
@@ -244,7 +265,8 @@ struct Writer::Parts {
         view::Rows changed;
         for (const PaymentRow& row : batch.payments) changed.push_back(row.payment);
         changed.insert(changed.end(), requests->begin(), requests->end());
-        const auto regrouped = view::regroup(changed, related.stored());
+        auto cancelled = store_cancellations(batch);
+        const auto regrouped = cancelled ? view::regroup(changed, related.stored(), std::move(*cancelled)) : cancelled.error();
         if (!regrouped) return regrouped.error();
         for (const std::string& key : regrouped->keys)
             if (auto stored = run(file->put_grouped, key_hash(key)); !stored) return stored;

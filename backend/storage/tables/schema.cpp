@@ -103,6 +103,9 @@ base::Result<> from_8_to_9(Connection& connection) {
     return connection.execute("PRAGMA user_version=9;COMMIT");
 }
 
+// Version 10 has cancelled idempotency keys. Older programs would pay them.
+base::Result<> from_9_to_10(Connection& connection) { return connection.execute("PRAGMA user_version=10"); }
+
 base::Error of_another_program(const std::string& path) { return base::failed_precondition(msg("%1 is a database of another program; choose another data directory", path)); }
 
 base::Error of_a_newer_version(const std::string& path, std::int64_t version) {
@@ -115,7 +118,7 @@ struct Migration {
     base::Result<> (*run)(Connection&);
 };
 constexpr Migration migrations[] = {{0, from_0_to_1}, {1, from_1_to_2}, {2, from_2_to_3}, {3, from_3_to_4}, {4, from_4_to_5}, {5, from_5_to_6},
-                                    {6, from_6_to_7}, {7, from_7_to_8}, {8, from_8_to_9}};
+                                    {6, from_6_to_7}, {7, from_7_to_8}, {8, from_8_to_9}, {9, from_9_to_10}};
 
 }  // namespace
 

@@ -4,6 +4,6 @@
 namespace indoubt::storage {
 
 // The storage schema that this program writes. schema.cpp migrates every older one to it.
-inline constexpr int schema_version = 9;
+inline constexpr int schema_version = 10;
 
 }  // namespace indoubt::storage

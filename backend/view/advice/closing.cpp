@@ -13,6 +13,7 @@
 #include "view/fold/outcomes/result.h"
 #include "view/fold/view.h"
 #include "view/fold/xa.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::advice {
 
@@ -166,9 +167,17 @@ WholePlan plan_closing(const view::View& view, const view::Transaction& payment,
     return ClosingPlanner(view, payment, result).plan();
 }
 
+// Somebody has acted outside Indoubt on an XA transaction or an external branch, so an operator must see those.
+events::Outcome result_by_itself(const view::Transaction& payment) {
+    const auto needs_operator = [](const view::Branch& branch) { return branch.damage || branch.ended_externally; };
+    const bool agrees = payment.decision_durable && view::booked_result(payment) == view::BookedResult::as_decided;
+    const bool is_open_case = !payment.open() && payment.forced_open() && !view::is_xa(payment.xid);
+    return is_open_case && agrees && std::ranges::none_of(payment.branches, needs_operator) ? payment.decision : events::Outcome::none;
+}
+
 bool is_still_scheduled(const view::View& view, const view::Transaction& attempt) {
     const auto request = attempt.payment ? view.scheduled(attempt.payment->idempotency_key) : std::nullopt;
-    return request && !request->over;
+    return request && !request->over && view::cancel_state_of(attempt) == view::CancelState::none;
 }
 
 Text case_text(const view::View& view, const view::Transaction& payment) {
@@ -177,7 +186,10 @@ Text case_text(const view::View& view, const view::Transaction& payment) {
     if (result == view::BookedResult::kept_rollback) return msg("closed as unpaid; the forced rollback was kept at every bank");
     if (result == view::BookedResult::dismissed) return msg("its damage was forgotten without compensation");
     if (payment.open() || !payment.forced_open() || payment.decision == events::Outcome::none || view::is_xa(payment.xid)) return {};
-    if (result == view::BookedResult::as_decided) return msg("the forced outcome agrees with the decision; close the case");
+    if (result == view::BookedResult::as_decided)
+        return result_by_itself(payment) == events::Outcome::none
+                   ? msg("the forced outcome agrees with the decision; close the case")
+                   : msg("the forced outcome agrees with the decision, so the case closes by itself once its banks are up");
 
     const bool commits = payment.decision == events::Outcome::commit;
     Text as_decided = commits ? msg("the forced rollback contradicts the decision; close the case as paid to book what is missing")

@@ -8,6 +8,9 @@ namespace indoubt::advice {
 // `report.forces` means that the forced outcome is kept. An empty `report.way` without a refusal means that the case is closed.
 WholePlan plan_closing(const view::View& view, const view::Transaction& payment, events::Outcome result);
 
+// The result with which its case is closed without an operator, because every forced outcome agrees with the decision. Otherwise none.
+events::Outcome result_by_itself(const view::Transaction& payment);
+
 // How the case of a finished payment with forced branches stands. Empty if there is none, or if it was closed as decided.
 Text case_text(const view::View& view, const view::Transaction& payment);
 

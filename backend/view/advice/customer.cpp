@@ -320,7 +320,35 @@ OtherAttempts others_in(const view::PaymentStory& story) {
     return others;
 }
 
+// The customer is not invited to pay again, because the payment may have been a fraud.
+static Sentences on_cancellation(const view::View& view, const view::Transaction& t, view::CancelState state) {
+    const Hold hold = t.open() && forced_at_payer(t) == events::Heuristic::none ? hold_at_payer(view, t) : Hold::none;
+    if (state == view::CancelState::cancelled) {
+        if (!t.payment->follows.empty()) return {follow_up_not_carried_out(*t.payment)};
+        Sentences words{msg("Your payment was cancelled, and nothing was debited.")};
+        if (hold != Hold::none) words.push_back(msg("The amount may still be reserved, and is being released."));
+        return words;
+    }
+    Sentences words{msg("We are cancelling your payment, but cannot yet confirm that it is stopped.")};
+    if (forced_at_payer(t) == events::Heuristic::rollback)
+        words.push_back(msg("The amount is no longer reserved and has not been debited."));
+    if (hold == Hold::on) words.push_back(msg("The amount is reserved."));
+    words.push_back(msg("Please do not pay again until we confirm."));
+    return words;
+}
+
+// The row of a view has no facts, so they are taken from the story.
+static view::CancelState cancel_state_in(const view::Transaction& t, const OtherAttempts& attempts) {
+    const auto known = std::ranges::find(attempts.rows, t.xid, [](const view::TransactionPtr& row) { return row->xid; });
+    const view::CancelState state = view::cancel_state_of(t.whole || known == attempts.rows.end() ? t : **known);
+    return state != view::CancelState::none && view::is_paid(t) ? view::CancelState::too_late : state;
+}
+
 static Sentences words_on_state(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    const view::CancelState cancellation = cancel_state_in(t, attempts);
+    const bool is_misbooked = t.damage_open() && view::may_have_paid(t);
+    if (cancellation != view::CancelState::none && cancellation != view::CancelState::too_late && !is_misbooked)
+        return on_cancellation(view, t, cancellation);
     if (t.payment && is_refund(*t.payment) && t.heuristic == events::Heuristic::none &&
         (t.open() || view::is_waiting(view::status_of(t, 0))))
         return {msg("A refund of %1 is pending.", base::text(t.payment->amount))};
@@ -361,6 +389,7 @@ static Sentences words_on_state(const view::View& view, const view::Transaction&
 
 Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     Sentences words = words_on_state(view, t, attempts);
+    if (cancel_state_in(t, attempts) == view::CancelState::too_late) words.push_back(msg("It was too late to cancel it."));
     for (const events::Amount& other : t.payment ? events::other_amounts(*t.payment) : std::vector<events::Amount>()) {
         const std::string first = base::text(t.payment->amount), second = base::text(other);
         words.push_back(other.currency.is_instrument() ? msg("This concerns the trade of %1 against %2.", second, first)

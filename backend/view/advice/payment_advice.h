@@ -10,4 +10,8 @@ Text payment_advice(const view::View& view, const view::Transaction& row, const 
 // Complete sentences on its duplicates and refunds. Usually empty.
 Text related_advice(const view::Transaction& row, const OtherAttempts& others);
 
+// These two are parts of that advice, and are empty if they do not apply.
+Text advice_on_cancellation(const view::Transaction& row);
+Text holders_text(const view::View& view, const view::Transaction& row);  // the open payments whose holds made it fail
+
 }  // namespace indoubt::advice

@@ -5,6 +5,7 @@
 #include <array>
 #include <utility>
 
+#include "base/limits.h"
 #include "events/likeness.h"
 #include "payments/types/words.h"
 #include "view/fold/causes/why.h"
@@ -44,7 +45,10 @@ void add_request_steps(const view::Transaction& row, bool attempted, std::vector
         add(request.released_hlc, msg("released after review"), signed_reason(request.released_by->actor, request.released_by->reason));
     if (request.reason == events::ParkingReason::dated && !row.payment->execution_date.empty())
         add(std::max(row.begun_hlc, request.released_hlc), msg("scheduled"), msg("execution date %1", request.due));
-    const PaymentStatus status = view::status_of(row, 0);
+    if (request.end == events::ParkedEnd::withdrawn && view::cancel_state_of(row) != view::CancelState::none) return;  // It has a step.
+    view::Transaction alone = row;
+    alone.whole = nullptr;
+    const PaymentStatus status = view::status_of(alone, 0);
     if (request.ended_by)
         add(row.ended_hlc, view::label(status), signed_reason(request.ended_by->actor, request.ended_by->reason));
     else if (request.end == events::ParkedEnd::expired ||
@@ -74,6 +78,10 @@ void add_action_steps(const std::vector<view::GivenOrder>& actions, std::vector<
             nodes.push_back(node);
         }
         std::ranges::sort(nodes, {}, [](const Text& node) { return node.english(); });
+        if (first->facts.kind == events::NoteKind::cancellation) {  // The payment's facts have it.
+            first = next;
+            continue;
+        }
         const Text what =
             first->facts.kind <= events::NoteKind::action ? msg("%1 at %2", first->action, base::join_and(nodes)) : first->action;
         steps.push_back({Kind::action, first->hlc, what, signed_reason(first->actor, first->reason), first->xid});
@@ -122,11 +130,18 @@ std::vector<StoryStep> steps_of(const view::PaymentStory& story) {
         steps.push_back({Kind::attempt, row.begun_hlc, msg("attempt %1", number), attempt_result(row, story.now_hlc), row.xid});
     }
     add_action_steps(story.actions, steps);
-    // An incident is dated from the first payment that it caught, so it would stand just before that payment's submission.
-    const std::int64_t submitted = view::submitted_hlc(*story.payment);
-    const bool with_payment = story.incident_hlc < submitted && submitted - story.incident_hlc < 1'000'000'000;
+    if (view::cancel_state_of(*story.payment) != view::CancelState::none) {
+        const events::Cancellation& by = story.payment->whole->cancellation;
+        const bool is_final = view::cancel_state_of(*story.payment) == view::CancelState::cancelled;
+        steps.push_back({Kind::request, by.at_ns, is_final ? view::label(PaymentStatus::cancelled) : msg("cancellation"),
+                         signed_reason(by.actor, by.reason)});
+    }
+    // An incident is dated from the first payment that it caught, which may precede its cause. So the step is where it caught this one.
+    const view::Transaction& caught = *story.payment;
+    const std::int64_t stuck_hlc = std::min(story.now_hlc, caught.begun_hlc + std::int64_t{base::limits::stuck_after_ms} * 1'000'000);
     if (!story.incident.empty())
-        steps.push_back({Kind::incident, with_payment ? submitted : story.incident_hlc, msg("incident began"), story.incident});
+        steps.push_back({Kind::incident, std::max({story.incident_hlc, caught.begun_hlc, caught.open() ? stuck_hlc : caught.ended_hlc}),
+                         msg("affected by an incident"), story.incident});
     for (const view::Transaction& row : story.follow_ups)
         steps.push_back({Kind::follow_up, row.begun_hlc, types::title(row.payment->type), amount_and_status(row), row.xid});
     for (const view::Transaction& row : story.similar)
@@ -153,7 +168,7 @@ Text advice_on_request(const view::Transaction& row) {
                        events::date_text(last));
         }
         case PaymentStatus::scheduled:
-            return view::attempts_of(row) > 0 ? msg("It is retried automatically, and can be cancelled between two attempts.")
+            return view::attempts_of(row) > 0 ? msg("It is retried automatically unless it is cancelled.")
                                               : msg("It starts automatically on %1, and can be cancelled until then.", request.due);
         case PaymentStatus::paid:
             return msg("It was paid, but the records of its attempt cannot be read.");

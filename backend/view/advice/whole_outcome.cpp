@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "view/advice/cancellation.h"
 #include "view/advice/closing.h"
 #include "view/advice/evidence.h"
 #include "view/advice/if_forced.h"
@@ -105,9 +106,6 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
             ? msg("The outcome is forced, because a node that the safe way needs is not responding. The decision cannot contradict it.")
             : msg("The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, you must correct "
                   "or keep the bookings when you close the case.");
-    if (wanted == Outcome::abort && is_still_scheduled(view, transaction))
-        report.way =
-            msg("%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.", report.way);
     for (const view::Branch& branch : transaction.branches)
         if (branch.in_doubt() && outcome_at(branch) == Outcome::none && reached(view, branch.node)) plan.to_force.push_back(branch.node);
     const Text exposed =
@@ -118,7 +116,11 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
 }
 
 WholePlan plan_intent(const view::View& view, const view::Transaction& transaction, const events::ApprovalRequest& asked) {
-    return asked.closes ? plan_closing(view, transaction, outcome_of(asked)) : plan_whole(view, transaction, outcome_of(asked));
+    if (asked.closes) return plan_closing(view, transaction, outcome_of(asked));
+    WholePlan plan = plan_whole(view, transaction, outcome_of(asked));
+    const bool aborts = plan.safe_step && plan.safe_step->order == events::OrderKind::abort;
+    if (outcome_of(asked) == Outcome::abort && plan.report.refusal.empty()) add_next_attempt(view, transaction, aborts, plan.report);
+    return plan;
 }
 
 bool has_unfinished_intent(const view::Transaction& transaction) {

@@ -140,6 +140,8 @@ constexpr void visit_fields(V& v, In<V, PaymentFacts>& x) {
     v.fixed(4, "submitted_hlc", x.submitted_hlc);
     v.zigzag(5, "captured_minor", x.captured_minor);
     v.zigzag(6, "refunded_minor", x.refunded_minor);
+    v.part(7, "cancellation", x.cancellation);
+    v.word(8, "cancel_state", x.cancel_state, any_value);
 }
 
 template <class V>
@@ -393,7 +395,7 @@ constexpr void visit_fields(V& v, In<V, CompleteUntil>& x) {
     v.ids(5, "detail_ids", x.detail);
 }
 
-// These three are messages of payment.proto.
+// The following are messages of payment.proto.
 template <class V>
 constexpr void visit_fields(V& v, In<V, PaymentStory>& x) {
     constexpr std::size_t rows_max = 100'000;
@@ -432,6 +434,41 @@ constexpr void visit_fields(V& v, In<V, WholeOutcome>& x) {
     v.flag(5, "forces", x.forces);
     v.list(6, "branches", x.branches, events::entries_most);
     v.part(7, "approval_above", x.approval_above);
+    v.word(8, "next_attempt", x.next_attempt, any_value);
+    v.text(9, "next_attempt_text", x.next_attempt_text);
+    v.ids(10, "next_attempt_text_ids", x.next_attempt_text);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, CancelResult>& x) {
+    v.shared(1, "payment", x.payment);
+    v.word(2, "state", x.state, any_value);
+    v.text(3, "text", x.text);
+    v.ids(4, "text_ids", x.text);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, CancelResults>& x) {
+    v.list(1, "results", x.results, events::entries_most);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, RequestReply>& x) {
+    v.part(1, "request", x.request);
+    v.text(2, "text", x.text);
+    v.ids(3, "text_ids", x.text);
+    v.word(4, "state", x.state, any_value);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, OpenRequest>& x) {
+    v.part(1, "note", x.note);
+    v.shared(2, "payment", x.payment);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, OpenRequests>& x) {
+    v.list(1, "requests", x.requests, events::entries_most);
 }
 
 inline void after_decoding(GivenOrder& x) {

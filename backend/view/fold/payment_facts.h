@@ -47,6 +47,14 @@ struct StoredRequest {
     std::shared_ptr<const events::OperatorNote> ended_by = nullptr;
 };
 
+// The numbers are those of v1::CancelState.
+enum class CancelState : std::uint8_t {
+    none,
+    cancelling,  // No new attempt can commit, but the open one may, or no bank has confirmed the cancellation.
+    cancelled,   // Nothing was or will be paid.
+    too_late,    // It was paid.
+};
+
 // What the other rows of a payment add to one row. A payment with one row and no follow-ups has none.
 struct PaymentFacts {
     bool superseded = false;                     // another row leads
@@ -54,6 +62,8 @@ struct PaymentFacts {
     std::uint32_t attempts = 0;
     std::int64_t submitted_hlc = 0;
     std::int64_t captured_minor = 0, refunded_minor = 0;
+    events::Cancellation cancellation = {};
+    CancelState cancel_state = CancelState::none;
     friend bool operator==(const PaymentFacts&, const PaymentFacts&) = default;
 };
 

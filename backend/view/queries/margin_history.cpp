@@ -8,6 +8,7 @@
 #include "events/clearing_leg.h"
 #include "events/likeness.h"
 #include "view/fold/outcomes/result.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::view {
 namespace {
@@ -19,6 +20,7 @@ MarginPayment margin_standing(const Transaction& attempt) {
         case PaymentResult::paid:
             return {paid, {}, attempt.begun_hlc};
         case PaymentResult::unpaid:
+            if (cancel_state_of(attempt) != CancelState::none) return {spent, msg("%1 was cancelled", name), attempt.begun_hlc};
             if (was_kept(attempt)) return {spent, msg("%1 was closed as unpaid", name), attempt.begun_hlc};
             return {failed, {}, attempt.begun_hlc};
         case PaymentResult::dismissed:

@@ -69,6 +69,21 @@ void split_into_payments(const Rows& rows, std::vector<PaymentGroup>& groups) {
         groups.back().rows.insert(groups.back().rows.end(), unpaid.begin(), unpaid.end());
 }
 
+// A bank that has logged the cancellation votes NO from then on, and its log has every earlier YES (engine/runtime/core_keys.cpp). A second
+// log keeps the cancellation if that one is lost. A request that its coordinator has ended needs no bank, because it has no attempt.
+bool is_confirmed(const LoggedCancellation& logged, const Transaction& lead) {
+    const auto& legs = lead.payment->legs;
+    const auto has_it = [&](const events::Leg& leg) { return leg.moves_money() && logged.nodes.contains(leg.node); };
+    const bool has_ended = lead.stored && lead.stored->end != events::ParkedEnd::none && !lead.stored->outage;
+    return logged.nodes.size() >= 2 &&
+           (has_ended || std::ranges::any_of(legs, has_it) || std::ranges::none_of(legs, &events::Leg::moves_money));
+}
+
+CancelState state_of_cancellation(const LoggedCancellation& logged, const Transaction& lead) {
+    if (is_paid(lead) || is_dismissed(lead)) return CancelState::too_late;
+    return (lead.stored || !may_have_paid(lead)) && is_confirmed(logged, lead) ? CancelState::cancelled : CancelState::cancelling;
+}
+
 class Regrouping {
   public:
     Regrouping(std::span<const TransactionPtr> changed, const StoredRows& stored) : m_stored(stored) {
@@ -87,14 +102,18 @@ class Regrouping {
             open.pop_back();
             const auto rows = related(key);
             if (!rows) return rows.error();
+            const auto cancellation = m_stored.cancellation(key);
+            if (!cancellation) return cancellation.error();
             for (const TransactionPtr& row : **rows) {
                 if (payment_key(*row) != key) continue;
                 m_facts[row->xid] = {row, {.superseded = true}};
                 const std::string& follows = row->payment->follows;
                 if (!follows.empty() && keys.insert(follows).second) open.push_back(follows);
             }
-            for (const PaymentGroup& group : payments_with_key(**rows, key))
+            for (const PaymentGroup& group : payments_with_key(**rows, key)) {
                 if (auto described = describe(group, **rows); !described) return described;
+                if (!cancellation->nodes.empty()) add_cancellation(group, *cancellation);
+            }
         }
         return base::Ok{};
     }
@@ -131,6 +150,18 @@ class Regrouping {
         facts.submitted_hlc = group.rows.front()->begun_hlc;
         if (group.lead->stored || (status != PaymentStatus::authorised && status != PaymentStatus::paid)) return base::Ok{};
         return add_follow_ups(*group.lead, status == PaymentStatus::authorised, rows, facts);
+    }
+
+    void add_cancellation(const PaymentGroup& group, const LoggedCancellation& logged) {
+        Transaction lead = *group.lead;
+        lead.whole = nullptr;
+        const CancelState state = state_of_cancellation(logged, lead);
+        for (const TransactionPtr& row : group.rows) {
+            PaymentFacts& facts = m_facts.at(row->xid).second;
+            facts.cancellation = logged.first;
+            facts.cancel_state = state;
+        }
+        if (state == CancelState::cancelled && !lead.open()) m_facts.at(lead.xid).second.status = PaymentStatus::cancelled;
     }
 
     base::Result<> add_follow_ups(const Transaction& lead, bool authorised, const Rows& rows, PaymentFacts& facts) {
@@ -193,8 +224,15 @@ std::vector<PaymentGroup> payments_with_key(const Rows& rows, const std::string&
     return groups;
 }
 
-base::Result<Regrouped> regroup(std::span<const TransactionPtr> changed, const StoredRows& stored) {
-    Regrouped result;
+TransactionPtr meant_payment(const std::vector<PaymentGroup>& payments) {
+    TransactionPtr meant;
+    for (const PaymentGroup& payment : payments)
+        if (!meant || is_unpaid(status_of(*meant, 0)) || !is_unpaid(status_of(*payment.lead, 0))) meant = payment.lead;
+    return meant;
+}
+
+base::Result<Regrouped> regroup(std::span<const TransactionPtr> changed, const StoredRows& stored, std::set<std::string> cancelled) {
+    Regrouped result{{}, std::move(cancelled)};
     for (const TransactionPtr& row : changed) {
         const std::string& key = payment_key(*row);
         if (key.empty()) continue;
@@ -215,7 +253,7 @@ Rows rows_of_payments(const View& view) {
     for (std::size_t i = 0; i < view.size(); ++i) rows.push_back(view.find(view.at(i).xid));
     for (const ScheduledRow& row : view.scheduled())
         if (TransactionPtr request = request_row(row)) rows.push_back(std::move(request));
-    return regroup(rows, {[](const std::string&) { return false; }, [](const std::string&) { return Rows(); }}).value().rows;
+    return regroup(rows, {}).value().rows;
 }
 
 }  // namespace indoubt::view

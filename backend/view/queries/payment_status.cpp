@@ -94,6 +94,12 @@ PaymentStatus status_of(const Transaction& row, std::int64_t now_hlc) {
     return row.payment ? status_of_committed(*row.payment) : PaymentStatus::paid;
 }
 
+std::string_view word(CancelState state) {
+    static constexpr std::array<std::string_view, 4> words{"none", "cancelling", "cancelled", "too-late"};
+    const auto index = static_cast<std::size_t>(state);
+    return index < words.size() ? words.at(index) : "unknown";
+}
+
 std::uint32_t attempts_of(const Transaction& row) {
     if (row.whole) return row.whole->attempts;
     return row.stored ? 0 : 1;

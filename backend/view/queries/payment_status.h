@@ -31,6 +31,8 @@ inline bool is_superseded(const Transaction& row) { return row.whole && row.whol
 inline bool is_listed(const Transaction& row, Scope scope) {
     return scope == Scope::rows || (scope == Scope::attempts ? !is_request(row.xid) : !is_superseded(row));
 }
+inline CancelState cancel_state_of(const Transaction& row) { return row.whole ? row.whole->cancel_state : CancelState::none; }
+std::string_view word(CancelState state);  // in JSON: "too-late"
 std::uint32_t attempts_of(const Transaction& row);
 std::int64_t submitted_hlc(const Transaction& row);
 // What free text in a filter matches: the state of an attempt, or the status of a request.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The answers of GetPayment, ResolvePayment and ClosePayment. The messages in payment.proto describe each member.
+// The answers of the calls about a payment as a whole. The messages in payment.proto describe each member.
 #pragma once
 #include <cstdint>
 #include <vector>
@@ -32,11 +32,42 @@ struct BranchResult {
     Text text = {};
 };
 
+enum class NextAttempt : std::uint8_t { no_choice, on_request, scheduled };
+
 struct WholeOutcome {
     Text refusal, way;
     bool forces = false;
     std::vector<BranchResult> branches;
     base::Amount approval_above;
+    NextAttempt next_attempt = NextAttempt::no_choice;
+    Text next_attempt_text = {};
+};
+
+enum class CancelExtent : std::uint8_t { unspecified, occurrence, series };
+inline constexpr std::size_t cancelled_at_once_max = 200;
+
+struct CancelResult {
+    TransactionPtr payment;
+    CancelState state = CancelState::none;
+    Text text = {};
+};
+struct CancelResults {
+    std::vector<CancelResult> results;
+};
+
+struct RequestReply {
+    events::SupportRequest request;
+    Text text = {};
+    CancelState state = CancelState::none;
+};
+
+struct OpenRequest {
+    GivenOrder note;
+    TransactionPtr payment;
+    const events::SupportRequest& asked() const { return *note.facts.support_request; }
+};
+struct OpenRequests {
+    std::vector<OpenRequest> requests;
 };
 
 }  // namespace indoubt::view

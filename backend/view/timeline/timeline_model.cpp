@@ -92,6 +92,11 @@ void adopt_replication(std::vector<Event>& events, const Xid& xid, bool open) {
     events.resize(kept);
 }
 
+bool is_by_operator(const Event& event) {
+    return event.kind == EventKind::order || event.kind == EventKind::approval ||
+           (event.record() && event.record()->kind == events::RecordKind::order);
+}
+
 // A note on a finished payment does not prolong it, so the crashes and restarts between its end and the note are left out. Only the
 // return of a node that was unavailable at the end stays, because it closes that node's band.
 void drop_node_events_after_end(std::vector<Event>& events, const Xid& xid) {
@@ -99,9 +104,7 @@ void drop_node_events_after_end(std::vector<Event>& events, const Xid& xid) {
     for (const Event& event : events) {
         if (event.xid != xid) continue;
         last = event.hlc;
-        const bool by_operator = event.kind == EventKind::order || event.kind == EventKind::approval ||
-                                 (event.record() && event.record()->kind == events::RecordKind::order);
-        if (!by_operator) end = last;
+        if (!is_by_operator(event)) end = last;
     }
     if (end == last) return;
     std::vector<NodeId> unavailable;
@@ -157,6 +160,7 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const View& cluste
     for (const Event& event : model.events) {
         if (event.xid != model.xid) continue;
         const int known = model.lane_index(event.node);
+        if (known < 0 && (is_by_operator(event) || event.kind == EventKind::durable)) continue;  // Any node may store a note.
         TimelineLane& lane = known < 0 ? add(event.node, LaneRole::none) : model.lanes[static_cast<std::size_t>(known)];
         const events::Message* message = event.message();
         const bool as_manager = (event.record() && event.record()->coordinator) || (message && message->xid.empty()) || (event.kind == EventKind::receive && message && events::for_coordinator(message->kind));
@@ -265,6 +269,7 @@ void build_writes(TimelineModel& model) {
         if (event.kind != EventKind::append || event.xid != model.xid || !event.record()) continue;
         TimelineWrite write;
         write.lane = model.lane_index(event.node);
+        if (write.lane < 0) continue;
         write.append = static_cast<int>(i);
         write.forced = event.durable;
         write.lsn = event.lsn;

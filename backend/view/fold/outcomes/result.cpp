@@ -27,6 +27,7 @@ PaymentResult result_of(const Transaction& tx) {
     using enum PaymentResult;
     if (tx.stored) {
         if (tx.stored->end == events::ParkedEnd::started) return paid;
+        if (tx.whole && tx.whole->status == PaymentStatus::cancelled) return unpaid;
         const bool waits = tx.stored->end == events::ParkedEnd::none && tx.stored->reason != events::ParkingReason::risk;
         return waits ? undecided : unpaid;
     }
