@@ -184,7 +184,7 @@ class FakeCluster : public client::OperatorClient {
             for (const auto& payment : file) answers.push_back(m_cluster.comparison_for(payment));
             return answers;
         }
-        void allow_duplicates() override { m_cluster.allows_duplicates = true; }
+        void allow(base::DoubtKind kind) override { m_cluster.allows_duplicates = m_cluster.allows_duplicates || kind == base::DoubtKind::duplicate; }
 
       private:
         FakeCluster& m_cluster;

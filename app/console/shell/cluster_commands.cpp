@@ -43,12 +43,6 @@ ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) 
     };
     commands->add(this, {QStringLiteral("payment.retry"), tr("Ask the coordinator"), tr("about the selected payment"), {}, theme::Glyph::Send,
                          [this] { order(m_context.selection->xid(), client::Action::retry, qs(feed::reason::asked_in_console)); }, selected});
-    commands->add(this, {QStringLiteral("payment.abort"), tr("Abort at the coordinator..."), tr("safe while votes are being collected"), {}, theme::Glyph::Aborting,
-                         [this] { confirmAbort(m_context.selection->xid()); },
-                         [this, selected] {
-                             const auto t = m_context.feed->view().find(m_context.selection->xid());
-                             return t && !t->open() ? tr("its status is %1").arg(feed::statusWord(*t, 0)) : selected();
-                         }});
 }
 
 QString ClusterCommands::past() const {
@@ -143,13 +137,6 @@ void ClusterCommands::actOnNode(base::NodeId node, NodeAction action, const QStr
                                 if (answer.ok()) m_context.navigator->say(done);
                                 else m_context.navigator->say(feed::errorText(answer.error()), true);
                             });
-}
-
-// The same dialog as on the Desk: bound to its xid, and the reason is the person's own.
-void ClusterCommands::confirmAbort(const base::Xid& xid) {
-    auto* dialog = new desk::AbortDialog(m_context, xid, qobject_cast<QWidget*>(parent()));
-    connect(dialog, &desk::AbortDialog::confirmed, this, [this, xid](const QString& reason) { order(xid, client::Action::abort, reason); });
-    dialog->open();
 }
 
 void ClusterCommands::order(const base::Xid& xid, client::Action action, const QString& reason) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands on the cluster that every place may offer, by name: "node.crash.T", "node.restart.T", "node.pause.T", "node.resume.T",
 // "fault.clear", "cause.retry" (asks the coordinator again for all that is stuck), "cause.deliver" (passes on every decision that somebody
-// waits for), and on the selected payment "payment.retry", "payment.abort". They follow the cluster's shape. Each says what came of it in a
+// waits for), and on the selected payment "payment.retry". They follow the cluster's shape. Each says what came of it in a
 // notice.
 #pragma once
 #include <QObject>
@@ -24,7 +24,6 @@ class ClusterCommands : public QObject {
     void confirmRestart(base::NodeId node, const QString& done);
     void actOnNode(base::NodeId node, client::NodeAction action, const QString& done);
     void order(const base::Xid& xid, client::Action action, const QString& reason);
-    void confirmAbort(const base::Xid& xid);
     void removeFaults(const QString& ofCause);
     void remedy(const QString& command, const QString& cause);
     void orderStuck(client::Action action, const QString& ofCause = {});  // by its key; empty: of all

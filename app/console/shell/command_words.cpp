@@ -52,6 +52,8 @@ constexpr CalledSo calledSo[] = {
     {"payment.note", "comment remark 评论 注释"},
     {"payment.informed", "customer called phone 客户 电话"},
     {"payment.rollback", "rollback abort undo stop force all branches whole 回滚 中止 强制"},
+    {"payment.cancel", "stop fraud withdraw 取消 欺诈"},
+    {"payment.banks", "forget dismiss damage compensate 清除 补偿"},
     {"payment.commit", "force all branches whole 提交 强制"},
     {"payment.force", "rollback roll back commit heuristic 回滚 提交"},
     {"payments.export", "download save csv excel 下载 另存 表格"},

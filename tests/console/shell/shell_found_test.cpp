@@ -37,7 +37,7 @@ class AllPossible : public console::widgets::PaletteProvider {
 
 bool actsAtOnce(const QString& id) {
     for (const char* one : {"node.", "fault.", "cause.", "traffic.", "drill.", "file.pay", "file.accounts", "parked.withdraw",
-                            "payment.retry", "payment.abort", "payment.force", "request."})
+                            "payment.retry", "payment.force", "request."})
         if (id.startsWith(QLatin1String(one))) return true;
     return false;
 }

@@ -314,7 +314,7 @@ class ShellKeysTest : public QObject {
         for (const char* reference : {"MANY-0", "MANY-1", "MANY-2"})
             QVERIFY2(copied.contains(QLatin1String(reference)), qPrintable(copied));
         auto& commands = *console.context().commands;
-        for (const char* one : {"payment.force", "payment.informed", "payment.retry", "payment.abort", "copy.ticket"})
+        for (const char* one : {"payment.force", "payment.informed", "payment.retry", "payment.rollback", "copy.ticket"})
             QVERIFY2(!commands.find(QLatin1String(one))->whyNot().isEmpty(), one);
         QVERIFY(commands.run(QStringLiteral("payment.note")));
         QTRY_VERIFY(console.find<QDialog>(QStringLiteral("manyWhy")));

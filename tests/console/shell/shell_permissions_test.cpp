@@ -89,9 +89,9 @@ class ShellPermissionsTest : public QObject {
         QCOMPARE(wrong(console, false).join(u'\n'), QString());
         QStringList open;
         for (const auto& command : console.context().commands->list()) {
-            static constexpr const char* orders[] = {"node.",         "cause.",          "fault.",        "payment.new",
-                                                     "payment.retry", "payment.abort",   "payment.claim", "payment.file",
-                                                     "traffic.start", "traffic.morning", "drill.",        "rule.new"};
+            static constexpr const char* orders[] = {"node.",         "cause.",           "fault.",        "payment.new",
+                                                     "payment.retry", "payment.rollback", "payment.claim", "payment.file",
+                                                     "traffic.start", "traffic.morning",  "drill.",        "rule.new"};
             if (command.id == QLatin1String("payment.file.show")) continue;
             for (const char* order : orders)
                 if (command.id.startsWith(QLatin1String(order)) &&

@@ -7,6 +7,7 @@
 #include "client/api/instrument_calls.h"
 #include "client/api/key_note.h"
 #include "client/api/named_account.h"
+#include "client/api/payment_calls.h"
 #include "client/api/risk_calls.h"
 #include "console/places/imports/pay_files.h"
 #include "console/support/desktop.h"
@@ -49,6 +50,24 @@ class DoubtsTest : public QObject {
         QTRY_VERIFY(m_console->find<QWidget>("file.pay") && m_console->find<QWidget>("file.pay")->isEnabled());
         QVERIFY(m_console->press("file.pay"));
         QTRY_COMPARE(balance(rows.contains("GBp") ? "BEN-GBP" : "BEN"), paid);
+    }
+
+    // The first attempt fails, because the account is empty.
+    void checkCancelledRow() {
+        QVERIFY(open("EVE", "Eve", "EUR", 0) && drop("From account,To account,Currency,Amount,end_to_end_id\nEVE,BEN,EUR,24.00,WAGE-7"));
+        QTRY_VERIFY(m_console->press("file.pay"));
+        QTRY_VERIFY(m_console->find<QWidget>("file.report"));
+        const auto failed = client::story_of(m_console->client(), {.text = "WAGE-7"});
+        QVERIFY(failed.ok());
+        QVERIFY(
+            client::cancel_payments(m_console->client(), {{failed->payment->payment->idempotency_key}, {}, "chen", "wrong payer"}).ok());
+        events::Payment funds = *failed->payment->payment;
+        funds.idempotency_key = "funds";
+        funds.refs = {};
+        funds.legs.front().account = funds.debtor.account = "IDA";
+        funds.legs.back().account = funds.creditor.account = "EVE";
+        QVERIFY(m_console->client().submit(funds, std::nullopt, client::Wait::applied).ok());
+        checkRows("EVE,BEN,EUR,24.00,WAGE-7", 0, 2400, "Amount,end_to_end_id");
     }
 
     void checkPart(const QByteArray& text) {
@@ -169,6 +188,8 @@ class DoubtsTest : public QObject {
                 QTRY_VERIFY(m_console->press("file.pay"));
                 QTRY_VERIFY(m_console->find<QWidget>("file.report"));
                 return checkRows("IDA,BEN,EUR,24.50,WAGE-7", 0, 4850, "Amount,end_to_end_id");
+            case DoubtKind::cancelled:
+                return checkCancelledRow();
             case DoubtKind::repeated_row:
                 return checkRows("IDA,BEN,EUR,5.00,Rent\nIDA,BEN,EUR,5.00,Rent", 1, 1000);
             case DoubtKind::total:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks for a reason, and cancels a scheduled or held payment. GUI thread.
+// Cancels a payment in any state, its series, or the other payments of its file. A user who may not cancel it requests approval instead.
+// GUI thread.
 #pragma once
 #include <functional>
 #include <string>
@@ -8,8 +9,10 @@
 
 namespace indoubt::console::feed {
 
-// `due` is its execution date. The answer is reported for as long as `parent` exists.
-void askToCancel(const Context& context, const events::Payment& payment, const std::string& due, QWidget* parent);
+bool mayOnlyRequestCancellation(const Context& context, const view::Transaction& row);
+
+// `row` has a payment. The answer is reported for as long as `parent` exists.
+void askToCancel(const Context& context, const view::TransactionPtr& row, QWidget* parent);
 // Also for a loan whose schedule has ended with arrears. `cancelled` is called once the cluster has confirmed it.
 void askToCancelLoan(const Context& context, const std::string& name, QWidget* parent, const std::function<void()>& cancelled);
 

@@ -34,6 +34,11 @@ std::shared_ptr<const view::PaymentStory> storyInView(const view::View& view, co
 
 StoryReader::StoryReader(const Context& context, QObject* parent) : QObject(parent), m_context(context) {
     connect(context.selection, &Selection::paymentChanged, this, &StoryReader::restart);
+    connect(context.selection, &Selection::storyOutdated, this, [this] { m_poller.replace(); });
+    connect(context.feed, &Feed::secondPassed, this, [this] {  // The banks confirm a cancellation without an event of the payment.
+        const auto& story = m_context.selection->story();
+        if (story && view::cancel_state_of(*story->payment) == view::CancelState::cancelling) m_poller.request();
+    });
     connect(context.feed, &Feed::timeChanged, this, &StoryReader::restart);
     connect(context.feed, &Feed::advanced, this, &StoryReader::look);
     restart();

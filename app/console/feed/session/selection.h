@@ -37,6 +37,7 @@ class Selection : public QObject {
     void eventChanged();
     void accountChanged();
     void storyChanged();
+    void storyOutdated();  // This window has cancelled a payment, or made or answered a request, which the feed may not show.
 
   private:
     base::Xid m_xid;

@@ -62,11 +62,11 @@ QString qs(std::string_view text) {
     return fromRightToLeft(shown) ? QChar(0x2068) + shown + QChar(0x2069) : shown;
 }
 
-QString filterTerm(const char* field, std::string_view value) {
+QString filterTerm(const char* field, std::string_view value, QChar sign) {
     QString quoted = exact(value);
     quoted.replace(u'\\', QStringLiteral("\\\\")).replace(u'"', QStringLiteral("\\\""));
     static const QRegularExpression signs(QStringLiteral("[\\s\",()\\\\*]"));
-    return QLatin1String(field) + u':' + (value.empty() || quoted.contains(signs) ? u'"' + quoted + u'"' : quoted);
+    return QLatin1String(field) + sign + (value.empty() || quoted.contains(signs) ? u'"' + quoted + u'"' : quoted);
 }
 
 QString timeText(std::int64_t utcNs, Zone zone, Precision precision) {

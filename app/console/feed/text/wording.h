@@ -18,7 +18,7 @@ QString qs(std::string_view text);
 // To the letter, for what is looked up or sent back.
 QString exact(std::string_view text);
 // A term of the filter language: ref:"Bill 17". Whatever `value` holds, it is the value.
-QString filterTerm(const char* field, std::string_view value);
+QString filterTerm(const char* field, std::string_view value, QChar sign = u':');
 
 // "12:04:31", "12:04:31.221"; offset "+01:00"; with the date when it is not today. Times are UTC ns.
 enum class Precision { Minutes, Seconds, Milliseconds };

@@ -6,6 +6,7 @@
 #include <QFocusFrame>
 #include <QHBoxLayout>
 #include <QScrollBar>
+#include <QTimer>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <tuple>
@@ -13,6 +14,7 @@
 
 #include "base/reason_code.h"
 #include "feed/actions/may_order.h"
+#include "feed/actions/support_requests.h"
 #include "feed/queries/story_reader.h"
 #include "feed/text/customer_words.h"
 #include "places/desk/facts_list.h"
@@ -34,9 +36,12 @@
 #include "ui/widgets/controls.h"
 #include "ui/widgets/fitting_scroll.h"
 #include "ui/widgets/typed_text.h"
+#include "view/advice/cancellation.h"
 #include "view/advice/closing.h"
+#include "view/advice/payment_advice.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/result.h"
+#include "view/fold/xa.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
@@ -74,11 +79,13 @@ QList<AdviceAction> inPlace(const QList<AdviceAction>& before, QList<AdviceActio
 
 bool closesCase(const AdviceAction& action) { return action.act == Act::ClosePaid || action.act == Act::CloseUnpaid; }
 
-// Closing the case does all that these actions do, so more than two of them are shown only on request.
-void foldBankActions(QList<AdviceAction>& actions, const QString& label) {
-    const auto atOneBank = [](const AdviceAction& action) { return action.act == Act::Forget || action.act == Act::Compensate; };
-    if (std::ranges::none_of(actions, closesCase) || std::ranges::count_if(actions, atOneBank) <= 2) return;
-    actions.removeIf(atOneBank);
+// Closing the case does all that these actions do. So a branch is forgotten only on request, or if the case cannot be closed, and more
+// than two compensations are shown only on request.
+void foldBankActions(QList<AdviceAction>& actions, const view::Transaction& payment, const QString& label) {
+    const bool closes = std::ranges::any_of(actions, closesCase);
+    if (closes || (payment.open() && !view::is_xa(payment.xid))) actions.removeIf([](const AdviceAction& action) { return action.act == Act::Forget; });
+    if (!closes || std::ranges::count(actions, Act::Compensate, &AdviceAction::act) <= 2) return;
+    actions.removeIf([](const AdviceAction& action) { return action.act == Act::Compensate; });
     actions << AdviceAction{Act::ShowBanks, label, {}};
 }
 
@@ -87,7 +94,7 @@ bool leadsOn(Act act) {
     return act == Act::AskCoordinator || act == Act::Restart || act == Act::Deliver || act == Act::AbortAtCoordinator || act == Act::AskToRefuse;
 }
 
-constexpr int section_margin = 14, outcome_section_height = 116;
+constexpr int section_margin = 14;
 
 QVBoxLayout* sectionLines(QWidget* section, int top, int bottom, int gap) { return theme::padded<QVBoxLayout>(section, {section_margin, top, section_margin, bottom}, gap); }
 
@@ -106,11 +113,15 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     outer->addWidget(m_nothing, 1);
     m_case = new QWidget(this);
     outer->addWidget(m_case, 1);
+    auto* texts = new QWidget(m_case);
+    auto* sections = theme::tight<QVBoxLayout>(texts);
+    addNextStep(sections);
+    sections->addStretch(1);
+    sections->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
+    addCustomer(sections);
     auto* column = theme::tight<QVBoxLayout>(m_case);
-    addNextStep(column);
-    column->addStretch(1);
-    column->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
-    addCustomer(column);
+    m_scroll = new widgets::FittingScroll(texts, 56, QWIDGETSIZE_MAX, m_case);
+    column->addWidget(m_scroll, 1);
     column->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
     addOutcome(column);
     connect(m_force, &QPushButton::clicked, this, &AdvicePane::chooseForce);
@@ -161,9 +172,7 @@ void AdvicePane::addNextStep(QVBoxLayout* column) {
     m_next = new FactsList(tr("AUTOMATIC"), top);
     m_next->setObjectName(QStringLiteral("adviceNext"));
     lines->addWidget(m_next);
-    lines->addStretch(1);
-    m_scroll = new widgets::FittingScroll(top, 56, QWIDGETSIZE_MAX, m_case);
-    column->addWidget(m_scroll);
+    column->addWidget(top);
 
     auto* below = new QWidget(m_case);
     m_resultBox = new FramedBox(below);
@@ -183,12 +192,12 @@ void AdvicePane::addNextStep(QVBoxLayout* column) {
     steps->addLayout(m_actions);
     m_paymentActions = new PaymentActions(m_context, m_steps);
     steps->addWidget(m_paymentActions);
-    column->addWidget(new widgets::FittingScroll(m_steps, 112, QWIDGETSIZE_MAX, m_case));
+    column->addWidget(m_steps);
     auto* results = sectionLines(below, 0, 4, 6);
     results->addWidget(m_resultBox);  // below what was pressed: buttons do not move away from under the hand
     m_off = widgets::wrappedLabel("adviceOff", TextRole::Small, Ink::Muted, below);
     results->addWidget(m_off);
-    column->addWidget(new widgets::FittingScroll(below, 56, QWIDGETSIZE_MAX, m_case));
+    column->addWidget(below);
 }
 
 void AdvicePane::addCustomer(QVBoxLayout* column) {
@@ -204,7 +213,7 @@ void AdvicePane::addCustomer(QVBoxLayout* column) {
     lines->addWidget(m_customer);
     m_informed = new InformedBox(m_context, box);
     lines->addWidget(m_informed);
-    column->addWidget(new widgets::FittingScroll(box, 140, 240, m_case));
+    column->addWidget(box);
     m_beside = widgets::wrappedLabel("alsoOpen", TextRole::Small, Ink::Muted, box);
     m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_beside->setAccessibleName(tr("This customer's other open payments"));
@@ -239,10 +248,7 @@ void AdvicePane::addOutcome(QVBoxLayout* column) {
     m_closing = theme::tight<QVBoxLayout>(nullptr, 6);
     m_outcome->addLayout(m_closing);
     m_outcome->addWidget(m_paymentActions->marks());
-    auto* room = theme::tight<QHBoxLayout>();
-    room->addStrut(outcome_section_height);
-    room->addWidget(box);
-    column->addLayout(room);
+    column->addWidget(box);
 }
 
 QWidget* AdvicePane::requestBox() const { return m_request; }
@@ -308,7 +314,8 @@ void AdvicePane::refresh() {
         if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::failed && status != view::PaymentStatus::dismissed &&
                                                                      (transaction->heuristic == events::Heuristic::none || (status != view::PaymentStatus::paid && status != view::PaymentStatus::failed)))
             words.title = statusTitle(*story->payment);
-    if (!m_showsBanks) foldBankActions(words.actions, tr("Show actions for single banks"));
+    addStory(words);
+    if (!m_showsBanks) foldBankActions(words.actions, *transaction, tr("Show actions for single banks"));
     for (auto& action : words.actions)
         if (action.act == Act::Restart && untouchable.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
     const auto put = [](TextLabel* label, const QString& text) {
@@ -340,17 +347,28 @@ void AdvicePane::refresh() {
     showForcing(*transaction, advice.verdict, off);
 }
 
+// The view knows neither cancellations nor the requests of support.
+void AdvicePane::addStory(AdviceWords& words) const {
+    const auto& story = m_context.selection->story();
+    if (!story || story->payment->xid != m_xid) return;
+    const auto prepend = [&words](const QString& text) { words.reason = Markup::of(QStringLiteral("<b>%1</b>"), text).add(words.reason); };
+    if (const Text cancelled = advice::advice_on_cancellation(*story->payment); !cancelled.empty() && !story->payment->stored)
+        prepend(feed::localized(cancelled));
+    for (const view::GivenOrder& request : advice::open_support_requests(story->actions, story->now_hlc)) prepend(feed::requestText(request));
+}
+
 void AdvicePane::showForcing(const view::Transaction& transaction, commit::Verdict verdict, const QString& off) {
     const bool forces = transaction.open() && !transaction.stored;
     const auto offer = [&](QPushButton* link, const QString& whyNot, const QString& help) {
         const bool can = off.isEmpty() && forces && whyNot.isEmpty();
-        link->setVisible(forces);
         // Else it would hand the focus on to what comes next, and the pane scroll there.
         if (!can && window()->focusWidget() == link) restingPlace()->setFocus(Qt::OtherFocusReason);
+        link->setVisible(can || (forces && link->isVisible() && link->parentWidget()->underMouse()));  // No button moves under the pointer.
         link->setEnabled(can);
         link->setToolTip(can ? help : !off.isEmpty() ? off : whyNot);
     };
-    offer(m_rollBack, whyNotWhole(transaction, events::Outcome::abort), tr("Roll back every branch, without forcing if there is a safe way"));
+    const bool isNextStep = std::ranges::count(m_placed, Act::AbortAtCoordinator, &AdviceAction::act) > 0;
+    offer(m_rollBack, isNextStep ? tr("It is the next step") : whyNotWhole(transaction, events::Outcome::abort), tr("Roll back every branch, without forcing if there is a safe way"));
     offer(m_commit, whyNotWhole(transaction, events::Outcome::commit), tr("Commit every branch, without forcing if there is a safe way"));
     const QString whyNot = forces ? whyNotForce(transaction, verdict) : QString();
     offer(m_force, whyNot, tr("Commit or roll back one branch without the coordinator's decision"));
@@ -410,7 +428,9 @@ void AdvicePane::showResult(theme::Glyph glyph, const QString& text, const QStri
     if (!logFilter.isEmpty()) words.add(Markup::link(logFilter, tr("Show events"), theme::tokensOf(this).text));
     m_result->setMarkup(words);
     if (const auto t = m_context.feed->view().find(m_xid)) m_resultAt = standingOf(*t);  // it holds until the payment moves on
+    const bool appears = m_resultBox->isHidden();
     m_resultBox->show();
+    if (appears) QTimer::singleShot(0, this, [this] { m_scroll->ensureWidgetVisible(m_resultBox, 0, 0); });
 }
 
 // At a button of the payment that is shown still.
@@ -502,7 +522,7 @@ void AdvicePane::act(const AdviceAction& action) {
             refuse(action);
             break;
         case Act::AbortAtCoordinator:
-            abortAtCoordinator();
+            openWhole(events::Outcome::abort);
             break;
         case Act::Restart:
             m_context.navigator->run(
@@ -573,19 +593,10 @@ void AdvicePane::sayOf(const base::Xid& xid, const QString& text, bool problem) 
 void AdvicePane::follow(client::Action action, std::optional<base::NodeId> branch) {
     m_order = Order{action, branch, true, {}};
     m_order->since.start();
-    m_scroll->verticalScrollBar()->setValue(0);
     refresh();
 }
 
 // A dialog is bound to the payment it was opened for: what is confirmed there is carried out, even if another one is selected meanwhile.
-void AdvicePane::abortAtCoordinator() {
-    auto* dialog = new AbortDialog(m_context, m_xid, this);
-    connect(dialog, &AbortDialog::confirmed, this, [this, xid = m_xid](const QString& reason) {
-        send(xid, client::Action::abort, std::nullopt, reason, tr("Abort at the coordinator"));
-    });
-    dialog->open();
-}
-
 void AdvicePane::refuse(const AdviceAction& action) {
     auto* dialog = new RefuseDialog(m_context, m_xid, action.node, this);
     connect(dialog, &RefuseDialog::confirmed, this, [this, xid = m_xid, node = action.node](const QString& reason) {
@@ -682,6 +693,8 @@ void AdvicePane::addCommands() {
                                                     std::tuple("payment.closePaid", tr("Close as paid..."), Outcome::commit, true)})
         add(id, text, theme::Glyph::Heuristic, [this, to = outcome, closing = closes] { openWhole(to, closing); },
             ofSelected([this, to = outcome, closing = closes](const view::Transaction& t) { return whyNotWhole(t, to, closing); }));
+    add("payment.banks", tr("Show actions for single banks"), theme::Glyph::None, [this] { act({Act::ShowBanks, {}, {}}); },
+        ofSelected([](const view::Transaction& t) { return t.forced_open() ? QString() : tr("it has no forced outcome to review"); }));
     add("payment.force", tr("Force one bank..."), theme::Glyph::Heuristic, [this] { chooseForce(); }, ofSelected([this](const view::Transaction& t) {
         return t.open() ? feed::insideSentence(whyNotForce(t, advice::advise(m_context.feed->view(), t).verdict)) : tr("the payment has finished");
     }));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The right column of the payment page, in three sections: the next step, the message for the customer, and forcing or closing. Long texts
-// scroll, so that the buttons stay in view. Each action is bound to the payment for which its button was made.
+// The right column of the payment page, in three sections: the next step, the message for the customer, and forcing or closing. The first
+// two scroll together. Each action is bound to the payment for which its button was made.
 #pragma once
 #include <QElapsedTimer>
 #include <QPointer>
@@ -69,12 +69,12 @@ class AdvicePane : public widgets::Surface {
     void sayOf(const base::Xid& xid, const QString& text, bool problem = false);
     void answerRequest(const base::Xid& xid, std::int64_t askedHlc, client::Action action, const QString& reason);
     void showRecord(const AdviceAction& action);
-    void abortAtCoordinator();
     void refuse(const AdviceAction& action);
     void forget(const AdviceAction& action);
     void compensate(const AdviceAction& action);
     bool isAimed() const;
     QWidget* restingPlace() const;
+    void addStory(AdviceWords& words) const;
     void fillActions(const AdviceWords& words, const QString& off);
     void fillFacts(const view::Transaction& transaction, const AdviceWords& words);
     void readLog(const AdviceAction& action);

@@ -258,7 +258,7 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
         return;
     }
     if (advice.ground == Ground::abort_at_coordinator) {
-        words.actions << AdviceAction{Act::AbortAtCoordinator, tr("Abort at %1...").arg(qs(advice.node.name())), advice.node};
+        words.actions << AdviceAction{Act::AbortAtCoordinator, tr("Roll back..."), advice.node};
         words.actions << tellWhenSettled(t);
     } else if (const auto start = advice::start_first(view, advice); !start.empty()) {
         const auto* away = view.node(advice.node);
@@ -307,7 +307,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
             words.rule = tr("No decision exists other than the forced outcome. Closing the case removes it from the queues; it stays in the log.");
         } else if (view::ended_externally(t)) {
             words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Close the case.") : QString());
-        } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Close the case.") : QString());
+        } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(!t.forced_open() ? QString() : advice::result_by_itself(t) != events::Outcome::none ? tr("The case closes by itself.") : tr("Close the case."));
         else if (commits && !needsNoAction) words.reason = tr("Every branch has committed.");
         else words.reason = commits ? tr("Every branch has committed. This payment needs no action.") : tr("Nothing was posted, and no funds are on hold for this payment.");
         if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::localized(view::why_aborted(t))));
@@ -451,6 +451,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
     offerClosing(words, view, t);
     addExternal(words, view, t, advice);
     if (const Text intent = advice::intent_text(view, t); !intent.empty()) words.reason.add(feed::localized(intent));
+    if (const Text holders = advice::holders_text(view, t); !holders.empty()) words.reason.add(feed::localized(holders));
     if (!related.empty()) words.reason.add(others.unknown ? Markup(feed::localized(related)) : Markup::of(QStringLiteral("<b>%1</b>"), feed::localized(related)));
     if (t.label == events::FraudLabel::fraud) words.reason.add(tr("It is marked as fraud."));
     nameMainStep(words, view, t, advice);

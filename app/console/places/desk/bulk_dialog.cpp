@@ -12,6 +12,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/desk/request_box.h"
+#include "places/desk/rollback_choice.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
@@ -185,11 +186,12 @@ void BulkDialog::showPlan(const batch::ResolutionPlan& plan) {
     typed->setMaximumWidth(150);
     setTabOrder(m_ticket, typed);
     endRow();
+    const QComboBox* choice = m_approves ? nullptr : addRollbackChoice(*this, plan.after_rollback());
     setActButton(m_approves ? feed::counted(count, tr("Approve 1 request"), tr("Approve %1 requests"))
                             : confirmLabel(plan.resolution, count));
     resize(width(), std::max(height(), layout()->totalHeightForWidth(width())));
-    connect(this, &DialogFrame::acted, this, [this, plan] {
-        emit confirmed(plan, m_reason->text().trimmed(), m_ticket->text().trimmed());
+    connect(this, &DialogFrame::acted, this, [this, plan, choice] {
+        emit confirmed(plan, m_reason->text().trimmed(), m_ticket->text().trimmed(), afterRollback(choice));
         accept();
     });
 }

@@ -22,7 +22,7 @@ class BulkDialog : public widgets::DialogFrame {
     static QString actionName(batch::Resolution resolution);  // "Close as paid"
 
   signals:
-    void confirmed(const batch::ResolutionPlan& plan, const QString& reason, const QString& ticket);
+    void confirmed(const batch::ResolutionPlan& plan, const QString& reason, const QString& ticket, events::AfterRollback after);
 
   private:
     BulkDialog(const feed::Context& context, const QString& title, bool approves, QWidget* parent);

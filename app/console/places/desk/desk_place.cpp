@@ -12,6 +12,7 @@
 #include "feed/queries/story_reader.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/batch_list.h"
+#include "places/desk/request_list.h"
 #include "places/desk/difference_list.h"
 #include "places/desk/many_pane.h"
 #include "places/desk/payment_page.h"
@@ -127,6 +128,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         if (isVisible() && selection().xid().empty() && m_queues->model()->queue() == Queue::Review) selectSomething();
     }, Qt::QueuedConnection);
     addList(new BatchList(context, this));
+    addList(new RequestList(context, this));
     addList(new DifferenceList(context, this));
 }
 

@@ -12,13 +12,14 @@
 #include "feed/queries/story_reader.h"
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
+#include "places/desk/rollback_choice.h"
 #include "places/desk/verdict_delegate.h"
 #include "feed/text/localized.h"
-#include "feed/queries/vote_time.h"
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/controls.h"
+#include "view/advice/cancellation.h"
 #include "view/fold/accounts/external.h"
 #include "view/queries/approval_threshold.h"
 #include "ui/widgets/data_table.h"
@@ -59,6 +60,13 @@ void CaseDialog::addAmountCheck() {
     typed->setObjectName(m_name + QStringLiteral("Amount"));
 }
 
+// Only the story knows that the payment is cancelled already.
+void CaseDialog::askAfterRollback(const view::WholeOutcome& rollback) {
+    const auto& story = m_context.selection->story();
+    if (story && story->payment->xid == m_xid && view::cancel_state_of(*story->payment) != view::CancelState::none) return;
+    m_afterRollback = addRollbackChoice(*this, rollback);
+}
+
 void CaseDialog::setButtons(const QString& safe, const QString& act, bool dangerous) {
     setSafeButton(safe);
     setActButton(act, dangerous);
@@ -70,17 +78,6 @@ void CaseDialog::confirmWith(const QLineEdit* reason, const QLineEdit* ticket) {
         emit confirmed(reason->text().trimmed(), ticket ? ticket->text().trimmed() : QString());
         accept();
     });
-}
-
-AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
-    : CaseDialog(context, xid, "abort", tr("Abort at the coordinator"), parent) {
-    addWords(tr("The coordinator is still collecting votes for %1. It will decide ABORT and every branch will roll back. Nothing is "
-                "forced and no money moves.")
-                 .arg(m_reference) +
-             u' ' + feed::givesUpText(*context.session));
-    auto* reason = addInput("Reason", tr("Reason"));
-    setButtons(tr("Keep waiting"), tr("Abort"), true);
-    confirmWith(reason);
 }
 
 RefuseDialog::RefuseDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
@@ -160,6 +157,9 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     m_told = addField(tr("What the customer was told"), false);
     addAmountCheck();
     endRow();
+    view::WholeOutcome rollback;
+    if (m_payment && force.outcome == events::Outcome::abort) advice::add_next_attempt(view, *m_payment, false, rollback);
+    askAfterRollback(rollback);
     setSafeButton(tr("Keep waiting"));
     m_second = new widgets::TextLabel;
     m_second->setWordWrap(true);
@@ -251,6 +251,7 @@ void ForceDialog::carryOut() {
     request.xid = m_xid;
     request.action = m_force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback;
     request.branch = m_force.branch;
+    request.after_rollback = afterRollback(m_afterRollback);
     m_context.session->sign(request, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
     if (const QString informed = m_told->text().trimmed(); !informed.isEmpty()) request.informed = {base::verbatim(informed.toStdString())};
     disconnect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);

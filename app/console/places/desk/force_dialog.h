@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person writes or confirms in a dialog: a note, an abort at the coordinator, a forced outcome at one branch, its forgetting. Bound to the xid
+// What a person writes or confirms in a dialog: a note, a NO vote, a forced outcome at one branch, its forgetting. Bound to the xid
 // they were opened for; if the evidence changes while they are open, the act is blocked and says why.
 #pragma once
 #include "feed/stream/place.h"
 #include "places/desk/case_facts.h"
 #include "ui/widgets/dialog_frame.h"
+#include "view/queries/payment_story.h"
 
 class QLineEdit;
 
@@ -20,6 +21,7 @@ class CaseDialog : public widgets::DialogFrame {
     CaseDialog(const feed::Context& context, const base::Xid& xid, const char* name, const QString& title, QWidget* parent);
     QLineEdit* addInput(const char* part, const QString& label, bool required = true);
     void addReasonAndTicket();  // begins a row
+    void askAfterRollback(const view::WholeOutcome& rollback);
     void addAmountCheck();  // the act needs the payment's amount to be typed
     void setButtons(const QString& safe, const QString& act, bool dangerous);
     void confirmWith(const QLineEdit* reason, const QLineEdit* ticket = nullptr);  // the act emits confirmed() and closes the dialog
@@ -29,12 +31,7 @@ class CaseDialog : public widgets::DialogFrame {
     const view::TransactionPtr m_payment;  // when the dialog was opened; null: not in the view
     const QString m_reference, m_name;
     QLineEdit *m_reason = nullptr, *m_ticket = nullptr;
-};
-
-class AbortDialog : public CaseDialog {
-    Q_OBJECT
-  public:
-    AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent);
+    QComboBox* m_afterRollback = nullptr;  // null: there is nothing to choose
 };
 
 class RefuseDialog : public CaseDialog {

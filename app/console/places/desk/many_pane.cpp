@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/many_pane.h"
 
+#include <QComboBox>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QProgressBar>
@@ -20,6 +21,7 @@
 #include "places/desk/advice_words.h"
 #include "places/desk/bulk_dialog.h"
 #include "places/desk/due_field.h"
+#include "places/desk/rollback_choice.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/aimed.h"
 #include "ui/widgets/controls.h"
@@ -636,7 +638,8 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
     judgeAnew(payments, words, [this, payments, words](const ManyAction& asked) {
         // Some payments finish while the reason is typed. They belong in the results too, so the current payments are used.
         const auto order = [this, payments, asked](const std::string& reason, std::int64_t) {
-            start(payments, bulkActionName(asked), {std::nullopt, m_context.session->actor()}, asked.groups, reason);
+            start(payments, bulkActionName(asked), {std::nullopt, m_context.session->actor()}, asked.groups, reason, 0,
+                  afterRollback(m_asking->findChild<QComboBox*>()));
         };
         const QString effect =
             asked.aborts()
@@ -646,6 +649,11 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
                 : tr("After this vote, the payments can only be aborted. It cannot be undone. Nothing is forced and no money moves.");
         m_asking = asked.aborts() ? askWhy(Why::Order, bulkActionName(asked), effect, tr("Abort"), order)
                                   : askWhy(Why::Order, asked.label(), effect, bulkActionName(asked), order);
+        view::WholeOutcome rollback;
+        rollback.next_attempt = asked.aborts() ? view::NextAttempt::on_request : view::NextAttempt::no_choice;
+        rollback.next_attempt_text = msg("Unless they are cancelled, a repeated request or import pays them.");
+        addRollbackChoice(*m_asking, rollback);
+        m_asking->open();
         m_askingWords = words;
     });
 }
@@ -694,11 +702,13 @@ void ManyPane::remark(client::Action action) {
 void ManyPane::previewResolution(batch::Resolution resolution) {
     emit ordering();
     auto* dialog = new BulkDialog(m_context, *m_payments, resolution, this);
-    const auto run = [this, payments = m_payments](const batch::ResolutionPlan& plan, const QString& reason, const QString& ticket) {
+    const auto run = [this, payments = m_payments](const batch::ResolutionPlan& plan, const QString& reason, const QString& ticket,
+                                                   events::AfterRollback after) {
         if (busy()) return m_context.navigator->say(tr("Nothing was done: a bulk action is in progress."), true);
         beginRun(payments, BulkDialog::actionName(plan.resolution));
         if (plan.finished_before > 0) m_unaffected.add(msg("finished earlier"), plan.finished_before);
-        m_orders.start(m_ordered, plan, {m_context.session->actor(), reason.toStdString(), ticket.toStdString(), feed::newKey()});
+        m_orders.start(m_ordered, plan,
+                       {m_context.session->actor(), reason.toStdString(), ticket.toStdString(), feed::newKey(), 0, {}, after});
         showRun();
     };
     connect(dialog, &BulkDialog::confirmed, this, run);
@@ -714,7 +724,7 @@ void ManyPane::beginRun(const Payments& payments, const QString& what) {
 }
 
 void ManyPane::start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
-                     const std::string& reason, std::int64_t reminderNs) {
+                     const std::string& reason, std::int64_t reminderNs, events::AfterRollback after) {
     if (busy()) return;
     beginRun(payments, what);
     m_remarked = wanted.order && events::is_remark(*wanted.order);
@@ -726,7 +736,7 @@ void ManyPane::start(const Payments& payments, const QString& what, const batch:
     }
     if (rest > 0) m_unaffected.add(m_remarked ? msg("finished earlier") : msg("not covered by this action"), rest);
     m_firstOfTwo = !groups.empty() && groups.front().order && groups.front().order->order == client::Action::refuse;
-    m_orders.start(what, wanted, std::move(groups), {wanted.actor, reason, {}, feed::newKey(), reminderNs});
+    m_orders.start(what, wanted, std::move(groups), {wanted.actor, reason, {}, feed::newKey(), reminderNs, {}, after});
     showRun();
 }
 
@@ -749,7 +759,7 @@ widgets::DialogFrame* ManyPane::askWhy(Why why, const QString& title, const QStr
         then(reason->text().trimmed().toStdString(), *lookAgain);
         dialog->accept();
     });
-    dialog->open();
+    if (why != Why::Order) dialog->open();  // The caller may add a question.
     return dialog;
 }
 

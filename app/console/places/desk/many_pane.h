@@ -99,7 +99,7 @@ class ManyPane : public QWidget {
     void previewResolution(batch::Resolution resolution);
     // `payments`: those that were shown when the button was pressed.
     void start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
-               const std::string& reason, std::int64_t reminderNs = 0);
+               const std::string& reason, std::int64_t reminderNs = 0, events::AfterRollback after = {});
     void beginRun(const Payments& payments, const QString& what);
     // The dialog first asks for a reason, which is logged. A remark may set a reminder time, as DueField reads it. Otherwise the time is 0.
     enum class Why { Order, Note, Release };

@@ -187,7 +187,7 @@ QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrd
     if (committed > 0) text += u' ' + feed::counted(committed, tr("1 had already been paid."), tr("%1 had already been paid."));
     if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had already finished."), tr("%1 had already finished."));
     for (const auto& [end, sentence] : {std::pair{batch::End::in_part, tr("%1 partly done.")},
-                                        {batch::End::requested, tr("%1 awaiting approval.")},
+                                        {batch::End::requested, tr("%1 sent for approval.")},
                                         {batch::End::refused, tr("%1 rejected.")},
                                         {batch::End::skipped, tr("%1 skipped.")},
                                         {batch::End::changed, tr("%1 skipped because the state changed.")},

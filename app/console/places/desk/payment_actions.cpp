@@ -10,8 +10,9 @@
 #include "client/api/operator_client.h"
 #include "client/api/risk_calls.h"
 #include "events/loan.h"
-#include "feed/actions/cancel_scheduled.h"
+#include "feed/actions/cancel_payment.h"
 #include "feed/actions/may_order.h"
+#include "feed/actions/support_requests.h"
 #include "feed/text/localized.h"
 #include "feed/text/series_words.h"
 #include "feed/text/wording.h"
@@ -20,6 +21,7 @@
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/rest_focus.h"
+#include "view/advice/cancellation.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
@@ -29,7 +31,9 @@ PaymentActions::PaymentActions(const feed::Context& context, QWidget* parent) : 
                                                                            {"review.reject", tr("Reject payment...")},
                                                                            {"payment.cancel", tr("Cancel payment...")},
                                                                            {"payment.fraud", tr("Mark as fraud...")},
-                                                                           {"payment.good", tr("Mark as good...")}}};
+                                                                           {"payment.good", tr("Mark as good...")},
+                                                                           {"support.approve", tr("Approve the request...")},
+                                                                           {"support.decline", tr("Decline the request...")}}};
     widgets::letFocusRest(this);
     auto* lines = theme::tight<QVBoxLayout>(this, 8);
     m_marks = new QWidget(parent);
@@ -58,12 +62,22 @@ view::TransactionPtr PaymentActions::payment() const {
     return story && story->payment->payment ? story->payment : nullptr;
 }
 
+std::optional<view::OpenRequest> PaymentActions::request() const {
+    const auto& story = m_context.selection->story();
+    const auto open = payment() ? advice::open_support_requests(story->actions, story->now_hlc) : std::vector<view::GivenOrder>();
+    return open.empty() ? std::nullopt : std::optional(view::OpenRequest{open.front(), story->payment});
+}
+
 bool PaymentActions::applies(Action action) const {
     const view::TransactionPtr row = payment();
     if (!row) return false;
     const view::PaymentStatus status = view::status_of(*row, 0);
     if (action == Release || action == Reject) return status == view::PaymentStatus::held;
-    if (action == Cancel) return view::is_waiting(status);
+    if (action == Cancel) return advice::is_worth_cancelling(*row);
+    if (action == Approve || action == Decline) {
+        const auto open = request();
+        return open && (action == Decline || !feed::isOwnRequest(*m_context.session, open->note));
+    }
     // A reviewer's rejection counts as fraud, and a later label is not part of the request.
     if (row->stored) return action == MarkGood && status == view::PaymentStatus::rejected && row->stored->ended_by;
     const events::Payment& content = *row->payment;
@@ -73,11 +87,10 @@ bool PaymentActions::applies(Action action) const {
 
 QString PaymentActions::whyNot(Action action) const {
     const bool reviews = action == Release || action == Reject;
-    QString why = feed::whyNoOrder(m_context, reviews            ? &view::Person::approve
-                                              : action == Cancel ? &view::Person::submit
-                                                                 : &view::Person::act);
-    if (const auto& series = payment()->payment->recurrence; why.isEmpty() && action == Cancel && series && series->is_loan())
-        return m_context.session->whyNot(&view::Person::accounts);
+    if (action == Cancel) return feed::whyNoRequest(m_context);
+    if (const auto open = request(); open && (action == Approve || action == Decline))
+        return feed::whyNoAnswerTo(m_context, open->note, action == Approve);
+    QString why = feed::whyNoOrder(m_context, reviews ? &view::Person::approve : &view::Person::act);
     if (why.isEmpty() && reviews && payment()->payment->by == m_context.session->actor())
         return tr("You submitted this payment, so another user must review it.");
     return why;
@@ -93,6 +106,12 @@ void PaymentActions::refresh() {
         if (offered) feed::allow(m_buttons.at(i), whyNot(action));
         (action == MarkFraud || action == MarkGood ? anyMark : any) |= offered;
     }
+    if (applies(Cancel))
+        m_buttons.at(Cancel)->setText(feed::mayOnlyRequestCancellation(m_context, *payment()) ? tr("Request cancellation...")
+                                                                                              : tr("Cancel payment..."));
+    if (const auto open = request())
+        m_buttons.at(Decline)->setText(feed::isOwnRequest(*m_context.session, open->note) ? tr("Withdraw the request...")
+                                                                                          : tr("Decline the request..."));
     setVisible(any);
     m_marks->setVisible(anyMark);
 }
@@ -109,7 +128,9 @@ void PaymentActions::confirm(Action action) {
     if (!applies(action)) return;
     const view::TransactionPtr row = payment();
     const events::Payment& content = *row->payment;
-    if (action == Cancel) return feed::askToCancel(m_context, content, row->stored->due, this);
+    if (action == Cancel) return feed::askToCancel(m_context, row, this);
+    if (const auto open = request(); open && (action == Approve || action == Decline))
+        return feed::askToAnswer(m_context, *open, action == Approve, this);
     const std::array labels{tr("Release payment"), tr("Reject payment"), QString(), tr("Mark as fraud"), tr("Mark as good")};
     auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(),
                                             tr("%1: %2").arg(labels.at(action), feed::referenceText(*row)), window());

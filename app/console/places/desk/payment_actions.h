@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The actions on the selected payment as a whole: release, reject, cancel, and mark as fraud or as good. Each has a button while it
-// applies, and a command. GUI thread.
+// The actions on the selected payment as a whole: release, reject, cancel, answer a request, and mark as fraud or as good. Each has a
+// button while it applies, and a command. GUI thread.
 #pragma once
 #include <QWidget>
 #include <array>
 #include <cstdint>
+#include <optional>
 
 #include "feed/stream/place.h"
+#include "view/queries/payment_story.h"
 
 class QPushButton;
 
@@ -20,10 +22,11 @@ class PaymentActions : public QWidget {
     void refresh();
 
   private:
-    enum Action : std::uint8_t { Release, Reject, Cancel, MarkFraud, MarkGood };
-    static constexpr std::size_t action_count = 5;
+    enum Action : std::uint8_t { Release, Reject, Cancel, MarkFraud, MarkGood, Approve, Decline };
+    static constexpr std::size_t action_count = 7;
 
     view::TransactionPtr payment() const;
+    std::optional<view::OpenRequest> request() const;  // the oldest one that is open
     bool applies(Action action) const;
     QString whyNot(Action action) const;
     void confirm(Action action);

@@ -57,6 +57,7 @@ QWidget* PaymentPage::makeMiddle() {
     m_tabs = new PaymentTabs(m_context, middle);
     QSplitter* rows = widgets::splitter(Qt::Vertical, "paymentRows", {m_timeline, m_tabs}, {284, 307}, middle);
     rows->setStretchFactor(1, 1);
+    m_tabs->setMinimumHeight(theme::grid::paneHead + theme::grid::tableHead + 5 * theme::grid::row);  // also below an approval request
     auto* lines = theme::tight<QVBoxLayout>(middle);
     lines->addWidget(m_followUps);
     lines->addWidget(rows, 1);

@@ -346,6 +346,13 @@ int QueueModel::rowOf(const base::Xid& xid) const {
     return at == m_rows.end() ? -1 : static_cast<int>(at - m_rows.begin());
 }
 
+bool QueueModel::hasDue() const {
+    return std::ranges::any_of(m_rows, [this](const base::Xid& xid) {
+        const auto row = find(xid);
+        return row && (row->to_tell() || feed::shownDue(*row) != 0);
+    });
+}
+
 int QueueModel::count(Queue queue) const { return m_counts[static_cast<int>(queue)]; }
 
 QueueModel::Columns QueueModel::describe() const {

@@ -47,6 +47,7 @@ class QueueModel : public widgets::SortedModel<widgets::TextColumn<view::Transac
     bool incomplete(Whose whose) const;    // count(whose) comes from an incomplete history
     void showTo(int row);                  // the last visible row
     void setShown(bool shown);             // a hidden list sends no queries
+    bool hasDue() const;                   // some row has a due time or a reminder
     std::size_t matching() const;          // including the rows that have not been read
     // Calls `then` with every payment of the list: at once for a list from the view. `problem` says why some or all are missing.
     void selectAll(const Selected& then);

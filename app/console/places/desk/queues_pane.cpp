@@ -170,6 +170,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         arrange();
         showWhose();
         showFound();
+        if (!m_showsResults) m_table->setColumnHidden(QueueModel::Due, !m_model->hasDue());
         m_table->setWaiting(m_model->pending());
         m_all->setEnabled(m_model->rowCount() > 1 && !m_model->near());
         m_summary->refresh();
@@ -446,6 +447,7 @@ void QueuesPane::showFound() {
     const QString number = feed::countText(matching) + (exact ? QString() : QStringLiteral("+"));
     QString count = matching == 1 && exact ? tr("1 payment") : tr("%1 payments").arg(number);
     if (!m_context.feed->actable()) count = tr("%1 as of %2").arg(count, feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds));
+    if (m_model->belonging() < m_model->rowCount()) count = tr("%1, and 1 that has left").arg(count);
     const bool unknown = matching == 0 && (query ? !query->exact() : !m_context.feed->notKnownThen().isEmpty());
     m_count->setText(unknown ? QString() : count);
     m_title->setText(m_model->near() ? tr("Near matches") : tr("Results"));
@@ -708,6 +710,8 @@ void QueuesPane::showRows(const std::vector<view::Cause>& causes) {
         below[int(queueOf(cause))].push_back(cause);
         ++causeRows;
     }
+    for (const Queue queue : {Queue::Damage, Queue::Heuristic})  // Their only cause would repeat the queue's row.
+        if (const auto only = below.value(int(queue)); only.size() == 1 && feed::keyOf(only.front()) != m_model->cause()) causeRows -= static_cast<int>(below.take(int(queue)).size());
     const int queuesMost = std::max(2, room - std::min(causeRows, causes_least));
     QList<Queue> shown;
     if (!m_model->ofCause()) shown << m_model->queue();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/whole_dialog.h"
 
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTimer>
@@ -9,14 +10,17 @@
 
 #include "base/reason_code.h"
 #include "events/compensation.h"
+#include "feed/queries/vote_time.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/desk/request_box.h"
+#include "places/desk/rollback_choice.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
 #include "view/advice/closing.h"
+#include "view/advice/evidence.h"
 #include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::console::desk {
@@ -49,6 +53,8 @@ WholeDialog::WholeDialog(const feed::Context& context, const base::Xid& xid, eve
     body()->addWidget(table);
     showBanks(m_shown, true);
     if (m_shown.forces && !closes) addRisk();
+    if (advice::advise(context.feed->view(), *m_payment).ground == commit::Ground::abort_at_coordinator)
+        addWords(feed::givesUpText(*context.session));
     addFields();
     connect(this, &DialogFrame::acted, this, &WholeDialog::carryOut);
     connect(context.feed, &feed::Feed::advanced, this, &WholeDialog::review);
@@ -72,6 +78,7 @@ void WholeDialog::addFields() {
     m_informed = addField(tr("What the customer was told"), false);
     if (m_shown.forces && !m_closes) addAmountCheck();
     endRow();
+    askAfterRollback(m_shown);
     m_remark = widgets::wrappedLabel("wholeRemark", theme::TextRole::Body, widgets::Ink::Text, this);
     m_remark->hide();
     body()->addWidget(m_remark);
@@ -123,6 +130,7 @@ void WholeDialog::showBanks(const view::WholeOutcome& report, bool preview) {
 client::WholeRequest WholeDialog::request(bool preview) const {
     client::WholeRequest asked{m_xid, m_outcome == events::Outcome::commit, preview, m_shown.forces};
     asked.closes = m_closes;
+    if (!preview) asked.after_rollback = afterRollback(m_afterRollback);
     m_context.session->sign(asked, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
     asked.informed = m_informed->text().trimmed().toStdString();
     return asked;
@@ -174,6 +182,7 @@ void WholeDialog::carryOut() {
     };
     m_context.executor->run(this, windowTitle(), call, [this](const base::Result<view::WholeOutcome>& answer) {
         setBusy(false);
+        emit m_context.selection->storyOutdated();
         if (answer) return showResult(*answer);
         const base::Error& error = answer.error();
         const bool unknown = error.code == base::ErrorCode::deadline_exceeded || error.code == base::ErrorCode::unavailable;
@@ -190,6 +199,7 @@ void WholeDialog::carryOut() {
 void WholeDialog::showResult(const view::WholeOutcome& result) {
     showBanks(result, false);
     for (QLineEdit* field : findChildren<QLineEdit*>()) field->setEnabled(false);
+    if (m_afterRollback) m_afterRollback->setEnabled(false);
     m_remark->setText(!result.refusal.empty() ? tr("Stopped: %1.").arg(feed::localized(result.refusal))
                       : !result.way.empty()
                           ? tr("Not finished. The intent is logged, and the cluster completes it unless the evidence changes.") +
@@ -197,6 +207,8 @@ void WholeDialog::showResult(const view::WholeOutcome& result) {
                       : m_closes       ? tr("Done. The case is closed.")
                       : m_shown.forces ? tr("Done. The decision is still unknown, so the customer must not pay again yet.")
                                        : tr("Done. Nothing was forced."));
+    if (afterRollback(m_afterRollback) == events::AfterRollback::cancel)
+        m_remark->setText(m_remark->text() + u' ' + tr("No new attempt can be paid."));
     m_remark->show();
     setActButton(actButton()->text(), false);
     actButton()->setEnabled(false);

@@ -4,12 +4,14 @@
 #include <QLineEdit>
 #include <QVBoxLayout>
 #include <algorithm>
+#include <ranges>
 
 #include "base/written_amount.h"
 #include "client/api/closing_calls.h"
 #include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/money/account_changes.h"
 #include "ui/widgets/controls.h"
 #include "view/fold/accounts/account_choice.h"
 
@@ -182,6 +184,20 @@ FreezeAccountDialog::FreezeAccountDialog(const feed::Context& context, const vie
     addWords(frozen ? tr("The account will be able to send and receive payments again.")
                     : tr("The account will neither send nor receive payments until it is unfrozen. Payments in progress will still "
                          "finish, but later card captures may fail."));
+    if (frozen) {
+        auto* changes = new AccountChanges(context, this);
+        connect(changes, &AccountChanges::changed, this, [this, changes, context, words = addWords(tr("It is not known who froze it."))] {
+            QStringList lines{tr("Latest changes to the account:")};
+            for (const view::GivenOrder& change : changes->all() | std::views::take(3))
+                lines << tr("%1, %2, by %3: %4")
+                                 .arg(feed::datedText(change.hlc, context.session->zone(), feed::Precision::Minutes),
+                                      feed::localized(change.action), feed::qs(change.actor), feed::localized(change.reason)) +
+                             (change.ticket.empty() ? QString() : QStringLiteral(" (%1)").arg(feed::qs(change.ticket)));
+            if (!changes->all().empty()) words->setText(lines.join(u'\n'));
+            fitHeight();
+        });
+        changes->show(row);
+    }
     addReasonAndAction(frozen ? tr("Unfreeze account") : tr("Freeze account"));
     events::AccountSettings settings;
     settings.state = frozen ? AccountState::open : AccountState::frozen;

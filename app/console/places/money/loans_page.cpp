@@ -8,7 +8,7 @@
 
 #include "client/api/closing_calls.h"
 #include "client/books/loans.h"
-#include "feed/actions/cancel_scheduled.h"
+#include "feed/actions/cancel_payment.h"
 #include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"

@@ -3,9 +3,10 @@
 
 #include <QVBoxLayout>
 
-#include "feed/actions/cancel_scheduled.h"
+#include "feed/actions/cancel_payment.h"
 #include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
+#include "feed/actions/support_requests.h"
 #include "feed/text/wording.h"
 #include "places/money/scheduled_rows.h"
 #include "ui/theme/metrics.h"
@@ -101,10 +102,8 @@ void ScheduledPage::showList() {
 }
 
 QString ScheduledPage::whyNotWithdraw() const {
-    const QString why = feed::whyNoOrder(m_context, &view::Person::submit);
+    const QString why = feed::whyNoRequest(m_context);
     const auto row = m_chosen.empty() ? std::nullopt : m_context.feed->view().scheduled(m_chosen);
-    if (why.isEmpty() && row && !row->over && row->payment()->recurrence && row->payment()->recurrence->is_loan())
-        return m_context.session->whyNot(&view::Person::accounts);
     return why.isEmpty() && (!row || row->over) ? tr("Select a payment that is still scheduled") : why;
 }
 
@@ -117,7 +116,7 @@ void ScheduledPage::withdraw() {
     const auto row = m_context.feed->view().scheduled(m_chosen);
     if (!row || row->over) return;
     m_table->letGo();  // the list shows what comes of it
-    feed::askToCancel(m_context, *row->payment(), row->due(), this);
+    feed::askToCancel(m_context, view::request_row(*row), this);
 }
 
 bool ScheduledPage::focusFilter() {

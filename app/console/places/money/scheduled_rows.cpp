@@ -2,8 +2,10 @@
 #include "places/money/scheduled_rows.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "feed/text/days.h"
 #include "feed/text/localized.h"
 #include "feed/text/series_words.h"
@@ -48,7 +50,7 @@ widgets::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
 }  // namespace
 
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
-                            const widgets::ChosenSort& sort) {
+                            const widgets::ChosenSort& sort, const std::set<std::string>& cancelled) {
     ScheduledList list;
     list.filtered = !filter.empty();
     const auto wanted = view::Filter::parse(filter, view::Scope::payments);
@@ -61,7 +63,8 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
     about.now_hlc = now_ns;
     about.zone = zone;
     for (auto& row : view.scheduled())
-        if (!row.over && (wanted->empty() || wanted->matches(*view::request_row(row), about))) list.rows.push_back(std::move(row));
+        if (!row.over && !cancelled.contains(row.key()) && (wanted->empty() || wanted->matches(*view::request_row(row), about)))
+            list.rows.push_back(std::move(row));
     if (sort) {
         widgets::Sorting<std::int32_t> sorting;
         for (const auto& row : list.rows) {
@@ -86,6 +89,7 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
 ScheduledRows::ScheduledRows(const feed::Context& context, QObject* parent) : SortedModel(parent), m_context(context) {
     m_columns = describe();
     connect(context.session, &feed::Session::preferencesChanged, this, &ScheduledRows::repaint);
+    connect(context.selection, &feed::Selection::storyOutdated, this, [this] { setFilter(m_filter); });
 }
 
 void ScheduledRows::setFilter(const QString& filter) {
@@ -122,9 +126,10 @@ void ScheduledRows::ask() {
     }
     m_asking = true;
     auto work = [view = m_context.feed->view(), filter = m_filter.toStdString(), now = m_context.feed->nowHlc(),
-                 zone = feed::clockOf(m_context.session->zone()),
-                 sort = m_sort] { return std::make_shared<const ScheduledList>(listScheduled(view, filter, now, zone, sort)); };
-    m_context.executor->background(this, {}, work, [this](const std::shared_ptr<const ScheduledList>& list) {
+                 zone = feed::clockOf(m_context.session->zone()), sort = m_sort](const std::set<std::string>& cancelled) {
+        return std::make_shared<const ScheduledList>(listScheduled(view, filter, now, zone, sort, cancelled));
+    };
+    const auto done = [this](const std::shared_ptr<const ScheduledList>& list) {
         m_asking = false;
         if (m_held && !m_wanted) {
             m_next = list;
@@ -136,7 +141,19 @@ void ScheduledRows::ask() {
             ask();
         else
             m_wanted = false;
-    });
+    };
+    const auto isAway = [](const view::NodeRow& node) { return node.coordinator && node.state != view::NodeState::up; };
+    if (!m_context.feed->actable() || !m_context.executor->hasClient() || std::ranges::none_of(m_context.feed->view().nodes(), isAway))
+        return m_context.executor->background(
+            this, {}, [work] { return work({}); }, done);
+    // A coordinator withdraws a cancelled payment only when it returns. Until then, only the service knows.
+    const auto ask = [work](client::OperatorClient& client) -> base::Result<std::shared_ptr<const ScheduledList>> {
+        std::set<std::string> cancelled;
+        if (const auto ended = client.scheduled("state:withdrawn", std::numeric_limits<std::size_t>::max()))
+            for (const client::ParkedPayment& one : ended->payments) cancelled.insert(one.payment->idempotency_key);
+        return work(cancelled);
+    };
+    m_context.executor->run(this, {}, ask, [done, shown = m_list](const auto& list) { done(list ? *list : shown); });
 }
 
 void ScheduledRows::setHeld(bool held) {

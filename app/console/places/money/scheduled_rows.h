@@ -3,6 +3,7 @@
 // them, using the common fold and filter language. When sorted by a column, the list has no headings and each row shows its date.
 #pragma once
 #include <memory>
+#include <set>
 
 #include "feed/stream/place.h"
 #include "ui/widgets/sorted_model.h"
@@ -23,7 +24,7 @@ struct ScheduledList {
     QString problem;  // of the filter
 };
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
-                            const widgets::ChosenSort& sort = {});
+                            const widgets::ChosenSort& sort = {}, const std::set<std::string>& cancelled = {});
 
 class ScheduledRows : public widgets::SortedModel<widgets::TextColumn<view::ScheduledRow>> {
     Q_OBJECT

@@ -9,6 +9,7 @@
 #include "base/written_amount.h"
 #include "client/api/operator_client.h"
 #include "feed/actions/doubts.h"
+#include "feed/actions/support_requests.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/types/request_limits.h"
@@ -74,7 +75,11 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     body()->addWidget(m_legs);
     m_words = addWords({});
     m_words->setObjectName(QStringLiteral("follow.fees"));
-    setActButton(feed::localized(types::title(m_type.name)));
+    if (!context.session->whyNot(&view::Person::submit).isEmpty()) {
+        m_reason = addField(tr("Reason for the approver"));
+        m_reason->setObjectName(QStringLiteral("follow.reason"));
+    }
+    setActButton(m_reason ? tr("Request approval") : feed::localized(types::title(m_type.name)), !m_reason);
     for (QLineEdit* field : {m_amount, m_code})
         if (field) connect(field, &QLineEdit::textChanged, this, &FollowDialog::review);
     connect(this, &DialogFrame::acted, this, [this] { carryOut(); });
@@ -147,6 +152,12 @@ void FollowDialog::review() {
 void FollowDialog::carryOut(const std::string& answeredKey) {
     const auto payment = wanted();
     if (!payment) return;
+    if (m_reason) {
+        const events::SupportRequest asked{
+            .payment = payment->follows, .type = payment->type, .amount = payment->amount, .reason_code = payment->reason_code};
+        feed::requestApproval(m_context, asked, m_reason->text().trimmed().toStdString(), {}, parentWidget());
+        return accept();
+    }
     setBusy(true, tr("Submitting"));
     m_context.executor->run(
         this, tr("submit the payment"),

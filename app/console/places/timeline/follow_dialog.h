@@ -14,6 +14,7 @@ class LegsPreview;
 QString doneText(const events::Payment& payment);  // "captured 80.00 EUR", "returned 120.00 EUR (AC04)"
 QString reasonCodeText(const std::string& code);   // "AC04, the account is closed"
 
+// A user who may not submit payments requests approval instead.
 class FollowDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:
@@ -33,6 +34,7 @@ class FollowDialog : public widgets::DialogFrame {
     client::ChainedPayment m_before;
     types::Type m_type;
     QLineEdit *m_amount = nullptr, *m_code = nullptr;  // null: this type does not ask for it
+    QLineEdit* m_reason = nullptr;                     // only for a request
     LegsPreview* m_legs;
     widgets::TextLabel* m_words;
 };

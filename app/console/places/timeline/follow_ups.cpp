@@ -8,6 +8,7 @@
 
 #include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
+#include "feed/actions/support_requests.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/types/type.h"
@@ -32,6 +33,11 @@ void clearLine(QLayout* line) {
         if (item->widget()) item->widget()->hide(), item->widget()->deleteLater();
         delete item;
     }
+}
+
+QString whyNotFollow(const feed::Context& context, const std::string& type) {
+    const bool givesBack = type == "return" || type == "refund" || type == "card-release";
+    return givesBack ? feed::whyNoRequest(context) : feed::whyNoOrder(context, &view::Person::submit);
 }
 
 using Chain = std::vector<client::ChainedPayment>;
@@ -220,20 +226,21 @@ void FollowUps::showButtons() {
             if (!canFollow(*payment, type)) offered.emplace_back(paid->xid, type);
     if (payment)
         for (const std::string& type : payment->types) offered.emplace_back(m_xid, type);
-    const QString whyNot = feed::whyNoOrder(m_context, &view::Person::submit);
-    if (offered != m_offered) {
+    const bool requests = !m_context.session->whyNot(&view::Person::submit).isEmpty();
+    if (std::exchange(m_requests, requests) != requests || offered != m_offered) {
         emit buttonsChanging();
         clearLine(m_row);
         for (const auto& offer : offered) {
             // Returning a refund debits the customer, so the label must not suggest a credit.
             const bool undoes = offer.first == m_xid && offer.second == "return" && payment->payment->type == "refund";
             const QString words = undoes                           ? tr("Reverse this refund")
-                                  : offer.second == "return"       ? tr("Return payment")
-                                  : offer.second == "refund"       ? tr("Refund payment")
+                                  : offer.second == "return"       ? (requests ? tr("Request return") : tr("Return payment"))
+                                  : offer.second == "refund"       ? (requests ? tr("Request refund") : tr("Refund payment"))
                                   : offer.second == "card-capture" ? tr("Capture funds")
                                                                    : feed::localized(types::title(offer.second));
             auto* button = widgets::secondaryButton(tr("%1...").arg(words), m_buttons, true);
             button->setObjectName(QStringLiteral("follow.") + qs(offer.second));
+            button->setProperty("type", qs(offer.second));
             connect(button, &QPushButton::clicked, this, [this, offer] {
                 for (const auto& one : m_chain)
                     if (one.xid == offer.first) return begin(one, offer.second);
@@ -243,12 +250,13 @@ void FollowUps::showButtons() {
         }
         m_offered = offered;
     }
-    for (auto* button : m_buttons->findChildren<QPushButton*>()) feed::allow(button, whyNot);
+    for (auto* button : m_buttons->findChildren<QPushButton*>())
+        feed::allow(button, whyNotFollow(m_context, button->property("type").toString().toStdString()));
 }
 
 // Queries the cluster, because the chain is not loaded yet when the user comes from another view.
 void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
-    if (const QString why = feed::whyNoOrder(m_context, &view::Person::submit); !why.isEmpty()) return m_context.navigator->say(why, true);
+    if (const QString why = whyNotFollow(m_context, type); !why.isEmpty()) return m_context.navigator->say(why, true);
     m_context.executor->run(
         this, {}, [xid](client::OperatorClient& c) { return client::chain_of(c, xid); },
         [this, xid, type](const base::Result<Chain>& chain) {

@@ -42,7 +42,8 @@ class FollowUps : public QWidget {
     feed::Context m_context;
     base::Xid m_xid;
     bool m_paid = false;
-    bool m_opening = false;  // a dialog's payment type is being fetched
+    bool m_requests = false;  // The buttons request approval, because the user may not submit payments.
+    bool m_opening = false;   // a dialog's payment type is being fetched
     std::vector<client::ChainedPayment> m_chain;
     std::vector<std::pair<base::Xid, std::string>> m_offered;  // which payment a button continues, and by which type
     std::uint64_t m_begun = 0;                                 // the number of payments in the view already checked

@@ -5,7 +5,10 @@
 #include <algorithm>
 #include <optional>
 
+#include "client/api/payment_calls.h"
 #include "events/note_facts.h"
+#include "feed/actions/may_order.h"
+#include "feed/actions/support_requests.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/desk/request_box.h"
@@ -63,6 +66,7 @@ ApprovalNotifier::ApprovalNotifier(const feed::Context& context, Notifications* 
         showAwaited(toApprove);
         followMine(toApprove);
     });
+    connect(context.selection, &feed::Selection::storyOutdated, this, [this] { m_poller.replace(); });
 }
 
 void ApprovalNotifier::showAwaited(const Payments& toApprove) {
@@ -83,7 +87,22 @@ void ApprovalNotifier::showAwaited(const Payments& toApprove) {
                                  .arg(qs(request.asked_by), desk::wantedText(now, request), feed::referenceText(*payment),
                                       qs(request.reason).simplified())});
         }
+    m_poller.poll();
+    for (const view::OpenRequest& request : m_supportRequests)
+        if (feed::whyNoAnswerTo(m_context, request.note, true).isEmpty())
+            lines.push_back({request.note.hlc,
+                             {request.payment->xid},
+                             tr("%1: %2").arg(feed::referenceText(*request.payment), feed::requestText(request.note).simplified())});
     m_notifications->setAwaited(std::move(lines));
+}
+
+void ApprovalNotifier::askForSupportRequests() {
+    if (!feed::whyNoOrder(m_context, &view::Person::approve).isEmpty()) return;
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& client) { return client::open_requests(client); },
+        m_poller.call([this](const base::Result<view::OpenRequests>& open) {
+            if (open) m_supportRequests = open->requests;
+        }));
 }
 
 // Restores the requests that were pending at the end of this user's last session.

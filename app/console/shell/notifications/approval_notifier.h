@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Notifications for four-eyes approval. An approver is notified of each request for a forced outcome, and the requester of the answer and
+// Notifications for four-eyes approval. An approver is notified of each request, and whoever asked to force an outcome of the answer and
 // its reason. Each start notifies of open requests and of answers that came while the console was closed. The audit log supplies requests
 // that were made in a terminal meanwhile, up to a week back at the first start. GUI thread.
 #pragma once
@@ -8,7 +8,9 @@
 #include <set>
 #include <utility>
 
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
+#include "view/queries/payment_story.h"
 
 namespace indoubt::console::shell {
 
@@ -24,6 +26,7 @@ class ApprovalNotifier : public QObject {
     using Met = std::set<std::pair<base::Xid, std::int64_t>>;
     using Payments = std::vector<view::TransactionPtr>;  // open payments with a pending request
     void showAwaited(const Payments& toApprove);
+    void askForSupportRequests();
     void followMine(const Payments& toApprove);
     void recallMine();
     void askForOlder();
@@ -34,6 +37,8 @@ class ApprovalNotifier : public QObject {
 
     feed::Context m_context;
     Notifications* m_notifications;
+    feed::Poller m_poller{5000, [this] { askForSupportRequests(); }};
+    std::vector<view::OpenRequest> m_supportRequests;
     base::Xid m_open;         // the payment that the Desk showed at the last check
     QString m_key;            // the settings key for this user's requests on this cluster
     Asked m_asked;            // this user's unanswered requests, as of the last check

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/dialog_frame.h"
 
+#include <QComboBox>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -19,6 +20,7 @@
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/environment_band.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/tab_order.h"
 
@@ -170,6 +172,18 @@ QLineEdit* DialogFrame::addField(const QString& label, bool required) {
     return field;
 }
 
+QComboBox* DialogFrame::addChoice(const QString& label, const QStringList& items, const QString& about) {
+    if (!about.isEmpty()) addWords(about);
+    QComboBox* choice = addControl(buttonText(label), comboBox("dialog.choice", label, this));
+    choice->setPlaceholderText(tr("Choose"));
+    choice->addItems(items);
+    choice->setCurrentIndex(-1);
+    m_needs.append(Need{choice, QString()});
+    connect(choice, &QComboBox::currentIndexChanged, this, &DialogFrame::review);
+    review();
+    return choice;
+}
+
 QLineEdit* DialogFrame::addTypeToContinue(const QString& label, const QString& expected, std::function<bool(const QString&)> means) {
     QLineEdit* field = addField(label, false);
     field->setPlaceholderText(tr("type %1").arg(expected));
@@ -249,7 +263,8 @@ void DialogFrame::setBusy(bool busy, const QString& words) {
 }
 
 bool DialogFrame::Need::met() const {
-    const QString text = field->text().trimmed();
+    if (const auto* choice = qobject_cast<const QComboBox*>(field)) return choice->currentIndex() >= 0;
+    const QString text = static_cast<const QLineEdit*>(field)->text().trimmed();
     return expected.isEmpty() ? !text.isEmpty() : text == expected || (means && means(text));
 }
 

@@ -10,6 +10,7 @@
 #include "ui/theme/glyphs.h"
 #include "ui/widgets/typed_text.h"
 
+class QComboBox;
 class QLineEdit;
 class QPushButton;
 class QHBoxLayout;
@@ -43,6 +44,8 @@ class DialogFrame : public QDialog {
         addLabelled(labelled(label, control));
         return control;
     }
+    // The action needs one of the items, and none is chosen at first. `about` is a paragraph above it.
+    QComboBox* addChoice(const QString& label, const QStringList& items, const QString& about = {});
     // "Type the amount to continue": `expected`, "1,200.00", or whatever else `means` the same.
     QLineEdit* addTypeToContinue(const QString& label, const QString& expected, std::function<bool(const QString&)> means = {});
     void setSafeButton(const QString& label);                                           // "Keep waiting"
@@ -80,7 +83,7 @@ class DialogFrame : public QDialog {
     void review();
     void moveOn();
     struct Need {
-        QLineEdit* field;
+        QWidget* field;    // a QLineEdit or a QComboBox
         QString expected;  // empty: anything
         std::function<bool(const QString&)> means = {};
         bool met() const;

@@ -11,8 +11,8 @@
 #include "feed/queries/vote_time.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/facts_list.h"
-#include "places/desk/force_dialog.h"
 #include "places/desk/many_pane.h"
+#include "places/desk/whole_dialog.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/labels.h"
@@ -63,7 +63,7 @@ class DeskGivesUpTest : public QObject {
         auto* abort = pane.findChild<QPushButton*>(QStringLiteral("act.%1").arg(int(desk::Act::AbortAtCoordinator)));
         QVERIFY(abort);
         abort->click();
-        const auto* dialog = pane.findChild<desk::AbortDialog*>();
+        const auto* dialog = pane.findChild<desk::WholeDialog*>();
         QVERIFY(dialog);
         QVERIFY2(wordsOf(dialog).contains(QStringLiteral("If votes are missing 12 s after a payment started")),
                  qPrintable(wordsOf(dialog)));

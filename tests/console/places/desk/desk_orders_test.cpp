@@ -139,25 +139,25 @@ class DeskOrdersTest : public QObject {
         QTest::addColumn<int>("act");
         QTest::newRow("compensate") << int(Act::Compensate);
         QTest::newRow("forget") << int(Act::Forget);
-        QTest::newRow("abort") << int(Act::AbortAtCoordinator);
     }
     void what_is_confirmed_is_carried_out_though_another_payment_is_selected_meanwhile() {
         QFETCH(int, act);
         const Act asked = static_cast<Act>(act);
-        auto made = asked == Act::AbortAtCoordinator ? collecting() : damaged();
+        auto made = damaged();
         AtDesk here(*made);
         const base::Xid meant = made->xid();
+        QVERIFY(here.commands->run(QStringLiteral("payment.banks")));
         QVERIFY(here.press(asked, asked == Act::Forget ? QStringLiteral(".A") : QString()));
         made->pay("INV-2043");
         here.show({made->takeEvents(), made->xid(), 0});
         QVERIFY(here.selection->xid() != meant);
         QSignalSpy said(here.navigator.get(), &feed::Navigator::noticeRequested);
-        QVERIFY(asked == Act::Compensate ? here.confirm<desk::CompensateDialog>("compensateReason") : asked == Act::Forget ? here.confirm<desk::ForgetDialog>("forgetReason") : here.confirm<desk::AbortDialog>("abortReason"));
+        QVERIFY(asked == Act::Compensate ? here.confirm<desk::CompensateDialog>("compensateReason") : here.confirm<desk::ForgetDialog>("forgetReason"));
         QTRY_COMPARE(here.cluster->taken().size(), std::size_t(1));
         const auto order = here.cluster->taken().front();
         QCOMPARE(order.xid, meant);
         QCOMPARE(order.reason, std::string("customer waits"));
-        QVERIFY(order.action == (asked == Act::Compensate ? Action::compensate : asked == Act::Forget ? Action::forget : Action::abort));
+        QVERIFY(order.action == (asked == Act::Compensate ? Action::compensate : Action::forget));
         QTRY_COMPARE(said.size(), 1);  // and what came of it is told, with the payment's name
         QVERIFY2(said[0][0].toString().startsWith(QStringLiteral("INV-2042: done")), qPrintable(said[0][0].toString()));
     }
