@@ -171,7 +171,19 @@
     </message>
 </context>
 <context>
-    <name>CancelScheduled</name>
+    <name>CancelDialog</name>
+    <message>
+        <source>Cancel %1</source>
+        <translation>取消 %1</translation>
+    </message>
+    <message>
+        <source>Keep loan</source>
+        <translation>保留贷款</translation>
+    </message>
+    <message>
+        <source>Cancel loan</source>
+        <translation>取消贷款</translation>
+    </message>
     <message>
         <source>cancel the payment</source>
         <translation>取消支付</translation>
@@ -181,36 +193,44 @@
         <translation>支付未能取消。%1</translation>
     </message>
     <message>
-        <source>%1 was cancelled and will not be paid.</source>
-        <translation>%1 已取消，不会再支付。</translation>
+        <source>What to cancel</source>
+        <translation>取消范围</translation>
     </message>
     <message>
-        <source>Cancel %1</source>
-        <translation>取消 %1</translation>
+        <source>Only this payment; the standing order continues</source>
+        <translation>仅此笔支付，定期支付继续</translation>
     </message>
     <message>
-        <source>The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.</source>
-        <translation>%2 向 %3 支付 %1，预约于 %4 执行。取消后将不再支付。该支付未冻结任何资金。</translation>
+        <source>The whole standing order</source>
+        <translation>整个定期支付</translation>
     </message>
     <message>
         <source>All later payments of this standing order or loan are cancelled too.</source>
         <translation>该定期支付或贷款的所有后续支付也将一并取消。</translation>
     </message>
     <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
         <source>Keep payment</source>
         <translation>保留支付</translation>
     </message>
     <message>
-        <source>Cancel payment</source>
-        <translation>取消支付</translation>
+        <source>The payment of %1 from %2 to %3 is scheduled for %4. No money is on hold for it.</source>
+        <translation>%2 向 %3 支付的 %1 预约于 %4，目前未冻结任何资金。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3.</source>
+        <translation>%2 向 %3 支付 %1。</translation>
+    </message>
+    <message>
+        <source>You may not cancel this payment, so an approver is asked. Until then, it can still be paid.</source>
+        <translation>您无权取消这笔支付，因此将提交审批。在获批之前，它仍可能被支付。</translation>
+    </message>
+    <message>
+        <source>A cancellation is permanent. No schedule, repeated request or import pays this payment afterwards.</source>
+        <translation>取消是永久性的。此后，预约、重复请求或导入都不会再支付这笔款项。</translation>
+    </message>
+    <message>
+        <source>The open attempt is rolled back if that is safe. Otherwise it may still commit, and you are told so.</source>
+        <translation>如果安全，进行中的尝试将被回滚；否则它仍可能提交，届时会告知您。</translation>
     </message>
     <message>
         <source>Calculating the interest...</source>
@@ -221,12 +241,56 @@
         <translation>取消贷款将核销其利息，但金额未知。%1</translation>
     </message>
     <message>
-        <source>Keep loan</source>
-        <translation>保留贷款</translation>
+        <source>Reason</source>
+        <translation>原因</translation>
     </message>
     <message>
-        <source>Cancel loan</source>
-        <translation>取消贷款</translation>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Only this payment</source>
+        <translation>仅此支付</translation>
+    </message>
+    <message>
+        <source>The other payments of its file cannot be listed. %1</source>
+        <translation>无法列出同一文件中的其他支付。%1</translation>
+    </message>
+    <message>
+        <source>All %1 unpaid payments of %2 for %3: %4</source>
+        <translation>%2 中 %3 的全部 %1 笔未付支付：%4</translation>
+    </message>
+    <message>
+        <source>Request cancellation</source>
+        <translation>申请取消</translation>
+    </message>
+    <message>
+        <source>Cancel %1 payments</source>
+        <translation>取消 %1 笔支付</translation>
+    </message>
+    <message>
+        <source>Cancel payment</source>
+        <translation>取消支付</translation>
+    </message>
+    <message>
+        <source>%1 cancelled, %2 still cancelling, %3 too late.</source>
+        <translation>%1 笔已取消，%2 笔仍在取消中，%3 笔已来不及取消。</translation>
+    </message>
+    <message>
+        <source>%1 was cancelled and will not be paid.</source>
+        <translation>%1 已取消，不会再支付。</translation>
+    </message>
+    <message>
+        <source>It is too late to cancel %1. %2</source>
+        <translation>已来不及取消 %1。%2</translation>
+    </message>
+    <message>
+        <source>%1 is not cancelled yet. %2</source>
+        <translation>%1 尚未取消。%2</translation>
+    </message>
+    <message>
+        <source>The others may not be cancelled. %1</source>
+        <translation>其余支付可能未被取消。%1</translation>
     </message>
 </context>
 <context>
@@ -2719,6 +2783,53 @@
     </message>
 </context>
 <context>
+    <name>SupportRequests</name>
+    <message>
+        <source>request approval</source>
+        <translation>请求审批</translation>
+    </message>
+    <message>
+        <source>Approval requested. %1</source>
+        <translation>已请求审批。%1</translation>
+    </message>
+    <message>
+        <source>%1 requests approval to %2. Reason: %3</source>
+        <translation>%1 请求审批：%2。原因：%3</translation>
+    </message>
+    <message>
+        <source>You cannot approve your own request.</source>
+        <translation>您不能批准自己的请求。</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>批准</translation>
+    </message>
+    <message>
+        <source>Withdraw</source>
+        <translation>撤回</translation>
+    </message>
+    <message>
+        <source>Decline</source>
+        <translation>驳回</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Ticket: %1</source>
+        <translation>工单：%1</translation>
+    </message>
+    <message>
+        <source>It is carried out at once. Both names are recorded in the audit log.</source>
+        <translation>批准后立即执行。双方的姓名都会记入审计日志。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+</context>
+<context>
     <name>ThresholdDialog</name>
     <message>
         <source>Set the approval threshold</source>
@@ -4384,10 +4495,6 @@
         <translation>减少 %1</translation>
     </message>
     <message>
-        <source>Abort at %1...</source>
-        <translation>在 %1 中止…</translation>
-    </message>
-    <message>
         <source>Ask %1 to vote NO...</source>
         <translation>要求 %1 投 NO…</translation>
     </message>
@@ -4504,10 +4611,6 @@
         <translation>重启协调者</translation>
     </message>
     <message>
-        <source>%1 awaiting approval.</source>
-        <translation>%1 笔等待审批。</translation>
-    </message>
-    <message>
         <source>%1 skipped.</source>
         <translation>%1 笔已跳过。</translation>
     </message>
@@ -4519,28 +4622,29 @@
         <source>keeps no decision</source>
         <translation>未保留决定</translation>
     </message>
-</context>
-<context>
-    <name>indoubt::console::desk::AbortDialog</name>
     <message>
-        <source>Abort at the coordinator</source>
-        <translation>由协调者中止</translation>
+        <source>Roll back...</source>
+        <translation>回滚…</translation>
     </message>
     <message>
-        <source>The coordinator is still collecting votes for %1. It will decide ABORT and every branch will roll back. Nothing is forced and no money moves.</source>
-        <translation>协调者仍在收集 %1 的投票。它将决定 ABORT，所有分支随之回滚。不会强制结果，也不会发生资金变动。</translation>
+        <source>The case closes by itself.</source>
+        <translation>该案件将自动结案。</translation>
     </message>
     <message>
-        <source>Reason</source>
-        <translation>理由</translation>
+        <source>%1 sent for approval.</source>
+        <translation>%1 笔已提交审批。</translation>
     </message>
     <message>
-        <source>Keep waiting</source>
-        <translation>继续等待</translation>
+        <source>After the rollback</source>
+        <translation>回滚之后</translation>
     </message>
     <message>
-        <source>Abort</source>
-        <translation>中止</translation>
+        <source>Cancel permanently</source>
+        <translation>永久取消</translation>
+    </message>
+    <message>
+        <source>End only the attempt</source>
+        <translation>仅结束本次尝试</translation>
     </message>
 </context>
 <context>
@@ -4592,10 +4696,6 @@
     <message>
         <source>%1 ...</source>
         <translation>%1…</translation>
-    </message>
-    <message>
-        <source>Abort at the coordinator</source>
-        <translation>由协调者中止</translation>
     </message>
     <message>
         <source>The decision is known: deliver it instead</source>
@@ -4828,6 +4928,10 @@
     <message>
         <source>Approval requested. Nothing changes until another user approves it.</source>
         <translation>已申请审批。在另一位用户批准之前不会有任何变化。</translation>
+    </message>
+    <message>
+        <source>It is the next step</source>
+        <translation>这是下一步操作</translation>
     </message>
 </context>
 <context>
@@ -6464,6 +6568,22 @@
         <source>Remark of the submitter: %1</source>
         <translation>提交者的备注：%1</translation>
     </message>
+    <message>
+        <source>Approve the request...</source>
+        <translation>批准请求…</translation>
+    </message>
+    <message>
+        <source>Decline the request...</source>
+        <translation>驳回请求…</translation>
+    </message>
+    <message>
+        <source>Request cancellation...</source>
+        <translation>申请取消…</translation>
+    </message>
+    <message>
+        <source>Withdraw the request...</source>
+        <translation>撤回请求…</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::PaymentPage</name>
@@ -6903,6 +7023,10 @@
         <source>Other queues</source>
         <translation>其他队列</translation>
     </message>
+    <message>
+        <source>%1, and 1 that has left</source>
+        <translation>%1，另有 1 笔已离开队列</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::RefuseDialog</name>
@@ -7056,6 +7180,65 @@
     <message>
         <source>Heuristic damage: %1.</source>
         <translation>启发式不一致：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::RequestList</name>
+    <message>
+        <source>Support requests</source>
+        <translation>客服请求</translation>
+    </message>
+    <message>
+        <source>requested</source>
+        <translation>申请时间</translation>
+    </message>
+    <message>
+        <source>by</source>
+        <translation>申请人</translation>
+    </message>
+    <message>
+        <source>action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Show payment</source>
+        <translation>查看支付</translation>
+    </message>
+    <message>
+        <source>Decline...</source>
+        <translation>驳回…</translation>
+    </message>
+    <message>
+        <source>Approve...</source>
+        <translation>批准…</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>No request is open.</source>
+        <translation>没有待处理的请求。</translation>
+    </message>
+    <message>
+        <source>no request is selected</source>
+        <translation>未选择请求</translation>
+    </message>
+    <message>
+        <source>Withdraw...</source>
+        <translation>撤回…</translation>
     </message>
 </context>
 <context>
@@ -7373,6 +7556,10 @@
     <message>
         <source>Done. The case is closed.</source>
         <translation>完成。已结案。</translation>
+    </message>
+    <message>
+        <source>No new attempt can be paid.</source>
+        <translation>新的尝试不会再被支付。</translation>
     </message>
 </context>
 <context>
@@ -10659,6 +10846,18 @@
         <source>The account will neither send nor receive payments until it is unfrozen. Payments in progress will still finish, but later card captures may fail.</source>
         <translation>解冻之前，该账户既不能付款也不能收款。进行中的支付仍会完成，但之后的银行卡请款可能失败。</translation>
     </message>
+    <message>
+        <source>It is not known who froze it.</source>
+        <translation>不知道是谁冻结了该账户。</translation>
+    </message>
+    <message>
+        <source>Latest changes to the account:</source>
+        <translation>该账户最近的变更：</translation>
+    </message>
+    <message>
+        <source>%1, %2, by %3: %4</source>
+        <translation>%1，%2，操作人 %3：%4</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::ImportAccountsDialog</name>
@@ -13227,6 +13426,10 @@
         <source>Your request to %1 for %2 has expired because the evidence changed: %3</source>
         <translation>您的请求已过期：%1（%2）。证据已变化：%3</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::BackupDialog</name>
@@ -13743,10 +13946,6 @@
         <translation>不会强制结果</translation>
     </message>
     <message>
-        <source>safe while votes are being collected</source>
-        <translation>在收集投票期间可安全执行</translation>
-    </message>
-    <message>
         <source>%1 crashed. Writes that were not on disk are lost.</source>
         <translation>%1 已崩溃，未落盘的写入已丢失。</translation>
     </message>
@@ -13859,10 +14058,6 @@
         <translation>此集群不允许注入故障</translation>
     </message>
     <message>
-        <source>its status is %1</source>
-        <translation>其状态为%1</translation>
-    </message>
-    <message>
         <source>remove faults</source>
         <translation>移除故障</translation>
     </message>
@@ -13881,10 +14076,6 @@
     <message>
         <source>about the selected payment</source>
         <translation>关于所选支付</translation>
-    </message>
-    <message>
-        <source>Abort at the coordinator...</source>
-        <translation>在协调者处中止…</translation>
     </message>
     <message>
         <source>the node is neither suspended nor drained</source>
@@ -17751,6 +17942,14 @@
         <source>A reason code has four letters or digits, such as AC04.</source>
         <translation>原因代码由四个字母或数字组成，如 AC04。</translation>
     </message>
+    <message>
+        <source>Reason for the approver</source>
+        <translation>给审批人的原因</translation>
+    </message>
+    <message>
+        <source>Request approval</source>
+        <translation>请求审批</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::timeline::FollowUps</name>
@@ -17797,6 +17996,14 @@
     <message>
         <source>%1 reserved</source>
         <translation>已冻结 %1</translation>
+    </message>
+    <message>
+        <source>Request return</source>
+        <translation>申请退汇</translation>
+    </message>
+    <message>
+        <source>Request refund</source>
+        <translation>申请退款</translation>
     </message>
 </context>
 <context>
@@ -20396,6 +20603,10 @@
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Choose</source>
+        <translation>请选择</translation>
     </message>
 </context>
 <context>

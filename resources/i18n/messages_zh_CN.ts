@@ -128,6 +128,10 @@
         <translation>协调者 %1</translation>
     </message>
     <message>
+        <source>Unless they are cancelled, a repeated request or import pays them.</source>
+        <translation>除非将其取消，否则重复请求或再次导入都会支付这些款项。</translation>
+    </message>
+    <message>
         <source>finished earlier</source>
         <translation>此前已结束</translation>
     </message>
@@ -1444,6 +1448,10 @@
         <translation>允许同名但无关的事务得到相反的结果</translation>
     </message>
     <message>
+        <source>Also pay rows that were cancelled</source>
+        <translation>同时支付已取消的行</translation>
+    </message>
+    <message>
         <source>%1 ns</source>
         <translation>%1 ns</translation>
     </message>
@@ -1908,6 +1916,14 @@
         <translation>不同的请求使用了批次标识 %1；请逐一处理</translation>
     </message>
     <message>
+        <source>it is already paid</source>
+        <translation>它已支付</translation>
+    </message>
+    <message>
+        <source>it was interrupted</source>
+        <translation>操作被中断</translation>
+    </message>
+    <message>
         <source>They are retried automatically within seconds.</source>
         <translation>几秒内将自动重试。</translation>
     </message>
@@ -2092,6 +2108,10 @@
         <translation>已完成</translation>
     </message>
     <message>
+        <source>Unless they are cancelled, the schedule may pay %1 of them again by itself, and their senders can repeat all.</source>
+        <translation>除非将其取消，否则其中 %1 笔可能由预约自动再次支付，且发送方可以重复所有请求。</translation>
+    </message>
+    <message>
         <source>Worst case, if every unknown decision is %1: heuristic damage of %2.</source>
         <translation>最坏情况（所有未知的决定均为 %1）：启发式不一致 %2。</translation>
     </message>
@@ -2196,8 +2216,8 @@
         <translation>状态已变化</translation>
     </message>
     <message>
-        <source>awaiting approval</source>
-        <translation>等待审批</translation>
+        <source>sent for approval</source>
+        <translation>已提交审批</translation>
     </message>
     <message>
         <source>already committed</source>
@@ -6704,6 +6724,10 @@
         <translation>其幂等键属于 %1</translation>
     </message>
     <message>
+        <source>the payment was cancelled</source>
+        <translation>支付已被取消</translation>
+    </message>
+    <message>
         <source>an earlier attempt with its idempotency key is still in doubt here</source>
         <translation>使用同一幂等键的较早尝试在此仍然存疑</translation>
     </message>
@@ -6804,8 +6828,8 @@
         <translation>此前已取消</translation>
     </message>
     <message>
-        <source>the payment is already being executed; `indoubtctl tx abort` may still stop it</source>
-        <translation>该支付已在执行；`indoubtctl tx abort` 或许仍可中止它</translation>
+        <source>the payment is already being executed; `indoubtctl payment cancel` may still stop it</source>
+        <translation>该支付已在执行；`indoubtctl payment cancel` 也许仍能阻止它</translation>
     </message>
     <message>
         <source>withdraw parked</source>
@@ -7568,6 +7592,18 @@
         <translation>已告知客户</translation>
     </message>
     <message>
+        <source>approve the request to %1</source>
+        <translation>批准请求：%1</translation>
+    </message>
+    <message>
+        <source>decline the request to %1</source>
+        <translation>驳回请求：%1</translation>
+    </message>
+    <message>
+        <source>withdraw the request to %1</source>
+        <translation>撤回请求：%1</translation>
+    </message>
+    <message>
         <source>taken over from %1</source>
         <translation>从 %1 接管</translation>
     </message>
@@ -7614,6 +7650,18 @@
     <message>
         <source>force ROLLBACK at all branches</source>
         <translation>在所有分支强制 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>cancel the series of %1</source>
+        <translation>取消 %1 的整个系列</translation>
+    </message>
+    <message>
+        <source>cancel %1</source>
+        <translation>取消 %1</translation>
+    </message>
+    <message>
+        <source>pay back %1 of %2 (%3)</source>
+        <translation>退还 %2 中的 %1（%3）</translation>
     </message>
     <message>
         <source> (%1 does not remember how it ended)</source>
@@ -12368,6 +12416,18 @@
         <translation>支付结案</translation>
     </message>
     <message>
+        <source>cancel payment</source>
+        <translation>取消支付</translation>
+    </message>
+    <message>
+        <source>request approval</source>
+        <translation>请求审批</translation>
+    </message>
+    <message>
+        <source>answer request</source>
+        <translation>答复请求</translation>
+    </message>
+    <message>
         <source>mark payment</source>
         <translation>标记支付</translation>
     </message>
@@ -13032,12 +13092,40 @@
         <translation>其余额转出尚未完成</translation>
     </message>
     <message>
+        <source>the payment cannot be cancelled, because %1; nothing was done</source>
+        <translation>无法取消该支付，因为%1；未执行任何操作</translation>
+    </message>
+    <message>
+        <source>reason: required to cancel a payment</source>
+        <translation>reason：取消支付时必填</translation>
+    </message>
+    <message>
+        <source>no new attempt can be paid, but %1</source>
+        <translation>新的尝试不会再被支付，但%1</translation>
+    </message>
+    <message>
+        <source>done: the payment is cancelled, and its attempt has aborted</source>
+        <translation>已完成：支付已取消，其尝试已中止</translation>
+    </message>
+    <message>
+        <source>after_rollback: the payment is still scheduled, so say whether it is cancelled or may be tried again; nothing was done</source>
+        <translation>after_rollback：该支付仍处于预约状态，请说明是取消还是允许再次尝试；未执行任何操作</translation>
+    </message>
+    <message>
+        <source>done: the case has closed by itself</source>
+        <translation>已完成：该案件已自动结案</translation>
+    </message>
+    <message>
         <source>%1 has already chosen to %2</source>
         <translation>%1 已选择%2</translation>
     </message>
     <message>
         <source>the branches of an XA transaction are resolved one by one</source>
         <translation>XA 事务的分支须逐个处置</translation>
+    </message>
+    <message>
+        <source>The case has closed by itself with this result.</source>
+        <translation>该案件已按此结果自动结案。</translation>
     </message>
     <message>
         <source>the case is already closed with this result</source>
@@ -13090,6 +13178,10 @@
     <message>
         <source>reason: a note must not be empty</source>
         <translation>reason：备注不能为空</translation>
+    </message>
+    <message>
+        <source>after_rollback: it must be a known value, and is allowed only with an abort or a rollback</source>
+        <translation>after_rollback：必须是已知的值，且只能用于中止或回滚</translation>
     </message>
     <message>
         <source>the cluster is busy and the payment's state may be out of date; try again in a moment</source>
@@ -13316,6 +13408,30 @@
         <translation>reason：驳回 %1 的请求必须填写原因</translation>
     </message>
     <message>
+        <source>no payment has the idempotency key "%1"</source>
+        <translation>没有幂等键为“%1”的支付</translation>
+    </message>
+    <message>
+        <source>%1, but %2; try again in a few seconds</source>
+        <translation>%1，但%2；请过几秒再试</translation>
+    </message>
+    <message>
+        <source>"%1" cannot be cancelled, because %2; nothing was done</source>
+        <translation>无法取消“%1”，因为%2；未执行任何操作</translation>
+    </message>
+    <message>
+        <source>%1 No later payment of the series will be made.</source>
+        <translation>%1该系列的后续支付都不会执行。</translation>
+    </message>
+    <message>
+        <source>cancel %1 payments</source>
+        <translation>取消 %1 笔支付</translation>
+    </message>
+    <message>
+        <source>payments: specify between 1 and %1 idempotency keys</source>
+        <translation>payments：请指定 1 到 %1 个幂等键</translation>
+    </message>
+    <message>
         <source>the differences cannot be read now, because %1</source>
         <translation>暂时无法读取差异，原因：%1</translation>
     </message>
@@ -13410,6 +13526,10 @@
     <message>
         <source>the cluster is busy and the payment's state may be out of date</source>
         <translation>集群繁忙，这笔支付的状态可能已过时</translation>
+    </message>
+    <message>
+        <source>the forced outcome agrees with the decision</source>
+        <translation>强制结果与决定一致</translation>
     </message>
     <message>
         <source>the safe way is no longer available, and nothing was forced</source>
@@ -13928,10 +14048,6 @@
         <translation>该预约支付已执行，即 %1；只能通过反向支付退回资金</translation>
     </message>
     <message>
-        <source>an outcome of its attempt %1 was forced; close that case first. To prevent a new attempt, freeze the payer's account before you close it or start the coordinator</source>
-        <translation>其尝试 %1 有被强制的结果；请先结案。若要阻止新的尝试，请在结案或启动协调者之前冻结付款方账户</translation>
-    </message>
-    <message>
         <source>it is unknown whether '%1' is also the key of another payment, because %2. Or specify the key %3</source>
         <translation>无法确定“%1”是否也是另一笔支付的键，因为%2。也可以直接指定键 %3</translation>
     </message>
@@ -13952,8 +14068,8 @@
         <translation>操作已受理但尚未完成；重试前请先查看结果</translation>
     </message>
     <message>
-        <source>reason: required to cancel a scheduled payment</source>
-        <translation>reason：取消预约支付必须填写原因</translation>
+        <source>an outcome of its attempt %1 was forced; close that case first</source>
+        <translation>其尝试 %1 的结果已被强制；请先结案</translation>
     </message>
     <message>
         <source>the loan %1 is already repaid</source>
@@ -13968,8 +14084,16 @@
         <translation>贷款 %1 已取消</translation>
     </message>
     <message>
-        <source>the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it</source>
-        <translation>该预约支付正在执行；`indoubtctl tx abort` 或许仍可中止</translation>
+        <source>an instalment is being collected now; cancel the loan when that attempt has finished</source>
+        <translation>正在收取一期还款；请在该尝试结束后再取消贷款</translation>
+    </message>
+    <message>
+        <source>reason: required to cancel a scheduled payment</source>
+        <translation>reason：取消预约支付必须填写原因</translation>
+    </message>
+    <message>
+        <source>the payment is not cancelled yet. %1</source>
+        <translation>该支付尚未取消。%1</translation>
     </message>
     <message>
         <source>release held payment</source>
@@ -13986,6 +14110,98 @@
     <message>
         <source>a held payment with this reference was cancelled; check the new one, and release it by its key: %1</source>
         <translation>一笔具有此参考号的待审核支付已被取消；请核对新的支付，并通过其幂等键放行：%1</translation>
+    </message>
+    <message>
+        <source>The request stops nothing: the payment can still be made until an approver has cancelled it.</source>
+        <translation>该请求不会阻止任何操作：在审批人取消之前，这笔支付仍可能执行。</translation>
+    </message>
+    <message>
+        <source>No money moves until an approver has carried out the request.</source>
+        <translation>在审批人执行该请求之前，不会有资金变动。</translation>
+    </message>
+    <message>
+        <source>the payment is already cancelled</source>
+        <translation>该支付已被取消</translation>
+    </message>
+    <message>
+        <source>the payment was already made; ask for a return or a refund instead</source>
+        <translation>该支付已完成；请改为申请退汇或退款</translation>
+    </message>
+    <message>
+        <source>request.type: only a follow-up that gives money back can be requested, such as return or refund</source>
+        <translation>request.type：只能申请退还资金的后续支付，例如 return 或 refund</translation>
+    </message>
+    <message>
+        <source>request.reason_code: it must have four letters or digits, such as AC04</source>
+        <translation>request.reason_code：必须是四个字母或数字，例如 AC04</translation>
+    </message>
+    <message>
+        <source>no payment with this idempotency key was made</source>
+        <translation>没有使用此幂等键完成的支付</translation>
+    </message>
+    <message>
+        <source>this amount cannot be paid back; %1 is left of the payment</source>
+        <translation>无法退还此金额；该支付剩余 %1</translation>
+    </message>
+    <message>
+        <source>reason: required for a request</source>
+        <translation>reason：提出请求时必填</translation>
+    </message>
+    <message>
+        <source>%1 has already asked to %2; that request must be approved or declined first</source>
+        <translation>%1 已请求%2；必须先批准或驳回该请求</translation>
+    </message>
+    <message>
+        <source>%1 was already paid back, and was not paid again.</source>
+        <translation>%1 此前已退还，未重复支付。</translation>
+    </message>
+    <message>
+        <source>%1 was paid back.</source>
+        <translation>已退还 %1。</translation>
+    </message>
+    <message>
+        <source>The payment of %1 is held for review.</source>
+        <translation>%1 的支付正在等待审核。</translation>
+    </message>
+    <message>
+        <source>nothing was paid, and the request stays open: %1</source>
+        <translation>未支付任何款项，请求仍待处理：%1</translation>
+    </message>
+    <message>
+        <source>the result is not known yet; approve the request again, which pays only once</source>
+        <translation>结果尚不确定；请再次批准该请求，它只会支付一次</translation>
+    </message>
+    <message>
+        <source>there is no such request, or it has expired</source>
+        <translation>没有该请求，或它已过期</translation>
+    </message>
+    <message>
+        <source>You have already answered this request, and nothing was done again.</source>
+        <translation>您已答复过该请求，未重复执行任何操作。</translation>
+    </message>
+    <message>
+        <source>%1 has already answered this request: %2</source>
+        <translation>%1 已答复该请求：%2</translation>
+    </message>
+    <message>
+        <source>you cannot approve your own request</source>
+        <translation>您不能批准自己的请求</translation>
+    </message>
+    <message>
+        <source>requested by %1: %2</source>
+        <translation>由 %1 申请：%2</translation>
+    </message>
+    <message>
+        <source>The request is withdrawn.</source>
+        <translation>请求已撤回。</translation>
+    </message>
+    <message>
+        <source>The request is declined.</source>
+        <translation>请求已驳回。</translation>
+    </message>
+    <message>
+        <source>%1 A follow-up with its key exists, and is not undone.</source>
+        <translation>%1已存在使用其幂等键的后续支付，该支付不会被撤销。</translation>
     </message>
     <message>
         <source>add person %1: %2</source>
@@ -14636,6 +14852,10 @@
         <translation>结果：请指定 paid 或 unpaid</translation>
     </message>
     <message>
+        <source>extent: it must be a known value</source>
+        <translation>extent：必须是已知的值</translation>
+    </message>
+    <message>
         <source>order_by: payments cannot be sorted by "%1"</source>
         <translation>order_by：无法按“%1”对支付排序</translation>
     </message>
@@ -14964,16 +15184,8 @@
         <translation>无法读取节点 %2 的第 %1 条记录</translation>
     </message>
     <message>
-        <source>%1, but %2; try again in a few seconds</source>
-        <translation>%1，但%2；请过几秒再试</translation>
-    </message>
-    <message>
         <source>'%1' matches more than one payment; use one of their keys: %2</source>
         <translation>“%1”匹配多笔支付；请使用其中一个幂等键：%2</translation>
-    </message>
-    <message>
-        <source>no payment has the idempotency key "%1"</source>
-        <translation>没有幂等键为“%1”的支付</translation>
     </message>
     <message>
         <source>no known attempt has paid "%1"</source>
@@ -15034,6 +15246,10 @@
     <message>
         <source>payment %1 is still in progress, and the amount depends on it; try again when it has finished</source>
         <translation>支付 %1 仍在进行中，而金额取决于它；请在其结束后重试</translation>
+    </message>
+    <message>
+        <source>the payment with this idempotency key was cancelled on %1, and nothing was paid</source>
+        <translation>使用此幂等键的支付已于 %1 取消，未支付任何款项</translation>
     </message>
     <message>
         <source>have 32 digits</source>
@@ -15172,6 +15388,10 @@
         <translation>使用此幂等键的另一个调用正在等待节点 %1；请稍后重复本次调用</translation>
     </message>
     <message>
+        <source>the cancelled payments are unknown, because %1</source>
+        <translation>无法得知哪些支付已被取消，因为%1</translation>
+    </message>
+    <message>
         <source>the same UETR</source>
         <translation>相同的 UETR</translation>
     </message>
@@ -15302,6 +15522,10 @@
     <message>
         <source>cancelled by %1 on %2: %3</source>
         <translation>已由 %1 于 %2 取消：%3</translation>
+    </message>
+    <message>
+        <source>it repeats "%1" for %2, %3</source>
+        <translation>它与“%1”（%2）重复，%3</translation>
     </message>
     <message>
         <source>possible duplicate of %1, which is still in progress; no new payment was made</source>
@@ -17848,6 +18072,78 @@
         <translation>回滚命令</translation>
     </message>
     <message>
+        <source>it has no idempotency key</source>
+        <translation>它没有幂等键</translation>
+    </message>
+    <message>
+        <source>the banks still owe each other a settlement or a correction</source>
+        <translation>银行之间的结算或更正义务仍然存在</translation>
+    </message>
+    <message>
+        <source>the reserved money still belongs to the payer</source>
+        <translation>被冻结的资金仍属于付款方</translation>
+    </message>
+    <message>
+        <source>an instalment remains owed, so only the whole loan can be cancelled</source>
+        <translation>分期款项仍须偿还，因此只能取消整笔贷款</translation>
+    </message>
+    <message>
+        <source>it belongs to a standing order; choose this payment or the whole series</source>
+        <translation>它属于定期支付；请选择仅此笔支付或整个系列</translation>
+    </message>
+    <message>
+        <source>the whole standing order is held for review; cancel the series, or release it first</source>
+        <translation>整个定期支付正在等待审核；请取消整个系列，或先放行</translation>
+    </message>
+    <message>
+        <source>No new attempt is accepted, but the banks have not confirmed that yet. They do so as soon as they are reachable.</source>
+        <translation>不再接受新的尝试，但银行尚未确认。银行恢复连接后会立即确认。</translation>
+    </message>
+    <message>
+        <source>No new attempt can be paid, but the open one may still commit. It is rolled back as soon as that is safe.</source>
+        <translation>新的尝试不会再被支付，但进行中的尝试仍可能提交。一旦安全，它将被回滚。</translation>
+    </message>
+    <message>
+        <source>No new attempt can be paid. The open one was forced, so its result is final only once the decision is known.</source>
+        <translation>新的尝试不会再被支付。进行中的尝试已被强制，得知决定后其结果才是最终的。</translation>
+    </message>
+    <message>
+        <source>No new attempt can be paid. The last one was forced, so its result is final only once its case is closed.</source>
+        <translation>新的尝试不会再被支付。上一次尝试已被强制，结案后其结果才是最终的。</translation>
+    </message>
+    <message>
+        <source>Nothing was or will be paid. An amount may stay on hold until every bank has the decision.</source>
+        <translation>未支付任何款项，今后也不会支付。在所有银行收到决定之前，金额可能仍被冻结。</translation>
+    </message>
+    <message>
+        <source>Nothing was or will be paid.</source>
+        <translation>未支付任何款项，今后也不会支付。</translation>
+    </message>
+    <message>
+        <source>It was booked in part, and its damage was dismissed. Only a separate payment can correct that.</source>
+        <translation>它已部分入账，其启发式不一致已被忽略。只能通过另一笔支付来更正。</translation>
+    </message>
+    <message>
+        <source>It was authorised. A release or a refund gives the money back.</source>
+        <translation>它已获授权。可通过解除预授权或退款退还资金。</translation>
+    </message>
+    <message>
+        <source>It was paid. Only a return or a refund gives the money back.</source>
+        <translation>它已支付。只能通过退汇或退款退还资金。</translation>
+    </message>
+    <message>
+        <source>Unless it is cancelled, the schedule pays it again by itself.</source>
+        <translation>除非将其取消，否则预约会自动再次支付。</translation>
+    </message>
+    <message>
+        <source>Unless it is cancelled, importing its file again pays it.</source>
+        <translation>除非将其取消，否则再次导入其文件就会支付。</translation>
+    </message>
+    <message>
+        <source>Unless it is cancelled, its sender can pay it by repeating the request.</source>
+        <translation>除非将其取消，否则发送方重复请求即可支付。</translation>
+    </message>
+    <message>
         <source>no outcome was forced, so there is no case to close</source>
         <translation>没有被强制的结果，因此无需结案</translation>
     </message>
@@ -17938,6 +18234,10 @@
     <message>
         <source>the forced outcome agrees with the decision; close the case</source>
         <translation>强制结果与决定一致；请结案</translation>
+    </message>
+    <message>
+        <source>the forced outcome agrees with the decision, so the case closes by itself once its banks are up</source>
+        <translation>强制结果与决定一致，因此相关银行恢复运行后将自动结案</translation>
     </message>
     <message>
         <source>the forced rollback contradicts the decision; close the case as paid to book what is missing</source>
@@ -18160,6 +18460,26 @@
         <translation>您可以再次支付。</translation>
     </message>
     <message>
+        <source>The amount may still be reserved, and is being released.</source>
+        <translation>该金额可能仍被冻结，正在解除。</translation>
+    </message>
+    <message>
+        <source>We are cancelling your payment, but cannot yet confirm that it is stopped.</source>
+        <translation>我们正在取消您的支付，但尚无法确认它已停止。</translation>
+    </message>
+    <message>
+        <source>The amount is no longer reserved and has not been debited.</source>
+        <translation>该金额已解除冻结，且未被扣款。</translation>
+    </message>
+    <message>
+        <source>The amount is reserved.</source>
+        <translation>该金额已被冻结。</translation>
+    </message>
+    <message>
+        <source>Please do not pay again until we confirm.</source>
+        <translation>在我们确认之前，请勿再次支付。</translation>
+    </message>
+    <message>
         <source>A refund of %1 is pending.</source>
         <translation>一笔 %1 的退款正在处理中。</translation>
     </message>
@@ -18196,6 +18516,10 @@
         <translation>这笔支付本身未执行：在我们确认已更正之前，请勿重复支付。</translation>
     </message>
     <message>
+        <source>It was too late to cancel it.</source>
+        <translation>已来不及取消这笔支付。</translation>
+    </message>
+    <message>
         <source>This concerns the trade of %1 against %2.</source>
         <translation>涉及的交易为 %1，对价 %2。</translation>
     </message>
@@ -18214,6 +18538,22 @@
     <message>
         <source>a forced outcome contradicts the decision; close the case once every bank has received the decision</source>
         <translation>强制结果与决定相矛盾；请在每家银行都收到决定后结案</translation>
+    </message>
+    <message>
+        <source>%1 cancelled it too late.</source>
+        <translation>%1 取消得太晚。</translation>
+    </message>
+    <message>
+        <source>%1 is cancelling it.</source>
+        <translation>%1 正在取消它。</translation>
+    </message>
+    <message>
+        <source>%1 has cancelled it.</source>
+        <translation>%1 已将其取消。</translation>
+    </message>
+    <message>
+        <source>Money of this payer is still on hold for %1.</source>
+        <translation>该付款方的资金仍因 %1 而被冻结。</translation>
     </message>
     <message>
         <source>The same amount was also authorised for this merchant under the key %1. Check the captures and refunds of each.</source>
@@ -18476,8 +18816,12 @@
         <translation>第 %1 次尝试</translation>
     </message>
     <message>
-        <source>incident began</source>
-        <translation>事故开始</translation>
+        <source>cancellation</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>affected by an incident</source>
+        <translation>受到事故影响</translation>
     </message>
     <message>
         <source>similar payment</source>
@@ -18496,8 +18840,8 @@
         <translation>须由审核人放行或拒绝。执行日期为 %1；若未放行，将于 %2 过期。</translation>
     </message>
     <message>
-        <source>It is retried automatically, and can be cancelled between two attempts.</source>
-        <translation>系统会自动重试，可在两次尝试之间取消。</translation>
+        <source>It is retried automatically unless it is cancelled.</source>
+        <translation>除非将其取消，否则会自动重试。</translation>
     </message>
     <message>
         <source>It starts automatically on %1, and can be cancelled until then.</source>
@@ -18552,10 +18896,6 @@
         <translation>决定未知，因此将强制结果。如果决定与之相反，结案时必须更正或保留这些分录。</translation>
     </message>
     <message>
-        <source>%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.</source>
-        <translation>%1这不会取消预约支付：如果决定是 ABORT，新的尝试可能立即完成支付。</translation>
-    </message>
-    <message>
         <source>%1 If a bank that is not responding follows the opposite decision, %2.</source>
         <translation>%1如果无响应的银行执行了相反的决定，%2。</translation>
     </message>
@@ -18574,6 +18914,10 @@
     <message>
         <source>approved</source>
         <translation>已批准</translation>
+    </message>
+    <message>
+        <source>awaiting approval</source>
+        <translation>等待审批</translation>
     </message>
     <message>
         <source>no effect</source>
@@ -19924,6 +20268,10 @@
         <translation>其最后一笔支付的结果被强制，且尚未结案</translation>
     </message>
     <message>
+        <source>%1 was cancelled</source>
+        <translation>%1 已被取消</translation>
+    </message>
+    <message>
         <source>%1 was closed as unpaid</source>
         <translation>%1 已按未支付结案</translation>
     </message>
@@ -21266,6 +21614,30 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the payment is already being executed; `indoubtctl tx abort` may still stop it</source>
+        <translation type="vanished">该支付已在执行；`indoubtctl tx abort` 或许仍可中止它</translation>
+    </message>
+    <message>
+        <source>an outcome of its attempt %1 was forced; close that case first. To prevent a new attempt, freeze the payer's account before you close it or start the coordinator</source>
+        <translation type="vanished">其尝试 %1 有被强制的结果；请先结案。若要阻止新的尝试，请在结案或启动协调者之前冻结付款方账户</translation>
+    </message>
+    <message>
+        <source>the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it</source>
+        <translation type="vanished">该预约支付正在执行；`indoubtctl tx abort` 或许仍可中止</translation>
+    </message>
+    <message>
+        <source>incident began</source>
+        <translation type="vanished">事故开始</translation>
+    </message>
+    <message>
+        <source>It is retried automatically, and can be cancelled between two attempts.</source>
+        <translation type="vanished">系统会自动重试，可在两次尝试之间取消。</translation>
+    </message>
+    <message>
+        <source>%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.</source>
+        <translation type="vanished">%1这不会取消预约支付：如果决定是 ABORT，新的尝试可能立即完成支付。</translation>
     </message>
     <message>
         <source>the connection to the cluster at %1 was lost; repeat the request to get its result</source>

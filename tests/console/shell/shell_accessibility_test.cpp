@@ -63,7 +63,7 @@ class ShellAccessibilityTest : public QObject {
             for (auto* widget : console.window().findChildren<QWidget*>()) parts += widget->isVisible() && interactive(*widget) ? 1 : 0;
         }
         QVERIFY(parts > 150);
-        for (const char* command : {"payment.new", "help.keys", "payment.abort"}) {
+        for (const char* command : {"payment.new", "help.keys", "payment.rollback"}) {
             console.context().navigator->run(QString::fromLatin1(command));
             QTest::qWait(50);
             for (auto* dialog : QApplication::topLevelWidgets()) {

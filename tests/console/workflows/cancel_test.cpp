@@ -21,7 +21,7 @@ class CancelTest : public QObject {
     client::OperatorClient& cluster() { return m_console->client(); }
     bool coordinator(client::NodeAction action) { return cluster().node(base::NodeId::of("T"), action, "chen").ok(); }
     view::TransactionPtr rowOf(const std::string& key) {
-        const auto story = client::story_of(cluster(), {.text = key});
+        const auto story = client::story_of(cluster(), {.exact_key = key});
         return story ? story->payment : nullptr;
     }
     bool has(const std::string& key, view::PaymentStatus status) {
@@ -63,7 +63,7 @@ class CancelTest : public QObject {
         QVERIFY(m_console->choose("cancelExtent", "whole standing order") && m_console->press("dialog.act"));
         QTRY_COMPARE(customerMessage(), QString("Your payment was cancelled, and nothing was debited."));
         QVERIFY(!m_console->find<QWidget>("payment.cancel"));
-        QVERIFY(m_console->context().commands->run("open.money.scheduled"));
+        QVERIFY(m_console->context().commands->run("money.parked"));
         QTRY_VERIFY(m_console->find<QWidget>("parked.empty"));
         QVERIFY(coordinator(client::NodeAction::restart) && isRefused(order));
         QTRY_VERIFY(cluster().scheduled("state:waiting", 10)->payments.empty());

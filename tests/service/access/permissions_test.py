@@ -19,9 +19,11 @@ METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
         ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople ListApplications GetPositions CompareStore ReadFeed ListSubscriptions
-        GetRecovery Examine GetSharing PreviewClosing QuotePayoff ListEvents GetRequestHealth""",
+        GetRecovery ListRequests Examine GetSharing PreviewClosing QuotePayoff ListEvents GetRequestHealth""",
     "act|resolve": "Order ResolvePayment ClosePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
+    "act|submit|resolve": "CancelPayments RequestApproval",
+    "act|submit|resolve|approve": "AnswerRequest",
     "act|accounts": "OpenAccounts SetAccount CloseAccount",
     "act|submit,accounts": "PayOffLoan",
     "act|publish": "AckFeed",

@@ -108,6 +108,7 @@ class StandbyTest : public QObject {
                 "GetRiskRules LoadRiskRules MarkPayment GetRecovery Examine AcceptRecovery "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
                 "Order ResolvePayment ClosePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople "
+                "CancelPayments RequestApproval AnswerRequest ListRequests "
                 "Settle SetSharing ChangeApplication InviteUser AcceptInvitation GetRequestHealth SetRequestThreshold")
                 .split(' ');
         GatewayPair pair;

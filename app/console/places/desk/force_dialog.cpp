@@ -129,7 +129,7 @@ ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, b
 ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, const Force& force, QWidget* parent)
     : CaseDialog(context, xid, "force", (force.outcome == events::Outcome::commit ? tr("Force COMMIT at %1") : tr("Force ROLLBACK at %1")).arg(feed::nodeTitle(context.feed->view(), force.branch)), parent), m_force(force) {
     const auto& view = context.feed->view();
-    setMinimumWidth(720);  // the books beside each other, and all of it on a screen of 720 lines
+    setMinimumWidth(860);  // the books beside each other, and all of it on a screen of 720 lines
     QString target;
     if (m_payment && m_payment->payment)
         target += QStringLiteral(", %1, %2").arg(feed::amountText(m_payment->payment->amount.minor, m_payment->payment->amount.currency), feed::partiesText(*m_payment));
@@ -156,10 +156,10 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     beginRow();
     m_told = addField(tr("What the customer was told"), false);
     addAmountCheck();
-    endRow();
     view::WholeOutcome rollback;
     if (m_payment && force.outcome == events::Outcome::abort) advice::add_next_attempt(view, *m_payment, false, rollback);
     askAfterRollback(rollback);
+    endRow();
     setSafeButton(tr("Keep waiting"));
     m_second = new widgets::TextLabel;
     m_second->setWordWrap(true);

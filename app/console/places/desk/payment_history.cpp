@@ -106,6 +106,7 @@ Entries actionEntries(const std::vector<events::Event>& events, const feed::Sess
         const bool written = event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::order;
         const auto order = events::as_given(noted ? event.note()->order : written ? event.record()->order : nullptr);
         if (!order || (written && reported.contains(nameOf(event, *order)))) continue;
+        if (order->facts.kind == events::NoteKind::cancellation) continue;  // The story has it, also for a payment without events.
         if (unanswered && order->facts.kind == events::NoteKind::expiry && order->facts.expiry.asked_hlc == request->asked_hlc) continue;
         addOrJoin(entries, actionEntry(event, *order, session));
     }

@@ -10,8 +10,7 @@ namespace indoubt::console::desk {
 
 QComboBox* addRollbackChoice(widgets::DialogFrame& dialog, const view::WholeOutcome& rollback) {
     if (rollback.next_attempt == view::NextAttempt::no_choice) return nullptr;
-    QComboBox* choice = dialog.addChoice(tr("After the rollback"),
-                                         {tr("Cancel permanently: it is never paid"), tr("End only the attempt: it may be tried again")},
+    QComboBox* choice = dialog.addChoice(tr("After the rollback"), {tr("Cancel permanently"), tr("End only the attempt")},
                                          feed::localized(rollback.next_attempt_text));
     choice->setObjectName(QStringLiteral("rollbackChoice"));
     return choice;

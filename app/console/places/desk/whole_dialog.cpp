@@ -19,6 +19,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
+#include "view/advice/cancellation.h"
 #include "view/advice/closing.h"
 #include "view/advice/evidence.h"
 #include "view/fold/outcomes/booked_result.h"
@@ -53,12 +54,15 @@ WholeDialog::WholeDialog(const feed::Context& context, const base::Xid& xid, eve
     body()->addWidget(table);
     showBanks(m_shown, true);
     if (m_shown.forces && !closes) addRisk();
-    if (advice::advise(context.feed->view(), *m_payment).ground == commit::Ground::abort_at_coordinator)
-        addWords(feed::givesUpText(*context.session));
+    if (isAbortedAtCoordinator()) addWords(feed::givesUpText(*context.session));
     addFields();
     connect(this, &DialogFrame::acted, this, &WholeDialog::carryOut);
     connect(context.feed, &feed::Feed::advanced, this, &WholeDialog::review);
     askForApproval();
+}
+
+bool WholeDialog::isAbortedAtCoordinator() const {
+    return advice::advise(m_context.feed->view(), *m_payment).ground == commit::Ground::abort_at_coordinator;
 }
 
 void WholeDialog::addRisk() {
@@ -77,8 +81,11 @@ void WholeDialog::addFields() {
     beginRow();
     m_informed = addField(tr("What the customer was told"), false);
     if (m_shown.forces && !m_closes) addAmountCheck();
+    view::WholeOutcome rollback;
+    if (m_outcome == events::Outcome::abort && !m_closes)
+        advice::add_next_attempt(m_context.feed->view(), *m_payment, isAbortedAtCoordinator(), rollback);
+    askAfterRollback(rollback);
     endRow();
-    askAfterRollback(m_shown);
     m_remark = widgets::wrappedLabel("wholeRemark", theme::TextRole::Body, widgets::Ink::Text, this);
     m_remark->hide();
     body()->addWidget(m_remark);

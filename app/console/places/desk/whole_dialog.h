@@ -18,6 +18,7 @@ class WholeDialog : public CaseDialog {
   private:
     static QString title(events::Outcome outcome, bool closes);
     view::WholeOutcome plan(const view::Transaction& payment) const;
+    bool isAbortedAtCoordinator() const;
     void addRisk();
     void addFields();
     void showBanks(const view::WholeOutcome& report, bool preview);
