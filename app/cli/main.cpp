@@ -95,7 +95,7 @@ int main(int argc, char** argv) {
         for (std::size_t i = before; i < all.size(); ++i) all[i]->group(heading);
     };
     add_job("Commands to make payments", {add_payment_commands, add_scheduled_commands, add_loan_commands, add_securities_commands, add_type_commands});
-    add_job("Commands to find and resolve payments", {add_story_commands, add_transaction_commands, add_review_commands, add_risk_commands});
+    add_job("Commands to find and resolve payments", {add_story_commands, add_cancel_command, add_transaction_commands, add_review_commands, add_risk_commands});
     add_job("Commands to keep the books", {add_account_commands, add_books_commands, add_reconcile_command, add_difference_commands, add_settle_commands});
     add_job("Commands to monitor", {add_status_command, add_alerts_command, add_rule_commands, add_silence_commands, add_report_commands, add_audit_command, add_event_commands});
     add_job("Commands to connect brokers", {add_subscription_commands, add_publish_command, add_consume_command});

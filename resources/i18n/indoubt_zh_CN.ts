@@ -189,10 +189,6 @@
         <translation>取消支付</translation>
     </message>
     <message>
-        <source>The payment was not cancelled. %1</source>
-        <translation>支付未能取消。%1</translation>
-    </message>
-    <message>
         <source>What to cancel</source>
         <translation>取消范围</translation>
     </message>
@@ -291,6 +287,10 @@
     <message>
         <source>The others may not be cancelled. %1</source>
         <translation>其余支付可能未被取消。%1</translation>
+    </message>
+    <message>
+        <source>The cancellation was not confirmed. %1</source>
+        <translation>取消未得到确认。%1</translation>
     </message>
 </context>
 <context>

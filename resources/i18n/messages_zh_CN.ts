@@ -2172,6 +2172,10 @@
         <translation>已回滚，未强制</translation>
     </message>
     <message>
+        <source>no new attempt can be paid; only the forced rollback awaits approval</source>
+        <translation>新的尝试不会再被支付；仅强制回滚仍待审批</translation>
+    </message>
+    <message>
         <source>nothing changes until another user approves it</source>
         <translation>在另一位用户批准之前不会有任何更改</translation>
     </message>
@@ -13100,12 +13104,24 @@
         <translation>reason：取消支付时必填</translation>
     </message>
     <message>
+        <source>no new attempt can be paid, even if the request is declined; %1</source>
+        <translation>即使请求被驳回，新的尝试也不会再被支付；%1</translation>
+    </message>
+    <message>
         <source>no new attempt can be paid, but %1</source>
         <translation>新的尝试不会再被支付，但%1</translation>
     </message>
     <message>
         <source>done: the payment is cancelled, and its attempt has aborted</source>
         <translation>已完成：支付已取消，其尝试已中止</translation>
+    </message>
+    <message>
+        <source>it is too late to cancel the payment, because its attempt %1 has paid</source>
+        <translation>已来不及取消该支付，因为其尝试 %1 已完成支付</translation>
+    </message>
+    <message>
+        <source>no new attempt can be paid, but the attempt %1 may still commit</source>
+        <translation>新的尝试不会再被支付，但尝试 %1 仍可能提交</translation>
     </message>
     <message>
         <source>after_rollback: the payment is still scheduled, so say whether it is cancelled or may be tried again; nothing was done</source>
@@ -13422,6 +13438,10 @@
     <message>
         <source>%1 No later payment of the series will be made.</source>
         <translation>%1该系列的后续支付都不会执行。</translation>
+    </message>
+    <message>
+        <source>%1 The later payments are not cancelled.</source>
+        <translation>%1后续支付未被取消。</translation>
     </message>
     <message>
         <source>cancel %1 payments</source>
@@ -14092,6 +14112,10 @@
         <translation>reason：取消预约支付必须填写原因</translation>
     </message>
     <message>
+        <source>%1; no later payment of the series will be made</source>
+        <translation>%1；该系列的后续支付都不会执行</translation>
+    </message>
+    <message>
         <source>the payment is not cancelled yet. %1</source>
         <translation>该支付尚未取消。%1</translation>
     </message>
@@ -14140,6 +14164,10 @@
         <translation>没有使用此幂等键完成的支付</translation>
     </message>
     <message>
+        <source>a payment of a loan cannot be paid back</source>
+        <translation>贷款的支付不能退还</translation>
+    </message>
+    <message>
         <source>this amount cannot be paid back; %1 is left of the payment</source>
         <translation>无法退还此金额；该支付剩余 %1</translation>
     </message>
@@ -14162,6 +14190,10 @@
     <message>
         <source>The payment of %1 is held for review.</source>
         <translation>%1 的支付正在等待审核。</translation>
+    </message>
+    <message>
+        <source>nothing was paid, because another follow-up was made since the request; decline it, and make a new one if it is still needed</source>
+        <translation>未支付任何款项，因为该请求提出后已有另一笔后续支付；请驳回它，如仍需要请重新申请</translation>
     </message>
     <message>
         <source>nothing was paid, and the request stays open: %1</source>
@@ -14200,8 +14232,8 @@
         <translation>请求已驳回。</translation>
     </message>
     <message>
-        <source>%1 A follow-up with its key exists, and is not undone.</source>
-        <translation>%1已存在使用其幂等键的后续支付，该支付不会被撤销。</translation>
+        <source>%1 A follow-up that was made since the request is not undone.</source>
+        <translation>%1该请求提出后进行的后续支付不会被撤销。</translation>
     </message>
     <message>
         <source>add person %1: %2</source>
@@ -15590,6 +15622,10 @@
     <message>
         <source>idempotency_key: "%1" belongs to a different payment of another user, %2, which has failed; no new payment was made. Use another key</source>
         <translation>idempotency_key：“%1”属于其他用户的另一笔支付 %2，该支付已失败；未发起新的支付。请使用另一个键</translation>
+    </message>
+    <message>
+        <source>the first payment of this standing order was cancelled, but not the later ones; do not submit it again</source>
+        <translation>该定期支付的第一笔已取消，但后续支付未取消；请勿再次提交</translation>
     </message>
     <message>
         <source>the account %1 cannot be compared with that of the earlier payment while %2 is down; try again</source>
@@ -18112,12 +18148,28 @@
         <translation>新的尝试不会再被支付。上一次尝试已被强制，结案后其结果才是最终的。</translation>
     </message>
     <message>
+        <source>No further instalment is collected. The interest is written off, and the principal is still owed.</source>
+        <translation>不再收取后续分期款项。利息已核销，本金仍须偿还。</translation>
+    </message>
+    <message>
+        <source>The loan was paid out, which cannot be undone. Its instalments are cancelled as a series.</source>
+        <translation>贷款已发放，无法撤销。其分期还款可作为整个系列取消。</translation>
+    </message>
+    <message>
+        <source>The payment due on %1 was not and will not be made. Earlier ones are not affected.</source>
+        <translation>原定于 %1 的支付未执行，今后也不会执行。此前的支付不受影响。</translation>
+    </message>
+    <message>
         <source>Nothing was or will be paid. An amount may stay on hold until every bank has the decision.</source>
         <translation>未支付任何款项，今后也不会支付。在所有银行收到决定之前，金额可能仍被冻结。</translation>
     </message>
     <message>
         <source>Nothing was or will be paid.</source>
         <translation>未支付任何款项，今后也不会支付。</translation>
+    </message>
+    <message>
+        <source>The instalment was collected, which cannot be undone.</source>
+        <translation>该期还款已收取，无法撤销。</translation>
     </message>
     <message>
         <source>It was booked in part, and its damage was dismissed. Only a separate payment can correct that.</source>
@@ -18458,6 +18510,14 @@
     <message>
         <source>You may pay again.</source>
         <translation>您可以再次支付。</translation>
+    </message>
+    <message>
+        <source>No further instalments of your loan will be collected. The principal is still owed.</source>
+        <translation>您的贷款将不再收取后续分期款项。本金仍须偿还。</translation>
+    </message>
+    <message>
+        <source>The payment of your standing order for %1 was cancelled, and was not debited.</source>
+        <translation>您原定于 %1 的定期支付已取消，未被扣款。</translation>
     </message>
     <message>
         <source>The amount may still be reserved, and is being released.</source>

@@ -378,7 +378,7 @@ def a_flapping_coordinator_notifies(site):
     equal(site.webhook.expect("flapping.T", "firing", "resolved")["impact"]["rejected"], figure(rejected))
     incident, = site.json("report", "list")["incidents"]
     equal([incident["title"], incident["impact"]["rejected"]], ["T flapping", figure(rejected)])
-    matches("incident began +T flapping", site.ctl("payment", "show", rejected[0].key))
+    matches("affected by an incident +T flapping", site.ctl("payment", "show", rejected[0].key))
 
 
 def one_alert_does_not_hide_the_failures_of_another_fault(site):

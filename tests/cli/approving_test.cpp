@@ -15,7 +15,8 @@ class ApprovingTest : public QObject {
         QCOMPARE(daemon.ctl({"user", "approval-threshold", "100EUR"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
         QCOMPARE(daemon.ctl({"submit", "--demo"}).code, 1);
-        const QStringList force{"--as", "Ana", "tx", "resolve", "INV-2042", "--rollback", "--branch", "A", "--reason", "she waits"};
+        const QStringList force{"--as",           "Ana",      "tx", "resolve",  "INV-2042", "--rollback",
+                                "--attempt-only", "--branch", "A",  "--reason", "she waits"};
         Answer asked;
         // a repeated request prints a different message
         const auto written_down = [&] { return asked.out.contains("requires four-eyes approval"); };

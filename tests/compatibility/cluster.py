@@ -59,9 +59,15 @@ def decode(data):
     return fields
 
 
+CLOSED_BY_ITSELF = "the forced outcome agrees with the decision"
+
+
 def without_built_in_alerts(rows):
-    """The releases did not log these alerts, and whether one has fired yet depends on the speed of the machine."""
-    return [row for row in rows if not re.fullmatch(r"rule [a-z-]+\.[\w.]+", row["actor"])]
+    """The releases did not log these alerts, and whether one has fired yet depends on the speed of the machine.
+
+    The same holds for the cases that close by themselves.
+    """
+    return [row for row in rows if not re.fullmatch(r"rule [a-z-]+\.[\w.]+", row["actor"]) and row.get("reason") != CLOSED_BY_ITSELF]
 
 
 class Cluster(Daemon):

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from cluster import MARA, TIMEOUT_S, VELO, decode, without_built_in_alerts
 from golden import RUN_TIME_NS
+from support.checks import eventually
 from support.failures import UNAVAILABLE
 
 NOTES = Path(__file__).resolve().parents[1] / "formats" / "6" / "notes"
@@ -32,7 +33,7 @@ def notes_on_the_wire(cluster, node):
         if 20 in record and event[6][0] not in RUN_TIME_NS:
             note = decode(record[20][0])
             notes.append({"lsn": event[4][0], **strings(note, NOTE_FIELDS), "look_again_ns": note.get(9, [0])[0]})
-    return {"status": status, "notes": notes}
+    return {"status": status, "notes": without_built_in_alerts(notes)}
 
 
 def audit_on_the_wire(cluster):
@@ -110,6 +111,8 @@ def rejections(check, cluster):
 def operations(check, cluster):
     open_fixture(check, cluster, "operations")
     cluster.wait_for_payment("UNSETTLED", state="committed")
+    # Its forced outcome matches the decision, so it closes by itself since 0.7.0. The golden file has that state.
+    eventually(lambda: cluster.run("tx show UNHARMED").json["branches"][0]["state"] == "forgotten")
     # The upgrade adds a note for the branch that was forgotten against the decision.
     check.read("audit --each", lambda audit: audit | {"orders": [row for row in audit["orders"] if row["reason"] != "A keeps its forced rollback"]})
     check_wire(check, cluster, "TABC")

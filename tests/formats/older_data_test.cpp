@@ -141,7 +141,7 @@ class OlderDataTest : public QObject {
         options.vfs->record(&kills);
         indoubt::storage::SqliteLog::open(kills.log.toStdString(), options, {}).value().log->close();
         options.vfs->record(nullptr);
-        QVERIFY(kills.images.size() > 10);
+        QVERIFY(kills.images.size() > (version == "9" ? 1 : 10));  // From 9, only the number of the schema changes.
         const QByteArray kept = read(folder(version) + "/one-coordinator.records.txt");
         for (const QString& image : std::as_const(kills.images)) {
             const auto log = list_log(image.toStdString());

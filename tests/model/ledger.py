@@ -358,10 +358,8 @@ class Ledger:
     def submit(self, request):
         if request.amount == 0:
             raise Rejected("zero amount")
-        # A cancelled payment holds its key only against requests that have a date.
-        holding = ("committed", "scheduled") if request.day is None else ("committed", "scheduled", "cancelled")
         for earlier in self.payments:
-            if request.key and earlier.key == request.key and earlier.state in holding:
+            if request.key and earlier.key == request.key and earlier.state in ("committed", "scheduled", "cancelled"):
                 return self._repeat(request, earlier)
         payment = self._follow_up(request) if request.of else self._first_payment(request)
         scheduled = request.day is not None and request.day > self.today

@@ -545,7 +545,7 @@ class Sequence(Comparison):
     def import_row(self, row):
         """Applies a row to the model. Returns what the preview must say of it, and why."""
         if row.payment and row.payment.state != "failed":
-            fate = {"committed": "paid_before", "scheduled": "ahead", "cancelled": "suspected"}[row.payment.state]
+            fate = {"committed": "paid_before", "scheduled": "ahead", "cancelled": "refused"}[row.payment.state]
             return fate, f"{row.payment.state} before"
         verdict = self.model.submit(row.request)
         if not verdict.accepted:

@@ -237,7 +237,7 @@ class DuplicateDetectorTest : public QObject {
         imports.stop();
     }
 
-    void a_withdrawn_payment_is_accepted_again_only_if_allowed() {
+    void allowing_duplicates_does_not_pay_a_cancelled_row() {
         Bank bank;
         Imports imports(bank);
         const auto rent = [](const std::string& file) {
@@ -250,22 +250,21 @@ class DuplicateDetectorTest : public QObject {
             ProgressLog compared, paid;
             const auto import = imports.begin();
             imports.compare(import, Rows{compared.row(rent(file))});
-            QTRY_COMPARE(compared.words(), QString("suspected"));
+            QTRY_COMPARE(compared.words(), QString("aborted"));
             QVERIFY2(compared.text().contains("cancelled by ana on 2023-11-14: paid in cash"), qPrintable(compared.text()));
             imports.pay(import, Rows{paid.row(rent(file))});
-            QTRY_COMPARE(paid.words(), QString("suspected"));
+            QTRY_COMPARE(paid.words(), QString("aborted"));
             ProgressLog older;  // a client that sends no file to compare
             imports.pay(imports.begin(), Rows{older.row(rent(file))});
-            QTRY_COMPARE(older.words(), QString("suspected"));
+            QTRY_COMPARE(older.words(), QString("aborted"));
             QCOMPARE(bank.open(), QString());
         }
         ProgressLog delivered;  // today, three days before the execution date of the withdrawn payment
         imports.pay(imports.begin(), Rows{delivered.row(invoice("E-1"))});
-        QTRY_COMPARE(delivered.words(), QString("suspected"));
+        QTRY_COMPARE(delivered.words(), QString("aborted"));
         imports.pay(imports.begin(), Rows{delivered.row(invoice("E-1"), true)});
-        QTRY_COMPARE(bank.open(), QString("E-1"));
-        bank.decide(Outcome::commit);
-        QTRY_COMPARE(delivered.words(), QString("suspected paid"));
+        QTRY_COMPARE(delivered.words(), QString("aborted aborted"));
+        QCOMPARE(bank.open(), QString());
         imports.stop();
     }
 

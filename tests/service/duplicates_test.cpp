@@ -69,7 +69,8 @@ QString judged(const std::vector<events::Likeness>& rows, const std::vector<even
     QString text;
     std::vector<std::size_t> used;
     for (const Verdict& verdict : find_duplicates(rows, made, today, repeats)) {
-        text += verdict.repeat == DuplicateKind::paid_before    ? 'P'
+        text += verdict.cancelled != Verdict().cancelled        ? 'C'
+                : verdict.repeat == DuplicateKind::paid_before  ? 'P'
                 : verdict.repeat == DuplicateKind::suspected    ? 'S'
                 : verdict.repeat == DuplicateKind::tried_before ? 'T'
                                                                 : 'N';
@@ -213,9 +214,9 @@ class DuplicatesTest : public QObject {
         add("one bank in two spellings", "P", at_bank("BANKCNBJ"), paid(at_bank("BANKCNBJXXX")));
 
         using events::ParkedEnd;
-        add("withdrawn before its day", "S", said, in_vain(said, ParkedEnd::withdrawn));
-        add("withdrawn, then in another file", "S", dated("2026-12-18"), in_vain(said, ParkedEnd::withdrawn));
-        add("withdrawn, now with a date five days later", "S", dated("2026-12-23"), in_vain(said, ParkedEnd::withdrawn));
+        add("withdrawn before its day", "C", said, in_vain(said, ParkedEnd::withdrawn));
+        add("withdrawn, then in another file", "C", dated("2026-12-18"), in_vain(said, ParkedEnd::withdrawn));
+        add("withdrawn, now with a date five days later", "C", dated("2026-12-23"), in_vain(said, ParkedEnd::withdrawn));
         add("withdrawn last month", "N", said, in_vain(dated("2026-11-18"), ParkedEnd::withdrawn));
         add("withdrawn, now with another amount", "N", but([](Said& s) { s.minor = 10001; }), in_vain(said, ParkedEnd::withdrawn));
         auto lost = in_vain(said, ParkedEnd::none);
@@ -242,8 +243,8 @@ class DuplicatesTest : public QObject {
     void a_withdrawn_payment_matches_only_rows_that_were_not_paid() {
         const Said one;
         QCOMPARE(judged({row(one)}, {in_vain(one, events::ParkedEnd::withdrawn), paid(one)}), QString("P"));
-        QCOMPARE(judged({row(one), row(one)}, {in_vain(one, events::ParkedEnd::withdrawn), paid(one)}), QString("PS"));
-        QCOMPARE(judged({row(one)}, {in_vain(one, events::ParkedEnd::refused), in_vain(one, events::ParkedEnd::withdrawn)}), QString("S"));
+        QCOMPARE(judged({row(one), row(one)}, {in_vain(one, events::ParkedEnd::withdrawn), paid(one)}), QString("PC"));
+        QCOMPARE(judged({row(one)}, {in_vain(one, events::ParkedEnd::refused), in_vain(one, events::ParkedEnd::withdrawn)}), QString("C"));
     }
 
     void exact_matches_come_first() {

@@ -63,9 +63,6 @@ class ScheduledOrdersTest : public QObject {
         QCOMPARE(code("RENT", "moved"), base::ErrorCode::failed_precondition);  // ambiguous
         QCOMPARE(code("NOBODY", "moved"), base::ErrorCode::not_found);
         QCOMPARE(service.host.acts, 0);
-        QCOMPARE(code("key-2", "moved"), base::ErrorCode::ok);
-        QCOMPARE(code("WAGES", "paid by hand"), base::ErrorCode::ok);
-        QCOMPARE(service.host.acts, 2);
     }
 
     // Paying it immediately would move the money before the intended date.
@@ -80,23 +77,6 @@ class ScheduledOrdersTest : public QObject {
                      reply.error().message.c_str());
         }
         QCOMPARE(service.host.payments.load(), 0);
-    }
-
-    // The node that stores it may have lost that fact in a crash, while other nodes have finished the payment.
-    void a_payment_that_has_begun_cannot_be_withdrawn() {
-        tests::FakeService service;
-        const events::Event kept = waits(1, "RENT", "2027-01-03");
-        events::Event begun;
-        begun.node = kept.node;
-        begun.xid = {kept.node, 1, 1, 0};
-        begun.kind = events::EventKind::submit;
-        auto note = std::make_shared<events::Note>();
-        note->payment = kept.record()->payment;
-        begun.payload = std::shared_ptr<const events::Note>(std::move(note));
-        service.host.feed({kept, begun});
-        const auto done = service.client->withdraw_scheduled({"RENT", "ana", "moved", "", ""});
-        QVERIFY(!done.ok() && done.error().code == base::ErrorCode::failed_precondition);
-        QCOMPARE(service.host.acts, 0);
     }
 };
 

@@ -6,7 +6,6 @@
 namespace indoubt::cli {
 
 void add_story_commands(CLI::App& app, Context& context);
-void add_cancel_command(CLI::App& payment, Context& context);
 void add_review_commands(CLI::App& app, Context& context);
 void add_loan_commands(CLI::App& app, Context& context);
 void add_securities_commands(CLI::App& app, Context& context);

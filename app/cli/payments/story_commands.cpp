@@ -255,7 +255,6 @@ void add_story_commands(CLI::App& app, Context& context) {
         ->required()
         ->type_name("REF");
     one->callback([&context, options] { context.connected(show_story, *options); });
-    add_cancel_command(*payment, context);
     add_requests_command(*payment, context);
 }
 

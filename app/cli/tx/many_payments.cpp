@@ -267,10 +267,11 @@ void order_many(Context& context, Action action, const ForMany& options) {
                   {"ordered", false}};
     if (!summary->rest_is_over()) context.fail_expectation();  // some payments remain unresolved
     view::WholeOutcome next;
-    if (action == Action::abort) next.next_attempt = view::NextAttempt::on_request;
+    if (action == Action::abort || action == Action::refuse) next.next_attempt = view::NextAttempt::on_request;
     next.next_attempt_text = "Unless they are cancelled, a repeated request or import pays them.";
     const auto after = all == 0 ? std::nullopt : choose_after_rollback(context, options.after_rollback, next, true);
     intent.after_rollback = after.value_or(events::AfterRollback::unspecified);
+    if (after == events::AfterRollback::cancel && options.yes) context.message("These payments are also cancelled permanently.");
     const std::string also = after == events::AfterRollback::cancel ? ", and cancel them permanently" : "";
     if (!after || !confirmed(context, options.yes, intention(action, *summary) + also)) {
         if (context.json) context.print(document);

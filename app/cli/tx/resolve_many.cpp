@@ -177,6 +177,7 @@ void resolve_many(Context& context, client::OperatorClient& client, batch::Resol
     const bool sends = !dry_run && count > 0;
     const auto after = sends ? choose_after_rollback(context, options.after_rollback, plan->after_rollback(), false) : std::nullopt;
     if (sends && !after) return;
+    if (after == events::AfterRollback::cancel && options.yes) context.message("These payments are also cancelled permanently.");
     const std::string also = after == events::AfterRollback::cancel ? ", and cancel them permanently" : "";
     if (!after || !confirmed(context, options.yes, plan_intention(*plan) + also, std::to_string(count))) {
         if (context.json) context.print(document);

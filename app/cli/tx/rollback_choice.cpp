@@ -33,7 +33,7 @@ std::optional<events::AfterRollback> choose_after_rollback(Context& context, eve
         return std::nullopt;
     }
     if (preview.next_attempt == view::NextAttempt::scheduled && !is_abort) {
-        context.fail(base::invalid_argument(preview.next_attempt_text + " Add --cancel or --attempt-only. Nothing was done",
+        context.fail(base::invalid_argument("the schedule may pay it again by itself; add --cancel or --attempt-only. Nothing was done",
                                             base::ReasonCode::choice_required));
         return std::nullopt;
     }

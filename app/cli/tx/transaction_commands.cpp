@@ -360,7 +360,7 @@ void order(Context& context, PaymentOptions options, client::Action action) {
         if (!consequence) return context.fail(base::failed_precondition("there is no preview, because the payment cannot be read or that branch is not in doubt"));
         return context.json ? context.print({{"xid", xid->text()}, {"consequence", consequence->text()}}) : say("{}\nNothing was forced.\n", consequence->text());
     }
-    if (action == client::Action::abort || action == client::Action::force_rollback) {
+    if (action == client::Action::abort || action == client::Action::refuse || action == client::Action::force_rollback) {
         const auto preview = view::is_xa(*xid) ? view::WholeOutcome() : client::resolve_whole(*client, {.xid = *xid, .preview = true, .actor = context.actor});
         const auto after = choose_after_rollback(context, options.after_rollback, preview ? *preview : view::WholeOutcome(), action == client::Action::abort);
         if (!after) return;
@@ -450,7 +450,7 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
     }
     command->callback([&context, options, action] { order(context, *options, action); });
     if (many) or_many(command, options);
-    if (action == client::Action::abort) add_rollback_options(*command, options->after_rollback);
+    if (action == client::Action::abort || action == client::Action::refuse) add_rollback_options(*command, options->after_rollback);
     if (action == client::Action::forget) command->add_flag("--dry-run", options->dry_run, "only show whether damage would remain");
     if (action == client::Action::claim || action == events::OrderKind::release_claim) add_due(command, options);
     if (many && where) where->excludes(command->get_option("--filter"));  // of many payments each has its own

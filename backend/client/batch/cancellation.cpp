@@ -47,7 +47,9 @@ CancelPlan plan_cancellation(const std::vector<view::TransactionPtr>& rows, view
         const bool is_series = payment.recurrence && extent == view::CancelExtent::series;
         const bool is_paid = (view::is_paid(*row) || view::is_dismissed(*row)) && !is_series;
         const Text why = is_paid ? msg("it is already paid") : advice::why_not_cancellable(*row, extent);
-        if (!why.empty()) {
+        if (!is_series && view::cancel_state_of(*row) == view::CancelState::cancelled) {
+            plan.already_cancelled.add(payment);
+        } else if (!why.empty()) {
             plan.skipped[why.english()].add(payment);
             plan.lacks_extent =
                 plan.lacks_extent || (!is_paid && extent == view::CancelExtent::unspecified && advice::needs_extent(payment));

@@ -25,7 +25,7 @@ struct CancelPlan {
         void add(const events::Payment& payment);
     };
     std::vector<std::string> keys = {};
-    Total total = {};
+    Total total = {}, already_cancelled = {};
     // File names recur, so a preview shows the days.
     std::map<std::pair<std::string, view::PaymentStatus>, Total> by_day_and_status = {};
     std::map<std::string, Total> skipped = {};  // by the reason, in English

@@ -70,7 +70,10 @@ Outcome resolve_planned(client::OperatorClient& client, Resolution resolution, c
                                                       .after_rollback = after});
     if (reply) return outcome_of_reply(*reply, resolution);
     const base::Error& error = reply.error();
-    if (error.reason == base::ReasonCode::approval_pending) return {End::requested, msg("nothing changes until another user approves it")};
+    if (error.reason == base::ReasonCode::approval_pending)
+        return {End::requested, after == events::AfterRollback::cancel
+                                    ? msg("no new attempt can be paid; only the forced rollback awaits approval")
+                                    : msg("nothing changes until another user approves it")};
     // The coordinator may have returned between the check and the action.
     if (error.code == base::ErrorCode::failed_precondition)
         if (const auto later = check(); later && !is_sent(later->course)) return outcome_without_action(*later, End::changed);

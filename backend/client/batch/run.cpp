@@ -87,7 +87,8 @@ class Run {
             member.xid, m_group.order->order, {}, m_intent.actor, m_intent.reason, m_intent.ticket, m_intent.key + "/" + member.xid.text()};
         if (!m_group.order->branch.empty()) request.branch = m_group.order->branch;
         request.informed = m_intent.informed;
-        if (request.action == client::Action::abort) request.after_rollback = m_intent.after_rollback;
+        if (request.action == client::Action::abort || request.action == client::Action::refuse)
+            request.after_rollback = m_intent.after_rollback;
         request.look_again_ns = m_intent.look_again_ns;
         auto reply = m_client.order(request);
         // The connection may have dropped while the action ran. Repeating it with the same key returns its result.

@@ -66,6 +66,7 @@ class ActionPipeline::Job {
         if (m_note.facts.comment.empty()) return base::invalid_argument(msg("reason: required to cancel a payment"));
         if (view::is_paid(*m_payment)) return act();
         const std::string key = m_payment->payment->idempotency_key;
+        const bool was_open = m_payment->open();
         if (!cancellation_of(m_host, key)) {
             if (auto allowed = authorise_cancellation(m_users, m_caller, *m_payment); !allowed) return allowed.error();
             if (auto logged = audit_and_cancel(m_host, m_note, {m_payment}, {}); !logged) return logged.error();
@@ -73,8 +74,14 @@ class ActionPipeline::Job {
             if (auto loaded = load_payment(); !loaded) return loaded.error();
         }
         auto reply = act();
-        if (reply || reply.error().reason == base::ReasonCode::approval_pending) return reply;
+        if (!reply && reply.error().reason == base::ReasonCode::approval_pending) {
+            base::Error pending = reply.error();
+            pending.message = msg("no new attempt can be paid, even if the request is declined; %1", pending.message);
+            return pending;
+        }
         m_host.hub().refresh();
+        if (const auto alone = reply && was_open ? base::Ok{} : require_no_other_attempt(key); !alone) return alone.error();
+        if (reply) return reply;
         if (!load_payment() || view::may_have_paid(*m_payment))
             return base::Error{reply.error().code, msg("no new attempt can be paid, but %1", reply.error().message), reply.error().reason};
         ActionReply done = whole_reply(m_host, *m_payment, {Action::force_rollback, {}, true, true});
@@ -82,10 +89,24 @@ class ActionPipeline::Job {
         return done;
     }
 
+    // After this attempt has ended, a retry may have begun.
+    Result<> require_no_other_attempt(const std::string& key) const {
+        const auto lead = row_to_cancel(m_host, key, view::CancelExtent::occurrence);
+        if (!lead) return lead.error();
+        const view::Transaction& other = **lead;
+        if (other.xid == m_xid || other.stored || !view::may_have_paid(other)) return base::Ok{};
+        return base::failed_precondition(
+            view::is_paid(other) ? msg("it is too late to cancel the payment, because its attempt %1 has paid", other.xid.short_text())
+                                 : msg("no new attempt can be paid, but the attempt %1 may still commit", other.xid.short_text()));
+    }
+
+    bool rolls_back() const {
+        return m_action == Action::abort || m_action == Action::refuse || (m_action == Action::force_rollback && !m_request.closes);
+    }
+
     // Indoubt never pays again by itself without being told. An abort needs no choice, because it ends a scheduled payment.
     Result<> require_choice() const {
-        if (m_action != Action::force_rollback || m_request.closes || m_request.after_rollback != events::AfterRollback::unspecified)
-            return base::Ok{};
+        if (!rolls_back() || m_action == Action::abort || m_request.after_rollback != events::AfterRollback::unspecified) return base::Ok{};
         view::WholeOutcome rollback;
         const view::Transaction attempt = with_cancellation(m_host, *m_payment);
         m_host.hub().with_view([&](const view::View& view) { advice::add_next_attempt(view, attempt, false, rollback); });
@@ -227,8 +248,7 @@ class ActionPipeline::Job {
             return base::invalid_argument(msg("look_again_ns: invalid reminder time"));
         if (m_action == Action::note && m_note.reason.empty() && reminder_ns == 0)
             return base::invalid_argument(msg("reason: a note must not be empty"));
-        const bool rolls_back = m_action == Action::abort || (m_action == Action::force_rollback && !m_request.closes);
-        if (m_request.after_rollback > (rolls_back ? events::AfterRollback::cancel : events::AfterRollback::unspecified))
+        if (m_request.after_rollback > (rolls_back() ? events::AfterRollback::cancel : events::AfterRollback::unspecified))
             return base::invalid_argument(msg("after_rollback: it must be a known value, and is allowed only with an abort or a rollback"));
         if (!concerns_payment()) return base::Ok{};
         if (!m_request.xid) return m_request.xid.error();

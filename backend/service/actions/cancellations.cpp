@@ -65,12 +65,13 @@ class KeyedPayments {
   private:
     explicit KeyedPayments(HistoryReading reading) : m_reading(std::move(reading)) {}
 
-    // The payment of each series that waits, by the key of the series.
+    // The latest payment of each series that waits or was cancelled, by the key of the series.
     const std::map<std::string, std::string, std::less<>>& waiting_keys() {
         if (m_waiting) return *m_waiting;
         m_waiting.emplace();
         for (const view::ScheduledRow& row : m_reading.view().scheduled())
-            if (!row.over && row.payment()->recurrence) m_waiting->emplace(events::series_key(row.key()), row.key());
+            if (row.payment()->recurrence && (!row.over || row.end() == events::ParkedEnd::withdrawn))
+                m_waiting->insert_or_assign(std::string(events::series_key(row.key())), row.key());
         return *m_waiting;
     }
 
@@ -81,7 +82,7 @@ class KeyedPayments {
 bool is_too_late(const view::Transaction& row) { return view::is_paid(row) || view::is_dismissed(row); }
 
 // The history is read again, so that the answer is what GetPayment says. If it cannot tell, nothing is promised.
-view::CancelResults results_of(Host& host, const std::vector<view::TransactionPtr>& before, view::CancelExtent extent) {
+view::CancelResults results_of(Host& host, const std::vector<view::TransactionPtr>& before) {
     auto payments = KeyedPayments::read(host);
     view::CancelResults all;
     for (const view::TransactionPtr& known : before) {
@@ -92,8 +93,9 @@ view::CancelResults results_of(Host& host, const std::vector<view::TransactionPt
                                         : logged == view::CancelState::none ? view::CancelState::cancelling
                                                                             : logged;
         Text text = advice::cancellation_text(*row, state);
-        if (advice::needs_extent(*row->payment) && extent == view::CancelExtent::series)
-            text = msg("%1 No later payment of the series will be made.", text);
+        if (advice::needs_extent(*row->payment) && !events::is_instalment(*row->payment))
+            text = is_series_cancelled(host, row->payment->idempotency_key) ? msg("%1 No later payment of the series will be made.", text)
+                                                                            : msg("%1 The later payments are not cancelled.", text);
         all.results.push_back({row, state, std::move(text)});
     }
     return all;
@@ -169,9 +171,9 @@ Result<view::CancelResults> cancel_payments(Host& host, const Users& users, Acti
         const events::Payment& payment = *row->payment;
         const std::string& key = payment.idempotency_key;
         if (!seen.insert(key).second) continue;
-        if (events::is_instalment(payment)) {  // Its interest is written off.
-            const auto ended = is_series_cancelled(host, key) ? Result<>(base::Ok{}) : cancel_loan(host, users, caller, order.by, key);
-            if (!ended) return ended.error();
+        if (events::is_instalment(payment)) {                         // Its interest is written off.
+            const bool is_repeated = is_series_cancelled(host, key);  // A crash may have interrupted the write-off.
+            if (const auto ended = cancel_loan(host, users, caller, order.by, key); !ended && !is_repeated) return ended.error();
             continue;
         }
         const bool ends_series = payment.recurrence && order.extent == view::CancelExtent::series && !is_series_cancelled(host, key);
@@ -187,7 +189,7 @@ Result<view::CancelResults> cancel_payments(Host& host, const Users& users, Acti
     for (const view::TransactionPtr& row : *rows)
         if (row->open() && host.clock().now() < until) actions.finish_intent(row->xid);
     (void)withdraw_cancelled(host, seen);
-    return results_of(host, *rows, order.extent);
+    return results_of(host, *rows);
 }
 
 }  // namespace indoubt::operators

@@ -255,7 +255,11 @@ Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, Action
     const auto cancelled = cancel_payments(host, users, actions, caller, {{row->key()}, view::CancelExtent::series, by});
     if (!cancelled) return cancelled.error();
     const view::CancelResult& result = cancelled->results.front();
-    if (result.state == view::CancelState::too_late) return paid_already(result.payment->xid);
+    if (result.state == view::CancelState::too_late) {
+        base::Error paid = paid_already(result.payment->xid);
+        if (row->payment()->recurrence) paid.message = msg("%1; no later payment of the series will be made", paid.message);
+        return paid;
+    }
     if (!result.payment->stored && view::may_have_paid(*result.payment))
         return base::failed_precondition(
             msg("the payment is not cancelled yet. %1", result.text),

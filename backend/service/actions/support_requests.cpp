@@ -7,6 +7,7 @@
 #include "base/encoding.h"
 #include "base/hash.h"
 #include "base/reason_code.h"
+#include "events/loan.h"
 #include "events/notes.h"
 #include "payments/types/request_limits.h"
 #include "service/access/permissions.h"
@@ -100,6 +101,7 @@ Result<> SupportRequests::complete_follow_up(events::SupportRequest& asked) {
     const auto original = payment_with_key(m_host, asked.payment);
     if (!original) return original.error();
     if (!*original) return base::not_found(msg("no payment with this idempotency key was made"));
+    if (events::is_of_loan(*(*original)->payment)) return base::failed_precondition(msg("a payment of a loan cannot be paid back"));
     if (auto possible = may_continue(m_host, *type, **original); !possible) return possible;
     const auto follow_ups = follow_ups_of(m_host, **original, m_admission.types().started_ns());
     if (!follow_ups) return follow_ups.error();
@@ -175,6 +177,11 @@ Result<view::RequestReply> SupportRequests::pay(const Caller& caller, const Requ
             asked, answer.duplicate ? msg("%1 was already paid back, and was not paid again.", amount) : msg("%1 was paid back.", amount)};
     if (!answer.parked_until.empty()) return view::RequestReply{asked, msg("The payment of %1 is held for review.", amount)};
     const bool is_unpaid = answer.outcome == events::Outcome::abort || answer.unsent;
+    if (const auto holder = is_unpaid ? holder_of_key(m_host, asked.follow_up_key) : view::TransactionPtr();
+        (holder && *holder) || cancellation_of(m_host, asked.follow_up_key))
+        return base::failed_precondition(
+            msg("nothing was paid, because another follow-up was made since the request; decline it, and make a new one if it is still "
+                "needed"));
     base::Error error = is_unpaid ? base::failed_precondition(msg("nothing was paid, and the request stays open: %1", answer.text))
                                   : base::unavailable(msg("the result is not known yet; approve the request again, which pays only once"));
     error.provisional = true;
@@ -213,7 +220,7 @@ Result<view::RequestReply> SupportRequests::answer(const Caller& caller, const R
     reply->request.answer = approves ? RequestAnswer::approved : *own ? RequestAnswer::withdrawn : RequestAnswer::declined;
     if (const auto holder = approves || asked.cancels() ? view::TransactionPtr() : holder_of_key(m_host, asked.follow_up_key);
         holder && *holder)
-        reply->text = msg("%1 A follow-up with its key exists, and is not undone.", reply->text);
+        reply->text = msg("%1 A follow-up that was made since the request is not undone.", reply->text);
     if (auto logged = log(caller, by, reply->request); !logged) return logged.error();
     return reply;
 }

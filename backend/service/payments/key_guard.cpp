@@ -104,7 +104,12 @@ StageResult KeyGuard::answer_cancelled(const Submission& submission, const event
     m_host.hub().refresh();
     const auto first = payment_with_key(m_host, submission.key());
     if (!first) return fail(first.error());
-    if (!*first || !view::may_have_paid(**first)) return fail(cancelled_error(by));
+    if (!*first || !view::may_have_paid(**first)) {
+        base::Error error = cancelled_error(by);
+        if (submission.request.payment.recurrence && !is_series_cancelled(m_host, submission.key()))
+            error.message = msg("the first payment of this standing order was cancelled, but not the later ones; do not submit it again");
+        return fail(std::move(error));
+    }
     if (view::is_paid(**first)) return Continue{};
     if (view::is_dismissed(**first)) return Answer{answer_by_bookings(**first)};
     return fail(base::unavailable(msg("the idempotency key is in use by %1, which has not finished", (*first)->xid.short_text())));

@@ -48,9 +48,17 @@ static Text why_still_cancelling(const view::Transaction& row) {
 
 Text cancellation_text(const view::Transaction& row, view::CancelState state) {
     if (state == view::CancelState::cancelling) return why_still_cancelling(row);
+    const events::Payment& payment = *row.payment;
+    if (events::is_of_loan(payment) && (state == view::CancelState::cancelled) == events::is_instalment(payment))
+        return events::is_instalment(payment)
+                   ? msg("No further instalment is collected. The interest is written off, and the principal is still owed.")
+                   : msg("The loan was paid out, which cannot be undone. Its instalments are cancelled as a series.");
+    if (state == view::CancelState::cancelled && needs_extent(payment))
+        return msg("The payment due on %1 was not and will not be made. Earlier ones are not affected.", payment.execution_date);
     if (state == view::CancelState::cancelled)
         return row.open() ? msg("Nothing was or will be paid. An amount may stay on hold until every bank has the decision.")
                           : msg("Nothing was or will be paid.");
+    if (events::is_of_loan(payment) && view::is_paid(row)) return msg("The instalment was collected, which cannot be undone.");
     if (view::is_dismissed(row))
         return msg("It was booked in part, and its damage was dismissed. Only a separate payment can correct that.");
     return view::status_of_committed(*row.payment) == view::PaymentStatus::authorised

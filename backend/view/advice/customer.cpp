@@ -325,7 +325,11 @@ static Sentences on_cancellation(const view::View& view, const view::Transaction
     const Hold hold = t.open() && forced_at_payer(t) == events::Heuristic::none ? hold_at_payer(view, t) : Hold::none;
     if (state == view::CancelState::cancelled) {
         if (!t.payment->follows.empty()) return {follow_up_not_carried_out(*t.payment)};
-        Sentences words{msg("Your payment was cancelled, and nothing was debited.")};
+        Sentences words{
+            events::is_instalment(*t.payment) ? msg("No further instalments of your loan will be collected. The principal is still owed.")
+            : t.payment->recurrence && !events::is_of_loan(*t.payment)
+                ? msg("The payment of your standing order for %1 was cancelled, and was not debited.", t.payment->execution_date)
+                : msg("Your payment was cancelled, and nothing was debited.")};
         if (hold != Hold::none) words.push_back(msg("The amount may still be reserved, and is being released."));
         return words;
     }

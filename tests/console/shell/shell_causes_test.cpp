@@ -28,7 +28,7 @@ bool three_causes(tests::ConsoleUnderTest& console) {
         if (!paid.ok() || !console.until(paid->xid, in_doubt)) return false;
         client::OrderRequest force;
         force.xid = paid->xid;
-        force.action = client::Action::force_rollback;
+        force.action = client::Action::force_commit;  // against the decision, so that the case stays open
         force.branch = base::NodeId::of("A");
         force.actor = "Ana";
         force.reason = "the customer waits";
@@ -95,6 +95,10 @@ class ShellCausesTest : public QObject {
             for (const bool keys : {true, false}) {
                 const QString key = console::feed::keyOf(cause);
                 QWidget* part = nullptr;
+                if (cause.kind == view::Cause::Kind::damage) {  // Its row would repeat that of its queue.
+                    QVERIFY(!console.find<QWidget>(QStringLiteral("deskCause.") + key));
+                    continue;
+                }
                 QTRY_VERIFY2((part = console.find<QWidget>(QStringLiteral("deskCause.") + key)), qPrintable(key));
                 part->setFocus(Qt::TabFocusReason);
                 if (keys)

@@ -213,6 +213,8 @@ class ShellKeysTest : public QObject {
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);  // too early
         QVERIFY(tab_to("forceAmount"));
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("120.00"));
+        QVERIFY(tab_to("rollbackChoice"));
+        for (int i = 0; i < 2; ++i) press(Qt::Key_Down);
         auto* act = console.find<QPushButton>(QStringLiteral("forceConfirm"));
         QTRY_VERIFY(act->isEnabled());
         QVERIFY(tab_to("forceConfirm"));
@@ -271,6 +273,8 @@ class ShellKeysTest : public QObject {
         button("act.6")->setFocus(Qt::TabFocusReason);
         press(Qt::Key_Return);
         QTRY_COMPARE(focused(), QStringLiteral("refuseReason"));
+        QVERIFY(tab_to("rollbackChoice"));
+        for (int i = 0; i < 2; ++i) press(Qt::Key_Down);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);
         QTRY_VERIFY_WITH_TIMEOUT(!QApplication::activeModalWidget(), 10'000);
         console.window().activateWindow();                                      // There is no window manager to do so.

@@ -2,6 +2,7 @@
 // ctest: label=bench timeout=900 serial
 // Resolves 5,000 stuck payments from the Desk's summary, in a window connected to a daemon. Times are printed but not checked. The test
 // checks that each payment has a result or is listed as skipped.
+#include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
@@ -60,6 +61,7 @@ class ShellManyBenchTest : public QObject {
         if (!reason.isEmpty()) {
             QTRY_VERIFY(find<QLineEdit>("manyReason"));
             QTest::keyClicks(find<QLineEdit>("manyReason"), reason);
+            if (auto* choice = find<QComboBox>("rollbackChoice")) choice->setCurrentIndex(1);  // only the attempt
             QTest::mouseClick(find<QPushButton>("manyConfirm"), Qt::LeftButton);
         }
         const auto result = [this] {

@@ -92,19 +92,19 @@ class ShellWindowTest : public QObject {
         QTest::keyClick(&console.window(), Qt::Key_K, Qt::ControlModifier);
         auto* palette = console.window().findChild<console::widgets::CommandPalette*>();
         QTRY_VERIFY(palette->isVisible());
-        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("abort at the"));
+        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("roll back"));
         QTRY_VERIFY(palette->rows() > 0);
         const QSignalSpy sent(console.context().executor, &console::feed::Executor::started);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QWidget* dialog = nullptr;
-        QTRY_VERIFY((dialog = console.find<QWidget>(QStringLiteral("abortDialog"))));
-        auto* confirm = dialog->findChild<QPushButton*>(QStringLiteral("abortConfirm"));
+        QTRY_VERIFY((dialog = console.find<QWidget>(QStringLiteral("wholeDialog"))));
+        auto* confirm = dialog->findChild<QPushButton*>(QStringLiteral("wholeConfirm"));
         QVERIFY2(confirm && !confirm->isEnabled(), "it wants a reason");
         QVERIFY(tests::drain(*console.context().executor));
         QCOMPARE(sent.size(), 0);
         QVERIFY2(console.feed().newest().find(reply->xid)->open() && !console.feed().newest().find(reply->xid)->order, "nothing was ordered yet");
-        QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));
-        QVERIFY(console.press(QStringLiteral("abortConfirm")));
+        QVERIFY(console.type(QStringLiteral("wholeReason"), QStringLiteral("customer asked")));
+        QVERIFY(console.choose("rollbackChoice", "only the attempt") && console.press(QStringLiteral("wholeConfirm")));
         QVERIFY(console.until(reply->xid, [](const view::Transaction& t) { return t.state == view::PaymentState::aborted && t.order && t.order->reason == "customer asked"; }));
     }
 

@@ -61,7 +61,7 @@ class CancelTest : public QObject {
         QVERIFY(open("gym") && m_console->press("payment.cancel") && m_console->type("cancelReason", "fraud"));
         QVERIFY(!m_console->find<QAbstractButton>("dialog.act")->isEnabled());
         QVERIFY(m_console->choose("cancelExtent", "whole standing order") && m_console->press("dialog.act"));
-        QTRY_COMPARE(customerMessage(), QString("Your payment was cancelled, and nothing was debited."));
+        QTRY_VERIFY(customerMessage().endsWith("was cancelled, and was not debited."));
         QVERIFY(!m_console->find<QWidget>("payment.cancel"));
         QVERIFY(m_console->context().commands->run("money.parked"));
         QTRY_VERIFY(m_console->find<QWidget>("parked.empty"));
@@ -84,7 +84,7 @@ class CancelTest : public QObject {
         QVERIFY(open("order"));
         QTRY_VERIFY(m_console->find<QWidget>("rollBackLink"));
         const auto bars = m_console->find<QWidget>("advicePane")->findChildren<QScrollBar*>();
-        QVERIFY(std::ranges::count_if(bars, &QWidget::isVisible) <= 1);
+        QTRY_COMPARE(std::ranges::count_if(bars, &QWidget::isVisible), 0);
         QVERIFY(m_console->press("rollBackLink") && m_console->type("wholeReason", "fraud") && m_console->type("wholeAmount", "12"));
         QTRY_VERIFY(m_console->text("dialog.note").contains("After the rollback"));
         QVERIFY(m_console->choose("rollbackChoice", cancels ? "Cancel permanently" : "only the attempt") &&

@@ -52,22 +52,19 @@ class DoubtsTest : public QObject {
         QTRY_COMPARE(balance(rows.contains("GBp") ? "BEN-GBP" : "BEN"), paid);
     }
 
-    // The first attempt fails, because the account is empty.
     void checkCancelledRow() {
-        QVERIFY(open("EVE", "Eve", "EUR", 0) && drop("From account,To account,Currency,Amount,end_to_end_id\nEVE,BEN,EUR,24.00,WAGE-7"));
-        QTRY_VERIFY(m_console->press("file.pay"));
+        const QByteArray list = "From account,To account,Currency,Amount,end_to_end_id,Execution date\nIDA,BEN,EUR,24.00,WAGE-7," +
+                                QDate::currentDate().addDays(5).toString(Qt::ISODate).toUtf8();
+        const auto waiting = [this] { return m_console->client().scheduled("state:waiting", 10)->payments; };
+        QVERIFY(drop(list) && m_console->press("file.pay"));
         QTRY_VERIFY(m_console->find<QWidget>("file.report"));
-        const auto failed = client::story_of(m_console->client(), {.text = "WAGE-7"});
-        QVERIFY(failed.ok());
-        QVERIFY(
-            client::cancel_payments(m_console->client(), {{failed->payment->payment->idempotency_key}, {}, "chen", "wrong payer"}).ok());
-        events::Payment funds = *failed->payment->payment;
-        funds.idempotency_key = "funds";
-        funds.refs = {};
-        funds.legs.front().account = funds.debtor.account = "IDA";
-        funds.legs.back().account = funds.creditor.account = "EVE";
-        QVERIFY(m_console->client().submit(funds, std::nullopt, client::Wait::applied).ok());
-        checkRows("EVE,BEN,EUR,24.00,WAGE-7", 0, 2400, "Amount,end_to_end_id");
+        QVERIFY(client::cancel_payments(m_console->client(), {{waiting().at(0).payment->idempotency_key}, {}, "chen", "wrong"}).ok());
+        QVERIFY(drop(list));
+        QTRY_VERIFY(offered());
+        QCOMPARE(m_console->find<QAbstractButton>("file.pay")->text(), QString("Nothing to pay"));
+        offered()->click();
+        QVERIFY(waiting().empty() && m_console->press("file.pay"));
+        QTRY_COMPARE(waiting().size(), std::size_t{1});
     }
 
     void checkPart(const QByteArray& text) {

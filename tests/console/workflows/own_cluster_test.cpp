@@ -136,7 +136,7 @@ class OwnClusterTest : public QObject {
         QVERIFY(console.press("rollBackLink", 30'000));
         QTRY_VERIFY(console.find<QLineEdit>("wholeReason") && console.find<QLineEdit>("wholeReason")->isEnabled());
         QVERIFY(console.type("wholeReason", "the customer needs the money") && console.type("wholeAmount", "120.00") &&
-                console.press("wholeConfirm"));
+                console.choose("rollbackChoice", "only the attempt") && console.press("wholeConfirm"));
         QTRY_COMPARE_WITH_TIMEOUT(console.rows("wholeBanks").filter("forced to ROLLBACK").size(), 2, 30'000);
         console.find<QDialog>("wholeDialog")->reject();
         QCOMPARE(sql("SELECT count(*) FROM pg_prepared_xacts"), 0);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
 // With two nodes down or a link cut, Watch, the Desk and a selection describe and count the same payments in the same way.
+#include <QComboBox>
 #include <QDateTime>
 #include <QLabel>
 #include <QLineEdit>
@@ -464,6 +465,7 @@ class ScreensAgreeTest : public QObject {
         auto* dialog = place.findChild<widgets::DialogFrame*>(QStringLiteral("manyWhy"));
         QVERIFY(dialog);
         QTest::keyClicks(dialog->findChild<QLineEdit*>(QStringLiteral("manyReason")), QStringLiteral("B is cut off"));
+        dialog->findChild<QComboBox*>()->setCurrentIndex(1);
         dialog->actButton()->click();
         const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
         QTRY_VERIFY_WITH_TIMEOUT(result->text().endsWith(QStringLiteral("of 2 done.")), 20'000);

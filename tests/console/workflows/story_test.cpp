@@ -252,12 +252,13 @@ class StoryTest : public QObject {
         QVERIFY(holds(console, QStringLiteral("INV-2043")));
         console.go(2);
         QVERIFY(console.press(name(Act::AbortAtCoordinator)));
-        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("abortDialog")) != nullptr);
-        QVERIFY(!console.find<QWidget>(QStringLiteral("abortConfirm"))->isEnabled());  // not without a reason
-        QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));
-        QVERIFY(console.press(QStringLiteral("abortConfirm")));
-        QTRY_COMPARE_WITH_TIMEOUT(console.text(QStringLiteral("adviceResult")), QStringLiteral("Verified: 3 of 3 branches rolled back, hold released, legs balanced."), 10000);
-        QVERIFY2(says(console, {{"T", "ABORT"}, {"A", "rolled back"}, {"B", "rolled back"}, {"C", "rolled back"}}), qPrintable(evidence(console)));
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("wholeDialog")) != nullptr);
+        QVERIFY(!console.find<QWidget>(QStringLiteral("rollBackLink")));  // There is one button for it.
+        QVERIFY(console.type(QStringLiteral("wholeReason"), QStringLiteral("customer asked")));
+        QVERIFY(console.choose("rollbackChoice", "only the attempt") && console.press(QStringLiteral("wholeConfirm")));
+        QTRY_COMPARE(console.text(QStringLiteral("wholeRemark")), QStringLiteral("Done. Nothing was forced."));
+        console.find<QDialog>(QStringLiteral("wholeDialog"))->reject();
+        QTRY_VERIFY2(says(console, {{"T", "ABORT"}, {"A", "rolled back"}, {"B", "rolled back"}, {"C", "rolled back"}}), qPrintable(evidence(console)));
         console.shoot(QStringLiteral("abort-2-aborted"));
         console.go(5);
         QVERIFY(nothingHeld(console));
@@ -276,8 +277,7 @@ class StoryTest : public QObject {
         QCOMPARE(console.feed().newest().node(base::NodeId::of("B"))->incarnation, 2U);
     }
 
-    // No decision on disk when T dies: abort is refused with its reason, each branch is rolled back by hand, T presumes abort, no
-    // damage, forget.
+    // No decision on disk when T dies: each branch is rolled back by hand, T presumes abort, and the case closes itself.
     void heuristic_rollback_agrees_with_presumed_abort_and_is_forgotten() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
@@ -291,23 +291,12 @@ class StoryTest : public QObject {
         QTRY_VERIFY2(says(console, {{"T", "not responding"}, {"A", "in doubt"}, {"B", "in doubt"}, {"C", "in doubt"}}), qPrintable(evidence(console)));
         QCOMPARE(console.text(QStringLiteral("adviceTitle")), QStringLiteral("Restart the coordinator"));
         // In the queue once it is stuck, with what is on hold.
-        QTRY_COMPARE_WITH_TIMEOUT(console.rows(QStringLiteral("queueTable")), QStringList{QStringLiteral("– | INV-2044 | 120.00 EUR")}, 8000);
+        QTRY_COMPARE_WITH_TIMEOUT(console.rows(QStringLiteral("queueTable")), QStringList{QStringLiteral("stuck | INV-2044 | 120.00 EUR")}, 8000);
         const auto xid = console.context().selection->xid();
         console.go(5);
         QVERIFY(holds(console, QStringLiteral("INV-2044")));
 
-        // Aborted by the palette: the window shows the whole reason why not.
         console.go(2);
-        console.keys(Qt::Key_K, Qt::ControlModifier);
-        QTRY_VERIFY(console.find<QLineEdit>(QStringLiteral("palette.query")) != nullptr);
-        QTest::keyClicks(console.find<QLineEdit>(QStringLiteral("palette.query")), QStringLiteral("abort at the"));
-        QTest::keyClick(console.find<QLineEdit>(QStringLiteral("palette.query")), Qt::Key_Return);
-        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("abortDialog")) != nullptr);
-        QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));
-        QVERIFY(console.press(QStringLiteral("abortConfirm")));
-        QTRY_COMPARE(console.said(), QStringLiteral("Node T (Coordinator) is down; start it first: only the coordinator can abort, and "
-                                                    "only while it is collecting votes; it may already have decided. If it stays "
-                                                    "unavailable, resolve each in-doubt branch separately, with a reason."));
         QVERIFY(says(console, {{"T", "not responding"}, {"A", "in doubt"}, {"B", "in doubt"}, {"C", "in doubt"}}));
         console.shoot(QStringLiteral("force-1-undetermined"));
 
@@ -335,6 +324,7 @@ class StoryTest : public QObject {
             QVERIFY(console.type(QStringLiteral("forceTicket"), QStringLiteral("OPS-77")));
             QVERIFY(!console.find<QWidget>(QStringLiteral("forceConfirm"))->isEnabled());  // not before the amount is typed
             QVERIFY(console.type(QStringLiteral("forceAmount"), QStringLiteral("120.00")));
+            QVERIFY(console.choose("rollbackChoice", "only the attempt"));
             if (qstrcmp(node, "A") == 0) console.shoot(QStringLiteral("force-2-dialog"));
             // Enter does not complete a forced outcome.
             auto* dialog = console.find<QWidget>(QStringLiteral("forceDialog"));
@@ -355,30 +345,8 @@ class StoryTest : public QObject {
         QTRY_COMPARE(console.said(), QStringLiteral("T restarted and recovered from its log."));
         QTRY_VERIFY2(!console.map().contains("down"), qPrintable(console.map()));
         console.go(2);
-        QTRY_VERIFY2(says(console, {{"T", "ABORT"}, {"A", "forced ROLLBACK"}, {"B", "forced ROLLBACK"}, {"C", "forced ROLLBACK"}}), qPrintable(evidence(console)));
-        // Presumed, or written down: that hangs on whether the lazy BEGIN was on disk when T died.
-        QVERIFY2(console.row(QStringLiteral("evidenceTable"), QStringLiteral("T |")).contains(QStringLiteral("every branch rolls back")), qPrintable(evidence(console)));
+        QTRY_COMPARE(console.text(QStringLiteral("adviceTitle")), QStringLiteral("Closed as unpaid"));
         for (const auto& line : console.rows(QStringLiteral("evidenceTable"))) QVERIFY2(!line.contains(QStringLiteral("contradicts")) && !line.contains(QStringLiteral("damage")), qPrintable(line));
-        console.shoot(QStringLiteral("force-4-no-damage"));
-
-        QVERIFY(console.press(name(Act::ShowBanks), 12000));
-        for (const char* node : {"A", "B", "C"}) {
-            const QString button = name(Act::Forget) + u'.' + QLatin1String(node);
-            const auto gone = [&console, node] { return console.row(QStringLiteral("evidenceTable"), QLatin1String(node)).contains(QStringLiteral("forgotten")); };
-            // Until the branch itself has heard of the decision, forgetting is refused with that reason: one asks again.
-            bool forgotten = false;
-            for (int attempt = 0; attempt < 8 && !forgotten; ++attempt) {
-                QVERIFY(console.press(button, 12000));
-                QTRY_VERIFY(console.find<QWidget>(QStringLiteral("forgetDialog")) != nullptr);
-                QVERIFY(!console.find<QWidget>(QStringLiteral("forgetConfirm"))->isEnabled());  // not without a reason
-                QVERIFY(console.type(QStringLiteral("forgetReason"), QStringLiteral("compared with T")));
-                QVERIFY(console.press(QStringLiteral("forgetConfirm")));
-                QTRY_VERIFY(console.find<QWidget>(QStringLiteral("forgetDialog")) == nullptr);
-                (void)QTest::qWaitFor(gone, 2500);  // The notice may still be that of the previous attempt.
-                QTRY_VERIFY2((forgotten = gone()) || console.said().contains(QStringLiteral("decision yet")), qPrintable(console.said()));
-            }
-            QVERIFY2(forgotten, qPrintable(evidence(console)));
-        }
         console.shoot(QStringLiteral("force-5-forgotten"));
         QVERIFY(!console.feed().newest().find(xid)->damage);
         console.go(5);

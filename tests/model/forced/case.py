@@ -129,7 +129,7 @@ class Case:
         self.entry.prepare()
         client = self.interrupt(decision)
         for bank, commit in outcomes.items():
-            self.act("resolve", "--commit" if commit else "--rollback", "--branch", bank)
+            self.act("resolve", *(["--commit"] if commit else ["--rollback", "--attempt-only"]), "--branch", bank)
             self.model.force(bank, commit)
             if self.crashes and decision:  # The service knows the decision from the coordinator's log.
                 assert self.entry.send() in ("pending", "unknown", "stored", *(("duplicate",) if all(self.model.forced.values()) else ()))

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "base/check.h"
+#include "cluster/node/published_safeguards.h"
 #include "cluster/node/requests.h"
 #include "verify/simulation/clock.h"
 #include "verify/simulation/disk.h"
@@ -80,6 +81,7 @@ struct SimulatedCluster::Node final : ports::Observer {
     simulation::Disk disk;
     std::unique_ptr<runtime::Driver> driver;  // null while the node is down
     cluster::Requests requests;
+    cluster::PublishedSafeguards safeguards;
     base::Incarnation incarnation = 0;
     std::int64_t last_hlc = 0;            // of the previous incarnation
     std::optional<std::int64_t> wake_ns;  // the earliest planned wake-up
@@ -100,6 +102,8 @@ SimulatedCluster::SimulatedCluster(const std::filesystem::path& directory, std::
 }
 
 SimulatedCluster::~SimulatedCluster() = default;
+
+std::shared_ptr<const events::Safeguards> SimulatedCluster::safeguards(NodeId id) const { return m_nodes.at(id)->safeguards.get().table; }
 
 operators::NodeFacts SimulatedCluster::facts(NodeId id) const {
     const std::lock_guard lock(m_mutex);
@@ -288,6 +292,7 @@ void SimulatedCluster::deliver(Node& node, runtime::DriverInput input) {
 
 void SimulatedCluster::after_step(Node& node) {
     if (node.driver->crashed()) return crash_node(node);
+    node.safeguards.publish(node.driver->core(), node.driver->core().next_lsn() - 1);
     const auto due_ns = node.driver->next_timer_ns();
     if (!due_ns || (node.wake_ns && *node.wake_ns <= *due_ns)) return;
     node.wake_ns = due_ns;

@@ -30,6 +30,7 @@ class SimulatedCluster {
     std::int64_t now_ns() const { return m_published_ns; }  // every event before this time is in the hub
     runtime::FaultBox& faults() { return m_faults; }
     operators::NodeFacts facts(base::NodeId id) const;
+    std::shared_ptr<const events::Safeguards> safeguards(base::NodeId id) const;  // It takes no lock of the cluster.
 
     // Replays the logs into `hub`, which also receives all later events, and starts the nodes except `down`.
     void start(operators::HubSource& hub, const std::set<base::NodeId>& down = {});

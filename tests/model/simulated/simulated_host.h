@@ -99,6 +99,11 @@ class SimulatedHost final : public operators::Host {
         return m_cluster.request(node, runtime::AuditOrder{0, std::move(note), xid}, std::move(answer));
     }
 
+    std::shared_ptr<const events::Safeguards> safeguards(NodeId node) const override { return m_cluster.safeguards(node); }
+    Result<> log_safeguards(NodeId node, std::vector<events::RecordPtr> records, Answer answer) override {
+        return m_cluster.request(node, runtime::RepairRecords{0, std::move(records)}, std::move(answer));
+    }
+
     void keep_trace(const base::Xid&) override {}  // Every event is published.
     Result<operators::NodeFacts> control(NodeId node, operators::NodeAction action, const Note&,
                                          std::optional<base::Incarnation>) override {

@@ -178,13 +178,13 @@ def a_failed_key_stays_its_users(bank):
     bank.expect_balances({"SHOP": 600})
 
 
-def each_user_reads_their_own_payment_under_a_shared_key(bank):
+def a_cancelled_key_pays_for_no_user(bank):
     open_customers(bank)
     ana, ben = add_user(bank, "Ana"), add_user(bank, "Ben")
     equal(ana.pay("order-7", 50, execution_date=TOMORROW), "SCHEDULED")
     bank("scheduled", "cancel", "order-7", "--reason", "test")
-    equal(ben.pay("order-7", 1), "PAID")
-    equal([status_of(caller, "order-7") for caller in (ana, ben, Caller(bank))], ["CANCELLED", "PAID", "PAID"])
+    equal(ben.pay("order-7", 1), "PAYMENT_CANCELLED")
+    equal([status_of(caller, "order-7") for caller in (ana, ben, Caller(bank))], ["CANCELLED"] * 3)
 
 
 def a_refused_payment_opens_no_account(bank):
@@ -245,5 +245,5 @@ if __name__ == "__main__":
         an_agent_can_be_named_before_any_account_exists, the_first_payments_in_a_new_currency_are_cleared,
         stored_payments_from_before_the_agent_are_cleared_and_capped, a_held_payment_needs_its_grant_when_it_is_released,
         a_payment_that_names_another_bank_is_refused_and_changes_nothing, a_failed_key_stays_its_users,
-        each_user_reads_their_own_payment_under_a_shared_key, a_refused_payment_opens_no_account,
+        a_cancelled_key_pays_for_no_user, a_refused_payment_opens_no_account,
         two_currencies_that_need_the_same_account_at_once_both_pay]))

@@ -40,6 +40,13 @@ def duplicate(bank):
     return command, is_done
 
 
+def cancelled(bank):
+    command, is_done = paying(bank, "LATER", 700, HEADER + ",Execution date", "LATER,7.00,EUR,LATER-1,2056-02-20")
+    bank(*command)
+    bank("payment", "cancel", "LATER-1", "--reason", "test")
+    return command, lambda: "LATER-1" in bank.ctl("scheduled", "list", "--filter", "state:waiting")
+
+
 def repeated_row(bank):
     return paying(bank, "TWICE", 1000, HEADER, *["TWICE,5.00,EUR,INV-9"] * 2)
 

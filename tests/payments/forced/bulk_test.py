@@ -165,10 +165,7 @@ def the_preview_groups_payments_and_approval_applies_to_each(bank):
     bank("--as", "ben", "tx", "approve", "LARGE")
     bank("node", "restart", "T")
     bank.await_decisions()
-    causes = bank("alerts", codes=(0, 1))["alerts"]
-    equal({cause["next_step"]["text"] for cause in causes if cause["kind"] == "heuristic"}, {"close each case"})
-    results = by_reference(bank("tx", "close", *EVERY, "--as", "unpaid", *REASON, "--yes")["results"], "result")
-    equal(results, {"SMALL": "done", "YEN": "done", "DINAR": "done", "LARGE": "done"})
+    eventually(lambda: equal(bank("tx", "list", "--filter", "is:uncompared,uncorrected")["transactions"], []))  # They close by themselves.
     bank.expect_paid(["DECIDED"])
 
 

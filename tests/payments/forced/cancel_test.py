@@ -9,6 +9,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from payments.series.bank import run
 from support.checks import equal, eventually
+from support.failures import TRANSIENT
 from support.terminal import converse
 
 REASON = "--reason", "fraud"
@@ -53,6 +54,7 @@ def a_wrong_payroll_is_cancelled_in_one_step(bank):
     results = bank("payment", "cancel", "--filter", "file=wages.csv", "--yes", *REASON)["results"]
     equal([result["result"] for result in results], ["cancelled"] * 250)
     bank.expect_scheduled("waiting", [("", "2056-02-10")])
+    equal(bank("payment", "cancel", "--filter", "file=wages.csv", "--yes", *REASON)["preview"]["already_cancelled"], 250)
     bank.restart("2056-02-10")
     bank.expect_balances({"PAYEE": 70000})
 
@@ -80,6 +82,12 @@ def too_late_names_the_way_back(bank):
     command = next(one for one in result["next"] if "return" in one)
     bank(*command.split()[1:], "--wait", "applied")
     bank.expect_balances({"PAYEE": 0})
+    sale = bank.pay("sale", 40, "--type", "card-authorise", "--wait", "applied")["xid"]
+    bank("submit", "--type", "card-capture", "--of", sale, "--key", "capture", "--wait", "applied")
+    refund = bank("submit", "--type", "refund", "--of", "capture", "--amount", 5, "--wait", "applied")["xid"]
+    for name in "sale", "capture":  # Returning the refund would debit the customer.
+        commands = bank("payment", "cancel", name, *REASON, codes=(1,))["results"][0]["next"]
+        assert commands and not any(refund in one for one in commands), commands
 
 
 def a_rollback_of_a_scheduled_payment_needs_a_choice(bank):
@@ -129,6 +137,7 @@ def support_requests_a_return(bank):
     equal(user("sam", *request, codes=(1,))["id"], first)
     bank.restart()
     eventually(lambda: equal([(one["id"], one["amount_minor"]) for one in bank("payment", "requests")["requests"]], [(first, 1000)]))
+    bank("user", "set", "sam", "--permissions", "resolve,approve,submit")
     for name in "sam", "eve":
         equal(user(name, "tx", "approve", "--request", first, codes=(1,))["error"]["code"], "PERMISSION_DENIED")
     bank.expect_balances({"PAYEE": 3000})
@@ -140,6 +149,62 @@ def support_requests_a_return(bank):
     user("ben", "tx", "approve", "--request", second, codes=(1,))
     equal(bank("payment", "requests")["requests"], [])
     bank.expect_balances({"PAYEE": 2000})
+
+
+def a_request_pays_nothing_if_the_return_was_made_meanwhile(bank):
+    user = add_users(bank)
+    bank.pay("order", 30, "--wait", "applied")
+    back = "submit", "--type", "return", "--of", "order", "--amount"
+    asked = user("sam", *back, 10, "--request", *REASON, codes=(1,))["id"]
+    bank(*back, 5, "--wait", "applied")
+    assert "decline it" in user("ben", "tx", "approve", "--request", asked, codes=(1,))["error"]["message"]
+    bank.expect_balances({"PAYEE": 2500})
+
+
+def a_rollback_does_not_call_a_retried_payment_cancelled(bank):
+    bank("fault", "add", "hold YES from A")
+    first = bank.pay("order", 20, "--wait", "none")["xid"]
+    bank("tx", "abort", first, *REASON, "--attempt-only")
+    bank("fault", "clear")
+    eventually(lambda: bank.pay("order", 20, "--wait", "applied"), retrying=TRANSIENT)
+    assert "too late" in bank.error("tx", "abort", first, *REASON, "--cancel")
+
+
+def a_refusal_of_a_scheduled_payment_needs_a_choice(bank):
+    bank("fault", "add", "hold PREPARE to B always")
+    bank.pay("rent", 20, "--every", "month", "--count", 2, "--wait", "none", codes=(0, 1))
+    eventually(lambda: bank("tx", "list", "--filter", "is:open")["transactions"])
+    refuse = "tx", "refuse", "rent", "--branch", "B", *REASON
+    equal(reason_of(bank(*refuse, codes=(2,))), "CHOICE_REQUIRED")
+    bank(*refuse, "--cancel")
+    bank("fault", "clear")
+    eventually(lambda: equal(state(bank, "rent"), "cancelled"))
+    bank.expect_balances({"PAYEE": 0})
+
+
+def a_payment_that_has_begun_is_not_called_cancelled(bank):
+    make_stuck(bank, "rent", "--every", "month")
+    assert "not cancelled yet" in bank.error("scheduled", "cancel", "rent", *REASON)
+
+
+def a_shared_reference_is_ambiguous(bank):
+    request = "submit", "--from", "PAYER", "--to", "PAYEE", "--reference", "DUP", "--key"
+    bank(*request, "later", "--amount", 5, "--execution-date", "2056-02-10")
+    bank(*request, "unfunded", "--amount", 20000, codes=(1,))
+    assert "matches 2 payments" in bank.error("payment", "cancel", "DUP", *REASON)
+
+
+def the_answer_for_a_series_does_not_deny_earlier_payments(bank):
+    bank.pay("gym", 30, "--every", "month", "--wait", "applied")
+    bank.expect_scheduled("waiting", [("gym", "2056-02-29")])
+    for _ in range(2):
+        (result,) = bank("payment", "cancel", "gym", "--series", *REASON)["results"]
+        assert "2056-02-29" in result["customer"] and "nothing was debited" not in result["customer"], result
+    bank("loan", "open", "CAR", "--account", "PAYER", "--amount", 1200, "--rate", 12, "--months", 3)
+    bank.expect_scheduled("waiting", [("CAR", "2056-02-29")])
+    equal(bank("payment", "cancel", "loan/CAR", *REASON, codes=(1,))["results"][0]["next"], [])
+    (result,) = bank("payment", "cancel", "loan/CAR", "--series", *REASON)["results"]
+    assert "principal is still owed" in result["customer"], result
 
 
 def support_requests_a_cancellation(bank):
@@ -154,8 +219,8 @@ def support_requests_a_cancellation(bank):
     bank.restart("2056-03-10")
     bank.expect_scheduled("waiting", [])
     bank.expect_balances({"PAYEE": 0})
-    audit = bank.ctl("audit")
-    assert "sam" in audit and "ben" in audit, audit
+    actions = {(row["actor"], row["action"]) for row in bank("audit")["orders"]}
+    assert {("sam", "ask to cancel the series of gym"), ("ben", "approve the request to cancel the series of gym")} <= actions, actions
 
 
 def a_failed_payment_names_the_holder(bank):
@@ -177,4 +242,7 @@ if __name__ == "__main__":
     run(__doc__, [a_wrong_payroll_is_cancelled_in_one_step, an_unknown_name_stops_everything, too_late_names_the_way_back,
                   a_rollback_of_a_scheduled_payment_needs_a_choice, a_terminal_asks_and_a_script_is_told,
                   only_a_forced_outcome_that_matches_closes_itself, support_requests_a_return, support_requests_a_cancellation,
-                  a_failed_payment_names_the_holder, a_search_finds_an_imported_payment_without_names], "--prepare-timeout-ms", "600000")
+                  a_failed_payment_names_the_holder, a_search_finds_an_imported_payment_without_names,
+                  a_request_pays_nothing_if_the_return_was_made_meanwhile, a_rollback_does_not_call_a_retried_payment_cancelled,
+                  a_refusal_of_a_scheduled_payment_needs_a_choice, a_shared_reference_is_ambiguous, a_payment_that_has_begun_is_not_called_cancelled,
+                  the_answer_for_a_series_does_not_deny_earlier_payments], "--prepare-timeout-ms", "600000")

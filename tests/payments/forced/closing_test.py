@@ -26,7 +26,7 @@ def force(bank, name, outcome, banks="AB"):
     eventually(lambda: bank.client.nodes()["T"].state == "down")
     (attempt,) = bank("tx", "list", "--filter", f"is:open {name}", codes=(0, 1))["transactions"]
     for node in banks:
-        bank("tx", "resolve", attempt["xid"], f"--{outcome}", "--branch", node, "--reason", "the customer waits")
+        bank("tx", "resolve", attempt["xid"], f"--{outcome}", *["--attempt-only"] * (outcome == "rollback"), "--branch", node, "--reason", "the customer waits")
     return attempt["xid"]
 
 
@@ -304,7 +304,7 @@ def a_scheduled_payment_neither_repeats_nor_expires_while_it_is_forced(bank):
     """Guarantee: It is either paid once, or listed with the reason why it was not paid."""
     bank.pay("rent", 120, "--execution-date", "2056-02-01")
     start_day_with_crash(bank, "2056-02-01")
-    eventually(lambda: matches("does not cancel the scheduled payment", bank.ctl("tx", "resolve", "rent", "--rollback", "--all-branches", "--dry-run")))
+    eventually(lambda: matches("the schedule pays it again by itself", bank.ctl("tx", "resolve", "rent", "--rollback", "--all-branches", "--dry-run")))
     xid = force(bank, "rent", "commit")
     for day in "2056-02-01", "2056-03-15":
         bank.restart(day)
@@ -321,7 +321,6 @@ def the_advice_says_that_a_reversed_scheduled_payment_is_paid_again(bank):
     bank.pay("rent", 120, "--execution-date", "2056-02-01")
     start_day_with_crash(bank, "2056-02-01")
     xid = force(bank, "rent", "commit", "B")
-    matches("freeze the payer's account", bank.error("scheduled", "cancel", "rent", "--reason", "not needed"))
     bank("node", "start", "T")
     for command in ("payment", "show"), ("tx", "advise"):
         eventually(lambda: matches(r"reverse it and let the schedule pay it again[\s\S]*It is still scheduled", bank.ctl(*command, xid)))

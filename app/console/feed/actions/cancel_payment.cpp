@@ -78,7 +78,7 @@ CancelDialog::CancelDialog(const Context& context, const std::string& loan, QWid
             m_receiver, tr("cancel the payment"), [order](client::OperatorClient& client) { return client.withdraw_scheduled(order); },
             [navigator = m_context.navigator, cancelled](const base::Result<client::ParkedPayment>& answer) {
                 if (answer) return cancelled();
-                navigator->say(tr("The payment was not cancelled. %1").arg(errorText(answer.error())), true);
+                navigator->say(tr("The cancellation was not confirmed. %1").arg(errorText(answer.error())), true);
             });
     });
 }
@@ -186,7 +186,8 @@ void CancelDialog::cancelPayments() {
         using enum view::CancelState;
         emit context.selection->storyOutdated();
         if (!done || done->results.empty())
-            return context.navigator->say(tr("The payment was not cancelled. %1").arg(errorText(done ? *done->error : done.error())), true);
+            return context.navigator->say(tr("The cancellation was not confirmed. %1").arg(errorText(done ? *done->error : done.error())),
+                                          true);
         const view::CancelResult& first = done->results.front();
         QString text =
             all > 1 ? tr("%1 cancelled, %2 still cancelling, %3 too late.")

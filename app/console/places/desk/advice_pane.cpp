@@ -6,7 +6,6 @@
 #include <QFocusFrame>
 #include <QHBoxLayout>
 #include <QScrollBar>
-#include <QTimer>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <tuple>
@@ -113,15 +112,11 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     outer->addWidget(m_nothing, 1);
     m_case = new QWidget(this);
     outer->addWidget(m_case, 1);
-    auto* texts = new QWidget(m_case);
-    auto* sections = theme::tight<QVBoxLayout>(texts);
-    addNextStep(sections);
-    sections->addStretch(1);
-    sections->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
-    addCustomer(sections);
     auto* column = theme::tight<QVBoxLayout>(m_case);
-    m_scroll = new widgets::FittingScroll(texts, 56, QWIDGETSIZE_MAX, m_case);
-    column->addWidget(m_scroll, 1);
+    addNextStep(column);
+    column->addStretch(1);
+    column->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
+    addCustomer(column);
     column->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
     addOutcome(column);
     connect(m_force, &QPushButton::clicked, this, &AdvicePane::chooseForce);
@@ -172,7 +167,11 @@ void AdvicePane::addNextStep(QVBoxLayout* column) {
     m_next = new FactsList(tr("AUTOMATIC"), top);
     m_next->setObjectName(QStringLiteral("adviceNext"));
     lines->addWidget(m_next);
-    column->addWidget(top);
+    auto* step = new QWidget(m_case);
+    auto* parts = theme::tight<QVBoxLayout>(step);
+    parts->addWidget(top);
+    m_scroll = new widgets::FittingScroll(step, 56, QWIDGETSIZE_MAX, m_case);
+    column->addWidget(m_scroll);
 
     auto* below = new QWidget(m_case);
     m_resultBox = new FramedBox(below);
@@ -192,12 +191,13 @@ void AdvicePane::addNextStep(QVBoxLayout* column) {
     steps->addLayout(m_actions);
     m_paymentActions = new PaymentActions(m_context, m_steps);
     steps->addWidget(m_paymentActions);
-    column->addWidget(m_steps);
+    parts->addWidget(m_steps);
+    parts->addStretch(1);
     auto* results = sectionLines(below, 0, 4, 6);
     results->addWidget(m_resultBox);  // below what was pressed: buttons do not move away from under the hand
     m_off = widgets::wrappedLabel("adviceOff", TextRole::Small, Ink::Muted, below);
     results->addWidget(m_off);
-    column->addWidget(below);
+    column->addWidget(new widgets::FittingScroll(below, 56, QWIDGETSIZE_MAX, m_case));
 }
 
 void AdvicePane::addCustomer(QVBoxLayout* column) {
@@ -213,7 +213,7 @@ void AdvicePane::addCustomer(QVBoxLayout* column) {
     lines->addWidget(m_customer);
     m_informed = new InformedBox(m_context, box);
     lines->addWidget(m_informed);
-    column->addWidget(box);
+    column->addWidget(new widgets::FittingScroll(box, 180, 240, m_case));
     m_beside = widgets::wrappedLabel("alsoOpen", TextRole::Small, Ink::Muted, box);
     m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_beside->setAccessibleName(tr("This customer's other open payments"));
@@ -234,7 +234,6 @@ void AdvicePane::addOutcome(QVBoxLayout* column) {
     m_outcome = sectionLines(box, 8, 10, 6);
     m_forceWhy = widgets::wrappedLabel("forceWhyNot", TextRole::Small, Ink::Muted, box);
     m_outcome->addWidget(m_forceWhy);
-    m_outcome->addStretch(1);
     m_rollBack = widgets::namedButton("rollBackLink", tr("Roll back..."), box);
     m_rollBack->setAccessibleName(tr("Roll back at all banks..."));
     m_commit = widgets::namedButton("commitLink", tr("Commit..."), box);
@@ -428,9 +427,7 @@ void AdvicePane::showResult(theme::Glyph glyph, const QString& text, const QStri
     if (!logFilter.isEmpty()) words.add(Markup::link(logFilter, tr("Show events"), theme::tokensOf(this).text));
     m_result->setMarkup(words);
     if (const auto t = m_context.feed->view().find(m_xid)) m_resultAt = standingOf(*t);  // it holds until the payment moves on
-    const bool appears = m_resultBox->isHidden();
     m_resultBox->show();
-    if (appears) QTimer::singleShot(0, this, [this] { m_scroll->ensureWidgetVisible(m_resultBox, 0, 0); });
 }
 
 // At a button of the payment that is shown still.
@@ -559,11 +556,12 @@ void AdvicePane::act(const AdviceAction& action) {
 }
 
 void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional<base::NodeId> branch, const QString& reason,
-                      const QString& what, const QString& ticket) {
+                      const QString& what, const QString& ticket, events::AfterRollback after) {
     client::OrderRequest request;
     request.xid = xid;
     request.action = action;
     request.branch = branch;
+    request.after_rollback = after;
     m_context.session->sign(request, reason.toStdString(), ticket.toStdString());
     if (xid == m_xid) {
         m_order = Order{action, branch, false, {}};
@@ -593,14 +591,15 @@ void AdvicePane::sayOf(const base::Xid& xid, const QString& text, bool problem) 
 void AdvicePane::follow(client::Action action, std::optional<base::NodeId> branch) {
     m_order = Order{action, branch, true, {}};
     m_order->since.start();
+    m_scroll->verticalScrollBar()->setValue(0);
     refresh();
 }
 
 // A dialog is bound to the payment it was opened for: what is confirmed there is carried out, even if another one is selected meanwhile.
 void AdvicePane::refuse(const AdviceAction& action) {
     auto* dialog = new RefuseDialog(m_context, m_xid, action.node, this);
-    connect(dialog, &RefuseDialog::confirmed, this, [this, xid = m_xid, node = action.node](const QString& reason) {
-        send(xid, client::Action::refuse, node, reason.isEmpty() ? qs(feed::reason::asked_to_refuse) : reason, tr("Ask %1 to vote NO").arg(qs(node.name())));
+    connect(dialog, &RefuseDialog::confirmed, this, [this, dialog, xid = m_xid, node = action.node](const QString& reason) {
+        send(xid, client::Action::refuse, node, reason.isEmpty() ? qs(feed::reason::asked_to_refuse) : reason, tr("Ask %1 to vote NO").arg(qs(node.name())), {}, dialog->chosenAfterRollback());
     });
     dialog->open();
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The right column of the payment page, in three sections: the next step, the message for the customer, and forcing or closing. The first
-// two scroll together. Each action is bound to the payment for which its button was made.
+// The right column of the payment page, in three sections: the next step, the message for the customer, and forcing or closing. The next step
+// scrolls together with its buttons, so that the other two stay in view. Each action is bound to the payment for which its button was made.
 #pragma once
 #include <QElapsedTimer>
 #include <QPointer>
@@ -56,7 +56,7 @@ class AdvicePane : public widgets::Surface {
     QString whyOff() const;   // why nothing can be acted on; empty: it can
     void act(const AdviceAction& action);
     // For the payment it was meant for, whichever is shown by now: what came of it is said here, or else at the window's foot.
-    void send(const base::Xid& xid, client::Action action, std::optional<base::NodeId> branch, const QString& reason, const QString& what, const QString& ticket = {});
+    void send(const base::Xid& xid, client::Action action, std::optional<base::NodeId> branch, const QString& reason, const QString& what, const QString& ticket = {}, events::AfterRollback after = {});
     void follow(client::Action action, std::optional<base::NodeId> branch);
     void chooseForce();
     void addCommands();

@@ -20,6 +20,7 @@
 #include "ui/widgets/chip.h"
 #include "ui/widgets/controls.h"
 #include "view/fold/accounts/external.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
 
@@ -67,7 +68,7 @@ void CaseControls::showFor(const view::Transaction& payment) {
 void CaseControls::showDue(const view::Transaction& t) {
     if (t.stored) {
         m_due->setText(tr("due %1").arg(feed::dayText(t.stored->due)));
-        return m_due->setVisible(t.next_due_ns() != 0);
+        return m_due->setVisible(t.next_due_ns() != 0 && view::cancel_state_of(t) == view::CancelState::none);
     }
     const std::int64_t now = m_context.feed->nowHlc();
     const auto zone = m_context.session->zone();

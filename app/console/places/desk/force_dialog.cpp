@@ -67,6 +67,8 @@ void CaseDialog::askAfterRollback(const view::WholeOutcome& rollback) {
     m_afterRollback = addRollbackChoice(*this, rollback);
 }
 
+events::AfterRollback CaseDialog::chosenAfterRollback() const { return afterRollback(m_afterRollback); }
+
 void CaseDialog::setButtons(const QString& safe, const QString& act, bool dangerous) {
     setSafeButton(safe);
     setActButton(act, dangerous);
@@ -83,7 +85,11 @@ void CaseDialog::confirmWith(const QLineEdit* reason, const QLineEdit* ticket) {
 RefuseDialog::RefuseDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
     : CaseDialog(context, xid, "refuse", tr("Ask %1 to vote NO").arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
     addWords(tr("With a NO vote, %1 can only abort. Nothing is forced and no money moves.").arg(m_reference));
+    view::WholeOutcome rollback;
+    if (m_payment) advice::add_next_attempt(context.feed->view(), *m_payment, false, rollback);
     auto* reason = addInput("Reason", tr("Reason"), false);
+    askAfterRollback(rollback);
+    setFirstFocus(reason);
     setButtons(tr("Keep waiting"), tr("Vote NO"), true);
     confirmWith(reason);
 }

@@ -14,6 +14,9 @@ namespace indoubt::console::desk {
 // The common part of these dialogs. The object names of the dialog, its fields and its act button begin with `name`.
 class CaseDialog : public widgets::DialogFrame {
     Q_OBJECT
+  public:
+    events::AfterRollback chosenAfterRollback() const;
+
   signals:
     void confirmed(const QString& reason, const QString& ticket);
 

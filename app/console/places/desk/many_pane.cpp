@@ -650,7 +650,7 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
         m_asking = asked.aborts() ? askWhy(Why::Order, bulkActionName(asked), effect, tr("Abort"), order)
                                   : askWhy(Why::Order, asked.label(), effect, bulkActionName(asked), order);
         view::WholeOutcome rollback;
-        rollback.next_attempt = asked.aborts() ? view::NextAttempt::on_request : view::NextAttempt::no_choice;
+        rollback.next_attempt = view::NextAttempt::on_request;
         rollback.next_attempt_text = msg("Unless they are cancelled, a repeated request or import pays them.");
         addRollbackChoice(*m_asking, rollback);
         m_asking->open();

@@ -73,11 +73,9 @@ bool PaymentActions::applies(Action action) const {
     if (!row) return false;
     const view::PaymentStatus status = view::status_of(*row, 0);
     if (action == Release || action == Reject) return status == view::PaymentStatus::held;
-    if (action == Cancel) return advice::is_worth_cancelling(*row);
-    if (action == Approve || action == Decline) {
-        const auto open = request();
-        return open && (action == Decline || !feed::isOwnRequest(*m_context.session, open->note));
-    }
+    const auto open = request();
+    if (action == Cancel) return advice::is_worth_cancelling(*row) && !(open && feed::mayOnlyRequestCancellation(m_context, *row));
+    if (action == Approve || action == Decline) return open && (action == Decline || !feed::isOwnRequest(*m_context.session, open->note));
     // A reviewer's rejection counts as fraud, and a later label is not part of the request.
     if (row->stored) return action == MarkGood && status == view::PaymentStatus::rejected && row->stored->ended_by;
     const events::Payment& content = *row->payment;

@@ -198,9 +198,14 @@ void WholeDialog::carryOut() {
                                          : notCarriedOut(error));
         m_context.navigator->say((m_closes ? tr("Approval requested for %1; the case is still open.")
                                            : tr("Approval requested for %1; nothing has been forced yet."))
-                                     .arg(m_reference));
+                                     .arg(m_reference) +
+                                 cancellationText());
         accept();
     });
+}
+
+QString WholeDialog::cancellationText() const {
+    return chosenAfterRollback() == events::AfterRollback::cancel ? u' ' + tr("No new attempt can be paid.") : QString();
 }
 
 void WholeDialog::showResult(const view::WholeOutcome& result) {
@@ -214,8 +219,7 @@ void WholeDialog::showResult(const view::WholeOutcome& result) {
                       : m_closes       ? tr("Done. The case is closed.")
                       : m_shown.forces ? tr("Done. The decision is still unknown, so the customer must not pay again yet.")
                                        : tr("Done. Nothing was forced."));
-    if (afterRollback(m_afterRollback) == events::AfterRollback::cancel)
-        m_remark->setText(m_remark->text() + u' ' + tr("No new attempt can be paid."));
+    m_remark->setText(m_remark->text() + cancellationText());
     m_remark->show();
     setActButton(actButton()->text(), false);
     actButton()->setEnabled(false);

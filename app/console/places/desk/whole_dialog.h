@@ -26,6 +26,7 @@ class WholeDialog : public CaseDialog {
     void askForApproval();
     void review();
     void carryOut();
+    QString cancellationText() const;
     void showResult(const view::WholeOutcome& result);
     client::WholeRequest request(bool preview) const;
 

@@ -227,7 +227,9 @@ void DataTable::keyPressEvent(QKeyEvent* event) {
 QModelIndex DataTable::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) {
     const int rows = model() == nullptr ? 0 : model()->rowCount();
     if (rows == 0 || (action != MoveHome && action != MoveEnd)) return QTableView::moveCursor(action, modifiers);
-    return model()->index(action == MoveHome ? 0 : rows - 1, std::max(0, currentIndex().column()));
+    int column = std::max(0, currentIndex().column());
+    while (isColumnHidden(column) && column + 1 < model()->columnCount()) ++column;  // Qt does not move to a hidden cell.
+    return model()->index(action == MoveHome ? 0 : rows - 1, column);
 }
 
 void DataTable::setHoverRow(int row) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The amount that is typed before an outcome is forced.
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QtTest>
@@ -28,6 +29,7 @@ class DeskAmountTest : public QObject {
         dialog.show();
         QCOMPARE(dialog.actButton()->accessibleDescription(), QStringLiteral("To continue, fill in \"Reason\"."));
         dialog.findChild<QLineEdit*>(QStringLiteral("forceReason"))->setText(QStringLiteral("customer waits"));
+        dialog.findChild<QComboBox*>()->setCurrentIndex(1);
         auto* typed = dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"));
         typed->setText(QStringLiteral("12"));
         QVERIFY(!dialog.actButton()->isEnabled());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
 // Forces and closes a selection of payments on a live cluster, and reads the timeline of a closed case.
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
@@ -72,6 +73,7 @@ struct TwelveInDoubt {
     void confirm(const QString& typedCount) {
         const QPointer<QPushButton> button = find<QPushButton>("bulkConfirm");
         find<QLineEdit>("bulkReason")->setText(QStringLiteral("T is lost"));
+        if (auto* choice = find<QComboBox>("rollbackChoice")) choice->setCurrentIndex(1);  // only the attempt
         find<QLineEdit>("bulkCount")->setText(typedCount + u'0');
         QVERIFY(!button->isEnabled());
         find<QLineEdit>("bulkCount")->setText(typedCount);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the Desk sends: for the payment that was meant, whatever is selected by the time it is confirmed, and with reasons that the log
 // keeps in one language.
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
@@ -299,8 +300,6 @@ class DeskOrdersTest : public QObject {
                 if (button->text().contains(QStringLiteral("Compensate at ") + at)) return button;
             return nullptr;
         };
-        QVERIFY(!compensate(QStringLiteral("A")));
-        around->findChild<QPushButton*>(QStringLiteral("act.%1").arg(int(desk::Act::ShowBanks)))->click();
         QVERIFY(compensate(QStringLiteral("A")) && compensate(QStringLiteral("B")));
         const QRect before = compensate(QStringLiteral("B"))->geometry();
         around->setAttribute(Qt::WA_UnderMouse);
@@ -321,6 +320,7 @@ class DeskOrdersTest : public QObject {
         QVERIFY(here.press(Act::AskToRefuse));
         QTRY_VERIFY(QApplication::activeModalWidget());
         QVERIFY(here.cluster->taken().empty());
+        QApplication::activeModalWidget()->findChild<QComboBox*>()->setCurrentIndex(1);
         QTest::mouseClick(QApplication::activeModalWidget()->findChild<QAbstractButton*>("refuseConfirm"), Qt::LeftButton);
         QTRY_COMPARE(here.cluster->taken().size(), std::size_t(1));
         QCOMPARE(here.cluster->taken().front().reason, std::string("asked to refuse before voting"));

@@ -395,6 +395,8 @@ class DeskPlaceTest : public QObject {
         QVERIFY(!dialog.actButton()->isEnabled());
         part<QLineEdit>(dialog, "forceAmount")->clear();
         QTest::keyClicks(part<QLineEdit>(dialog, "forceAmount"), QStringLiteral("120.00"));
+        QVERIFY(!dialog.actButton()->isEnabled());
+        dialog.findChild<QComboBox*>()->setCurrentIndex(1);
         QVERIFY(dialog.actButton()->isEnabled());
         dialog.actButton()->setFocus();
         for (const auto key : {Qt::Key_Return, Qt::Key_Enter, Qt::Key_Space}) {

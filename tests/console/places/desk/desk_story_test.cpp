@@ -166,6 +166,7 @@ class DeskStoryTest : public QObject {
         QVERIFY(m_console->type("wholeReason", "the customer needs the money"));
         QVERIFY(!m_console->find<QAbstractButton>("wholeConfirm")->isEnabled());
         QVERIFY(m_console->type("wholeAmount", "120.00"));
+        QVERIFY(m_console->choose("rollbackChoice", "only the attempt"));
         m_console->shoot("roll-back-dialog");
         QVERIFY(m_console->press("wholeConfirm"));
         QTRY_COMPARE(banks("forced to ROLLBACK"), 2);
@@ -177,13 +178,13 @@ class DeskStoryTest : public QObject {
             return std::ranges::count(one.branches, events::Heuristic::rollback, &view::Branch::heuristic) == 3;
         }));
         QTRY_VERIFY2(customer().contains("do not pay again"), qPrintable(customer()));
-        QTRY_VERIFY(!m_console->find<QAbstractButton>("commitLink")->isEnabled());
+        QTRY_VERIFY(!m_console->find<QAbstractButton>("commitLink"));
     }
 
     void a_known_decision_is_committed_without_force_and_cannot_be_rolled_back() {
         const base::Xid xid = stuck("crash after force COMMIT at T");
         QVERIFY(m_console->press("commitLink"));
-        QVERIFY(!m_console->find<QAbstractButton>("rollBackLink")->isEnabled());
+        QVERIFY(!m_console->find<QAbstractButton>("rollBackLink"));
         QTRY_VERIFY(m_console->type("wholeReason", "T logged COMMIT"));
         QVERIFY(m_console->press("wholeConfirm"));
         QTRY_COMPARE(m_console->text("wholeRemark"), QString("Done. Nothing was forced."));
@@ -192,15 +193,12 @@ class DeskStoryTest : public QObject {
         }));
     }
 
-    void the_banner_is_calm_once_the_decision_confirms_a_forced_rollback() {
+    void the_case_closes_itself_once_the_decision_confirms_a_forced_rollback() {
         const base::Xid xid = stuck("crash before force COMMIT at T");
         QVERIFY(client::resolve_whole(m_console->client(), {xid, false, false, true, "ana", "the customer waits", {}, "whole"}).ok());
-        m_console->context().navigator->open("watch");
-        const auto banner = [this] { return m_console->find<QWidget>("alertBar")->accessibleName(); };
         QVERIFY(m_console->until(xid, [](const view::Transaction& one) { return one.heuristic == events::Heuristic::rollback; }));
-        QVERIFY(!banner().contains("agrees with its decision"));
         QVERIFY(m_console->client().node(base::NodeId::of("T"), view::NodeAction::restart, "test").ok());
-        QTRY_VERIFY2(banner().contains("agrees with its decision"), qPrintable(banner()));
+        QTRY_COMPARE(m_console->text("adviceTitle"), QString("Closed as unpaid"));
     }
 
     void a_wrong_forced_commit_is_closed_in_one_dialog_data() {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // If payments can be resolved only after a branch refuses, the first step is labelled as such, and the second step takes its position.
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
@@ -87,6 +88,7 @@ struct ThreeToRefuse {
         auto* confirm = pane->findChild<QPushButton*>(QStringLiteral("manyConfirm"));
         QVERIFY(confirm && !confirm->isEnabled());
         pane->findChild<QLineEdit*>(QStringLiteral("manyReason"))->setText(QStringLiteral("T is down"));
+        pane->findChild<QComboBox*>(QStringLiteral("rollbackChoice"))->setCurrentIndex(1);
         QTest::keyClick(confirm, Qt::Key_Return);
         QVERIFY(cluster->refused == 0 && parts.executor.ordersToGo() == 0);
         QTest::mouseClick(confirm, Qt::LeftButton);

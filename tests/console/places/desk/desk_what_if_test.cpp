@@ -124,7 +124,7 @@ class DeskWhatIfTest : public QObject {
         made->restart("T");
         made->passMs(3000);
         Weighed read(*made);
-        QVERIFY2(read.words().reason.plain().contains(QStringLiteral("Close the case")), qPrintable(read.words().reason.plain()));
+        QVERIFY2(read.words().reason.plain().contains(QStringLiteral("closes by itself")), qPrintable(read.words().reason.plain()));
         made->order("A", DeskCase::Order::Forget);
         read.more(*made);
         QVERIFY2(read.words().reason.plain().contains(QStringLiteral("no damage")), qPrintable(read.words().reason.plain()));

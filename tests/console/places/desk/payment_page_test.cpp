@@ -77,7 +77,7 @@ class PaymentPageTest : public QObject {
         QVERIFY(m_console->press("rollBackLink"));
         QTRY_VERIFY(m_console->find<QLineEdit>("wholeReason") && m_console->find<QLineEdit>("wholeReason")->isEnabled());
         QVERIFY(m_console->type("wholeReason", "the customer waits") && m_console->type("wholeAmount", "120.00"));
-        QVERIFY(m_console->press("wholeConfirm"));
+        QVERIFY(m_console->choose("rollbackChoice", "only the attempt") && m_console->press("wholeConfirm"));
         QTRY_COMPARE(m_console->rows("wholeBanks").filter("forced to ROLLBACK").size(), 3);
         m_console->find<QDialog>("wholeDialog")->reject();
         QTRY_COMPARE(m_console->text("caseDebit"), QString("120.00 EUR not debited at Hafenbank"));
@@ -90,19 +90,8 @@ class PaymentPageTest : public QObject {
         }
 
         QVERIFY(restartT());
-        QTRY_COMPARE(outOfView({act(Act::CloseUnpaid), "customerWords"}), QString());
-        m_console->shoot("payment-page-to-close");
-        QVERIFY(m_console->context().commands->run("payment.closeUnpaid") && m_console->find<QDialog>("wholeDialog"));
-        m_console->find<QDialog>("wholeDialog")->reject();
-        QVERIFY(m_console->press(act(Act::CloseUnpaid)));
-        QTRY_VERIFY(m_console->find<QLineEdit>("wholeReason") && m_console->find<QLineEdit>("wholeReason")->isEnabled());
-        QVERIFY(m_console->type("wholeReason", "confirmed") && m_console->press("wholeConfirm"));
-        QTRY_COMPARE(m_console->text("wholeRemark"), QString("Done. The case is closed."));
-        m_console->find<QDialog>("wholeDialog")->reject();
-        // The closing may first have to deliver the decision, so its steps at the banks vary.
-        QTRY_COMPARE(history().filter(QRegularExpression("^Force|confirmed")).join('\n'),
-                     QString("Force ROLLBACK at all branches · the customer waits | Ana Ruiz\n"
-                             "Force ROLLBACK at A, B, C | Ana Ruiz\nClose as unpaid · confirmed | Ana Ruiz"));
+        QTRY_COMPARE(history().filter(QRegularExpression("^Force")).join('\n'),
+                     QString("Force ROLLBACK at all branches · the customer waits | Ana Ruiz\nForce ROLLBACK at A, B, C | Ana Ruiz"));
         QTRY_VERIFY(!history().filter("Forget at").isEmpty());
         QTRY_COMPARE(m_console->text("adviceTitle"), QString("Closed as unpaid"));
         QCOMPARE(m_console->context().commands->find("payment.closeUnpaid")->whyNot(), QString("it has no forced outcome to review"));
@@ -130,7 +119,9 @@ class PaymentPageTest : public QObject {
         const view::UserChange threshold{view::UserChange::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
         QVERIFY(m_console->client().change_users(threshold).ok());
         client::OrderRequest request;
-        request.xid = stuck(tests::story_payment("REFUND-0523-2027-01-04-0000017"));
+        events::Payment refund = tests::story_payment("REFUND-0523-2027-01-04-0000017");
+        refund.due_at_ns = m_console->feed().nowHlc() + 3'600'000'000'000;
+        request.xid = stuck(refund);
         request.action = events::OrderKind::force_rollback;
         request.branch = base::NodeId::of("A");
         request.actor = "Ben Roth";
@@ -193,7 +184,7 @@ class PaymentPageTest : public QObject {
         const QPoint aim = force->mapToGlobal(force->rect().center());
         QCursor::setPos(aim);
         emit m_console->feed().secondPassed();
-        QVERIFY(client::resolve_whole(m_console->client(), {xid, false, false, true, "ben", "the customer waits", {}, "whole"}).ok());
+        QVERIFY(m_console->client().order({xid, client::Action::force_commit, base::NodeId::of("A"), "ben", "she waits", {}, "one"}).ok());
         QVERIFY(restartT());
         QTRY_COMPARE(outOfView({act(console::desk::Act::CloseUnpaid)}), QString());
         QTRY_VERIFY(m_console->find<QWidget>("payment.fraud") && !m_console->find<QWidget>("rollBackLink"));

@@ -249,7 +249,7 @@ class WatchLiveTest : public QObject {
                      qPrintable(lastIncident()));
         auto* table = console.find<console::widgets::DataTable>("paymentsTable");
         emit table->rowActivated(table->model()->index(0, 0));
-        QTRY_VERIFY2(console.rows("historyTable").join('\n').contains("Incident began · T down"),
+        QTRY_VERIFY2(console.rows("historyTable").join('\n').contains("Affected by an incident · T down"),
                      qPrintable(console.rows("historyTable").join('\n')));
         QVERIFY(console.context().commands->run("watch.incidents"));
         QTRY_VERIFY2(console.rows("incidentsTable").value(0).startsWith("T down | ") &&

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // payment cancel: ends payments permanently, in any state.
 #include <algorithm>
+#include <limits>
 #include <memory>
 #include <ranges>
 #include <set>
@@ -12,15 +13,16 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "cli/payments/business_commands.h"
 #include "cli/payments/request_commands.h"
 #include "cli/tx/force_request.h"
 #include "cli/tx/many_payments.h"
 #include "cli/tx/named_payments.h"
 #include "client/api/type_calls.h"
 #include "client/batch/cancellation.h"
+#include "events/loan.h"
 #include "events/references.h"
 #include "events/series.h"
+#include "payments/types/type.h"
 #include "view/advice/cancellation.h"
 #include "view/fold/outcomes/result.h"
 #include "view/queries/payment_status.h"
@@ -40,14 +42,14 @@ struct CancelOptions {
 
 const std::string& key_of_row(const view::TransactionPtr& row) { return row->payment->idempotency_key; }
 
-// A key wins over a reference. A reference that several payments share means the only one that is unfinished, or the series of them all.
+// A key wins over a reference. A reference that several payments share means the only one that could still pay, or the series of them all.
 base::Result<view::TransactionPtr> only_one_named(std::vector<view::TransactionPtr> rows, const std::string& name,
                                                   const CancelOptions& options) {
     if (const auto keyed = std::ranges::find(rows, name, key_of_row); keyed != rows.end()) return *keyed;
     std::set<std::string> keys;
     for (const view::TransactionPtr& row : rows) keys.insert(key_of_row(row));
     std::erase_if(rows, [&keys](const view::TransactionPtr& row) { return keys.contains(row->payment->follows); });
-    const auto is_unfinished = [](const view::TransactionPtr& row) { return view::is_unresolved(*row); };
+    const auto is_unfinished = [](const view::TransactionPtr& row) { return advice::is_worth_cancelling(*row); };
     const auto unfinished = std::ranges::find_if(rows, is_unfinished);
     const view::TransactionPtr meant = unfinished == rows.end() ? rows.front() : *unfinished;
     const auto is_same = [&](const view::TransactionPtr& row) {
@@ -80,6 +82,15 @@ base::Result<view::TransactionPtr> payment_named(const Context& context, client:
     return story->payment;
 }
 
+// The cancellation of a series begins with the payment that waits.
+view::TransactionPtr current_of_series(client::OperatorClient& client, const view::TransactionPtr& row) {
+    const auto waiting = client.scheduled("state:waiting", std::numeric_limits<std::size_t>::max());
+    for (const client::ParkedPayment& one : waiting ? waiting->payments : std::vector<client::ParkedPayment>())
+        if (events::series_key(one.payment->idempotency_key) == events::series_key(key_of_row(row)))
+            if (const auto story = client::story_of(client, {.exact_key = one.payment->idempotency_key})) return story->payment;
+    return row;
+}
+
 base::Result<client::TransactionList> selected_payments(const Context& context, client::OperatorClient& client,
                                                         const CancelOptions& options) {
     if (options.filter.empty() == (options.names.empty() && options.list.empty()))
@@ -91,7 +102,8 @@ base::Result<client::TransactionList> selected_payments(const Context& context, 
     for (const std::string& name : *names) {
         auto row = payment_named(context, client, name, options);
         if (!row) return base::Error{row.error().code, row.error().message + ". Nothing was done", row.error().reason};
-        named.transactions.push_back(std::move(row).value());
+        const bool is_series = options.series && (*row)->payment && (*row)->payment->recurrence;
+        named.transactions.push_back(is_series ? current_of_series(client, *row) : *row);
     }
     return named;
 }
@@ -101,6 +113,8 @@ void print_cancel_plan(const batch::CancelPlan& plan) {
     for (const auto& [group, total] : plan.by_day_and_status)
         table.row({group.first, count_text(total.payments), amounts(total.money), std::string(view::word(group.second)), "cancel"});
     for (const auto& [why, total] : plan.skipped) table.row({"-", count_text(total.payments), amounts(total.money), "-", "skip: " + why});
+    if (const auto& total = plan.already_cancelled; total.payments > 0)
+        table.row({"-", count_text(total.payments), amounts(total.money), "cancelled", "already done"});
     table.empty() ? say("No payment matches.\n") : table.print();
 }
 
@@ -113,7 +127,11 @@ Json cancel_plan_json(const batch::CancelPlan& plan) {
                         {"amounts", money_json(total.money)}});
     for (const auto& [why, total] : plan.skipped)
         skipped.push_back({{"reason", why}, {"payments", total.payments}, {"amounts", money_json(total.money)}});
-    return {{"payments", plan.total.payments}, {"amounts", money_json(plan.total.money)}, {"days", days}, {"skipped", skipped}};
+    return {{"payments", plan.total.payments},
+            {"amounts", money_json(plan.total.money)},
+            {"days", days},
+            {"skipped", skipped},
+            {"already_cancelled", plan.already_cancelled.payments}};
 }
 
 // The commands that can still change the result.
@@ -125,10 +143,13 @@ std::vector<std::string> commands_after(client::OperatorClient& client, const vi
     if (result.state == view::CancelState::cancelling && !row.stored && view::may_have_paid(row))
         return {base::command_text("indoubtctl tx advise {}", row.xid.text())};
     std::vector<std::string> commands;
-    const auto chain = result.state == view::CancelState::too_late && !row.stored ? client::chain_of(client, row.xid) : base::not_found({});
+    const bool goes_back = result.state == view::CancelState::too_late && !row.stored && !events::is_of_loan(*row.payment);
+    const auto chain = goes_back ? client::chain_of(client, row.xid) : base::not_found({});
     for (const client::ChainedPayment& one : chain ? *chain : std::vector<client::ChainedPayment>())
         for (const std::string& type : one.types)
-            if (type == "return" || type == "refund" || type == "card-release")
+            // Returning a refund would debit the customer again.
+            if ((one.xid == row.xid || (row.payment->follows.empty() && types::stays_paid(*row.payment, *one.payment))) &&
+                (type == "return" || type == "refund" || type == "card-release"))
                 commands.push_back(base::command_text("indoubtctl submit --type {} --of {}", type, one.xid.text()));
     return commands;
 }
@@ -184,8 +205,8 @@ void print_cancelled(const Context& context, client::OperatorClient& client, con
     }
     if (context.json || !options.is_bulk()) return;
     using enum view::CancelState;
-    say("{} cancelled, {} still cancelling, {} too late\n", count_text(done.count(cancelled)), count_text(done.count(cancelling)),
-        count_text(done.count(too_late)));
+    say("Of these {}, {} cancelled, {} still cancelling, {} too late\n", count_text(done.results.size()), count_text(done.count(cancelled)),
+        count_text(done.count(cancelling)), count_text(done.count(too_late)));
 }
 
 void carry_out_cancellation(Context& context, client::OperatorClient& client, const std::vector<std::string>& keys,
@@ -226,13 +247,15 @@ void cancel_selected(Context& context, client::OperatorClient& client, const Can
                                    "payment of a standing order. "
                                    "Nothing was done"));
     if (only) plan.keys = {only->idempotency_key};  // The service says why it is too late or impossible.
+    if (options.request && plan.keys.empty())
+        return context.fail(base::failed_precondition("it cannot be cancelled, because it has no idempotency key"));
     if (options.request)
         return request_approval(context, client, {.payment = plan.keys.at(0), .series = options.series}, options.reason, options.ticket);
 
     if (!context.json && (options.is_bulk() || options.dry_run)) print_cancel_plan(plan);
     if (!options.filter.empty()) warn_if_incomplete(context, selected->complete_until);
     const bool is_complete = options.filter.empty() || selected->complete_until.exact();
-    if (!plan.skipped.empty() || plan.keys.empty() || !is_complete) context.fail_expectation();
+    if (!plan.skipped.empty() || plan.total.payments + plan.already_cancelled.payments == 0 || !is_complete) context.fail_expectation();
     const Json document{{"preview", cancel_plan_json(plan)}, {"complete", is_complete}, {"results", Json::array()}};
     const std::string intention = "Cancel " + counted(plan.total.payments, "payment") + ", " + amounts(plan.total.money) + ", permanently";
     if (!options.dry_run && !plan.keys.empty() && (!options.is_bulk() || confirmed(context, options.yes, intention)))
@@ -242,7 +265,8 @@ void cancel_selected(Context& context, client::OperatorClient& client, const Can
 
 }  // namespace
 
-void add_cancel_command(CLI::App& payment, Context& context) {
+void add_cancel_command(CLI::App& app, Context& context) {
+    CLI::App& payment = *app.get_subcommand("payment");
     auto options = std::make_shared<CancelOptions>();
     auto* command = payment.add_subcommand(
         "cancel",
