@@ -421,7 +421,7 @@ class ApplicationSequence(Comparison):
         self.eventually(lambda: expect("branches in doubt", sum(node["in_doubt"] for node in self.query("node", "list")["nodes"]), 2))
         xid = self.query("tx", "list", "--filter", "is:open")["transactions"][0]["xid"]
         bank = self.model.accounts[self.random.choice((request.payer, request.payee))].bank
-        self.do("tx", "resolve", xid, f"--{forced}", "--branch", bank, "--reason", REASON)
+        self.do("tx", "resolve", xid, f"--{forced}", *["--attempt-only"] * (forced == "rollback"), "--branch", bank, "--reason", REASON)
         self.eventually(lambda: expect("the status is open", self.status_of(caller, key) in ("STUCK", "FORCED", "DAMAGED"), True))
         self.do("node", "restart", "T")
         if (forced == "commit") != (decided == "commit"):

@@ -167,7 +167,7 @@ class TradeSequence(Comparison):
         forced, *_, decided = self.rarest("forced", OUTCOMES["forced"].split(", ")).split()
         self.submit_until_crash(trade, CRASHES[decided == "commit"])
         bank, xid = self.bank_of(trade), self.query("tx", "list", "--filter", "is:open")["transactions"][0]["xid"]
-        self.do("tx", "resolve", xid, f"--{forced}", "--branch", bank, "--reason", "test")
+        self.do("tx", "resolve", xid, f"--{forced}", *["--attempt-only"] * (forced == "rollback"), "--branch", bank, "--reason", "test")
         self.recover("T")
         booked = {each for each in BANKS if (forced if each == bank else decided) == "commit"}
         self.book(trade, banks=booked)

@@ -52,7 +52,9 @@ class Site(Service):
         return self.ctl("--token-file", token, *arguments)
 
     def await_idle(self):
-        eventually(lambda: equal(self.do("tx", "list", "--filter", "is:open")["transactions"], []), PATIENCE_S)
+        def may_commit():  # If a coordinator's log is lost, an attempt that every bank has refused stays open.
+            return [row for row in self.do("tx", "list", "--filter", "is:open")["transactions"] if set(row["votes"].values()) != {"NO"}]
+        eventually(lambda: equal(may_commit(), []), PATIENCE_S)
         eventually(lambda: self.do("tx", "list", "--limit", 1)["complete"], PATIENCE_S)
 
     def repair(self):
@@ -95,7 +97,7 @@ class Payment:
 
     def __init__(self, site, key):
         self.site, self.key, self.payer, self.payee = site, key, f"{key}-FROM", f"{key}-TO"
-        self.amount, self.options, self.extent, self.client = 20, (), (), None
+        self.amount, self.options, self.extent, self.client, self.delay = 20, (), (), None, None
         self.paid, self.later_payments = None, 0
         for account, node, balance in (self.payer, "A", OPENING), (self.payee, "B", 0):
             site.insist("account", "open", account, "--node", node, "--balance", balance)
@@ -156,12 +158,20 @@ class Payment:
         return ("cancelled",)
 
     def admitted(self):
-        """A retry has passed admission and waits for the coordinator, so only the banks can stop it."""
-        self.failed()
-        self.site.insist("node", "pause", "T")
+        """It has passed admission, and reaches the banks only after the cancellation. They do not learn that it was aborted."""
+        self.site.insist("fault", "add", "drop ABORT always")
+        self.delay = self.site.insist("fault", "add", "hold PREPARE always")["id"]
         self.client = self.site.begin(*self.request())
-        time.sleep(0.5)  # Nothing shows that it was admitted. If it was not, admission rejects it.
-        return ("cancelled",) if self.site.blocks else ANY
+        self.shown()
+        return ("cancelled",) if self.site.blocks else ("cancelled", "cancelling")
+
+    def check_late_votes(self):
+        """The answer "cancelled" rests on this: a bank never votes YES after it has logged the cancellation."""
+        def votes():
+            (row,) = self.site.do("tx", "list", "--filter", f"ref={self.key}")["transactions"]
+            return {branch["vote"] for branch in self.site.do("tx", "show", row["xid"])["branches"]} & {"YES", "NO"}
+        self.site.insist("fault", "clear", self.delay)
+        equal(eventually(votes, PATIENCE_S), {"NO"})
 
     def made(self):
         self.site.insist(*self.request(), "--wait", "applied")
@@ -253,7 +263,9 @@ def run_case(site, key, state, rng, seen):
     if site.blocks and state in (Payment.stuck, Payment.stuck_standing_order) and rng.random() < 0.5:
         payment.force_with_four_eyes()
         seen["forced"] += 1
-    if rng.random() < 0.5 and state is not Payment.admitted:  # A crash would lose the admitted request before the banks see it.
+    if state is Payment.admitted and site.blocks:
+        payment.check_late_votes()
+    if rng.random() < 0.5:  # The crash comes before the cluster could finish the cancellation.
         site.kill()
     site.repair()
     if payment.client:

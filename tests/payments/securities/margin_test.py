@@ -173,7 +173,7 @@ def a_spent_key_does_not_stop_the_day(bank):
     bank(*RUN, codes=(1, 2))
     xid = eventually(lambda: bank("tx", "list", "--filter", "is:blocked")["transactions"])[0]["xid"]
     for branch in "AB":
-        bank("tx", "resolve", xid, "--rollback", "--branch", branch, "--reason", "test")
+        bank("tx", "resolve", xid, "--rollback", "--attempt-only", "--branch", branch, "--reason", "test")
     bank("node", "restart", "T")
     equal(states(bank(*RUN, codes=(1,))), {"X": "pending", "Y": "withheld"})
     eventually(lambda: bank("tx", "close", xid, "--as", "unpaid", "--reason", "test"), retrying=DECISION_PENDING)

@@ -96,7 +96,7 @@ def a_cancelled_payment_cannot_be_replaced_under_its_key(bank):
     assert bank.pay("seen", 100)["held"]
     bank("scheduled", "cancel", "seen", "--reason", "mistake")
     for amount in 900, 100:
-        matches("another key", bank.pay("seen", amount, codes=(1,))["reason"])
+        equal(bank.pay("seen", amount, codes=(1,))["error"]["reason"], "PAYMENT_CANCELLED")
     matches("already ended", decide(bank, "release", "seen", (1,)))
 
 

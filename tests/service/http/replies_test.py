@@ -69,9 +69,9 @@ def each_reply_has_the_status_of_the_page(daemon):
     eventually(lambda: equal(daemon.ok("GetPayment", id=held["id"])["status"], "PAYMENT_STATUS_PAID"))
     expect(daemon, "paid", "large", **large)
     daemon.ctl("scheduled", "cancel", "later", "--reason", "not needed")
-    expect(daemon, "cancelled", "later", **later)
-    expect(daemon, "paid", "later")
-    equal(submit(daemon, "later", **later).get("status"), None)
+    for changes in later, {}:
+        matches("PAYMENT_CANCELLED", daemon.post("Submit", **json.loads(transfer("later", **changes))))
+    equal(daemon.ok("GetPayment", idempotencyKey="later")["status"], "PAYMENT_STATUS_CANCELLED")
     expect(daemon, "paid", "capture", **follow_up("card-capture", "card"))
     expect(daemon, "captured", "card", **card)
     for key, minor, state in ("some", 250, "partly-refunded"), ("rest", 1000, "refunded"):
