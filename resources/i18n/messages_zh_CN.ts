@@ -14204,6 +14204,10 @@
         <translation>结果尚不确定；请再次批准该请求，它只会支付一次</translation>
     </message>
     <message>
+        <source>id: required</source>
+        <translation>id：必填</translation>
+    </message>
+    <message>
         <source>there is no such request, or it has expired</source>
         <translation>没有该请求，或它已过期</translation>
     </message>

@@ -38,7 +38,7 @@ class AuditTest : public QObject {
 
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
         QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-7"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "RENT-7", "--execution-date", tomorrow}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "RENT-7", "--key", "rent", "--execution-date", tomorrow}).code, 0);
         const QList<QStringList> done{
             {"tx", "note", "INV-7", "=called the customer back", "--ticket", "CASE-7"},
             {"tx", "claim", "INV-7", "--as", "ben"},
@@ -57,21 +57,22 @@ class AuditTest : public QObject {
                                  "add fault: cut A and T",
                                  "set account",
                                  "withdraw parked",
+                                 "cancel rent",
                                  "claim",
                                  "note",
                                  "pay",
                                  "pay"};
         const QJsonArray before = orders(daemon);
         QCOMPARE(actions(before), wanted);
-        const QJsonObject note = before.at(6).toObject(), claim = before.at(5).toObject(), scheduled = before.at(4).toObject();
+        const QJsonObject note = before.at(7).toObject(), claim = before.at(6).toObject(), scheduled = before.at(4).toObject();
         QCOMPARE(note.value("actor").toString(), "ana");
         QCOMPARE(note.value("reason").toString(), "=called the customer back");
         QCOMPARE(note.value("ticket").toString(), "CASE-7");
         QCOMPARE(note.value("payment").toString(), "INV-7");
         QCOMPARE(note.value("outcome").toString(), "committed");
         QCOMPARE(note.value("result").toString(), "done");
-        QCOMPARE(before.at(7).toObject().value("result").toString(), "kept until " + tomorrow);
-        QCOMPARE(before.at(8).toObject().value("result").toString(), "paid");
+        QCOMPARE(before.at(8).toObject().value("result").toString(), "kept until " + tomorrow);
+        QCOMPARE(before.at(9).toObject().value("result").toString(), "paid");
         QCOMPARE(claim.value("actor").toString(), "ben");
         QCOMPARE(scheduled.value("payment").toString(), "RENT-7");
         QCOMPARE(scheduled.value("outcome").toString(), "withdrawn");
@@ -89,7 +90,7 @@ class AuditTest : public QObject {
         QCOMPARE(actions(orders(daemon, "CASE-7")), QStringList{"note"});
         QCOMPARE(actions(orders(daemon, "node:B")), QStringList{"restart node B"});
         QCOMPARE(orders(daemon, "at:2020-01-01").size(), 0);
-        QCOMPARE(orders(daemon, "since:1h").size(), 10);
+        QCOMPARE(orders(daemon, "since:1h").size(), 11);
         const Answer wrong = daemon.ctl({"audit", "--filter", "stat:open"});
         QVERIFY2(wrong.code == 2 && wrong.err.contains("state"), wrong.text());
 
@@ -207,7 +208,7 @@ class AuditTest : public QObject {
         const Answer gone = daemon.ctl({"scheduled", "cancel", "RENT-7", "--reason", "paid in cash"});
         QVERIFY2(gone.code == 0, gone.text());
         QCOMPARE(daemon.ctl({"tx", "list"}).code, 0);
-        const QStringList expected{"withdraw parked", "pay"};
+        const QStringList expected{"withdraw parked", "cancel rent", "pay"};
         QCOMPARE(actions(orders(daemon)), expected);
         const auto reader = indoubt::client::connect({{daemon.address().toStdString(), daemon.token_file().toStdString()}}).value();
         const auto has_withdrawal = [&](const char* manager) {

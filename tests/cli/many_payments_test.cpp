@@ -258,7 +258,7 @@ class ManyPaymentsTest : public QObject {
             return list ? static_cast<int>(list->matched.value()) : -1;
         };
         QTRY_COMPARE_WITH_TIMEOUT(matched("ref:INV is:open"), 4, 20'000);
-        const auto process = typed(daemon, "tx abort --filter ref:INV --reason late");
+        const auto process = typed(daemon, "tx abort --filter ref:INV --reason late --attempt-only");
         QByteArray seen;
         QTRY_VERIFY2_WITH_TIMEOUT((seen += process->readAll()).contains("? y/N"), seen, 20'000);
         QVERIFY(client->node(base::NodeId::of("C"), client::NodeAction::resume, "Ana").ok());

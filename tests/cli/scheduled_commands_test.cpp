@@ -102,14 +102,14 @@ class ScheduledCommandsTest : public QObject {
         QVERIFY2(cancelled.out.contains(QRegularExpression("GIFT +cancelled")) && !cancelled.out.contains("BEHIND-IT"), cancelled.text());
         QCOMPARE(rows(daemon, {"--filter", "state:withdrawn"}).size(), 1);
         const Answer again = daemon.ctl(gift);  // a script that repeats its command does not undo the withdrawal
-        QVERIFY2(again.code == 1 && again.out.startsWith("not started") && again.out.contains("cancelled by ana on "), again.text());
+        QVERIFY2(again.code == 1 && again.err.contains("was cancelled on "), again.text());
         wake_up_tomorrow(daemon);
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(rows(daemon).at(0).toObject().value("state").toString(), QString("withdrawn"));
         QTRY_COMPARE_WITH_TIMEOUT(rows(daemon).at(1).toObject().value("state").toString(), QString("started"), 30'000);
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 700, 30'000);
         const Answer on_its_day = daemon.ctl(gift);
-        QVERIFY2(on_its_day.code == 1 && on_its_day.out.contains("cancelled by ana on "), on_its_day.text());
+        QVERIFY2(on_its_day.code == 1 && on_its_day.err.contains("was cancelled on "), on_its_day.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 700, 30'000);
         daemon.stop();
         const Answer verified = daemon.ctl({"log", "verify", "--data", daemon.data()});
@@ -171,14 +171,12 @@ class ScheduledCommandsTest : public QObject {
         QCOMPARE(daemon.json({"scheduled", "cancel", "W-2", "--reason", "she has left"}).code, 0);
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 2);
         const Answer check = daemon.json({"import", daemon.file("wages.csv"), "--dry-run"});
-        QVERIFY2(check.json().value("rows").toArray().at(1).toObject().value("fate").toString() == "suspected", check.text());
+        QVERIFY2(check.json().value("rows").toArray().at(1).toObject().value("fate").toString() == "refused", check.text());
         const Answer after = daemon.json({"import", daemon.file("wages.csv")});
-        QVERIFY2(after.code == 1 && after.json().value("suspected").toInt() == 1 && after.json().value("parked").toInt() == 1,
-                 after.text());
+        QVERIFY2(after.code == 1 && after.json().value("rejected").toInt() == 1 && after.json().value("parked").toInt() == 1, after.text());
         const QJsonObject withdrawn = after.json().value("results").toArray().at(1).toObject();
         QVERIFY2(withdrawn.value("reason").toString().contains("cancelled by ana on "), after.text());
-        QCOMPARE(withdrawn.value("earlier").toObject().value("withdrawn_reason").toString(), QString("she has left"));
-        QVERIFY(withdrawn.value("earlier").toObject().value("xid").isNull());  // it never began
+        QCOMPARE(withdrawn.value("doubt").toString(), QString("cancelled"));
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 2);
 
         wake_up_tomorrow(daemon);
@@ -186,7 +184,7 @@ class ScheduledCommandsTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 4000, 30'000);
         QCOMPARE(daemon.json({"import", daemon.file("wages.csv")}).code, 1);
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 4000, 30'000);
-        const Answer today = daemon.json({"import", daemon.file("wages.csv"), "--allow-duplicates"});
+        const Answer today = daemon.json({"import", daemon.file("wages.csv"), "--allow-cancelled"});
         QVERIFY2(today.code == 0, today.text());
         QCOMPARE(today.json().value("duplicates").toInt(), 1);
         QCOMPARE(today.json().value("committed").toInt(), 1);

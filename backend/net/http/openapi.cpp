@@ -100,10 +100,12 @@ std::string policy_text(const rpcs::Policy& policy) {
     static const std::map<unsigned, std::string> names{
         {Right::act, "act"},       {Right::approve, "approve"},   {Right::administer, "administer"}, {Right::resolve, "resolve"},
         {Right::submit, "submit"}, {Right::accounts, "accounts"}, {Right::publish, "publish"}};
-    const std::string caller = policy.permission == Right::look ? "It needs no permission."
-                               : policy.permission == Right::owner
-                                   ? "It needs the owner's token."
-                                   : "It normally needs the permission `" + names.at(policy.permission) + "`.";
+    std::string alternatives;
+    for (const auto& [right, name] : names)
+        if ((policy.permission & right) != 0) alternatives += (alternatives.empty() ? "`" : " or `") + name + "`";
+    const std::string caller = policy.permission == Right::look    ? "It needs no permission."
+                               : policy.permission == Right::owner ? "It needs the owner's token."
+                                                                   : "It normally needs the permission " + alternatives + ".";
     return caller + (policy.retry == rpcs::Retry::safe ? " It is safe to repeat." : " Before you repeat it, check whether it took effect.");
 }
 

@@ -190,6 +190,7 @@ Result<view::RequestReply> SupportRequests::pay(const Caller& caller, const Requ
 
 // The approval is logged last. If a crash prevents that, the request stays open, and approving it again changes nothing.
 Result<view::RequestReply> SupportRequests::answer(const Caller& caller, const Requester& by, const std::string& id, bool approves) {
+    if (id.empty()) return base::invalid_argument(msg("id: required"));
     if (const auto signed_by = signed_note_of(by, {}); !signed_by) return signed_by.error();
     const auto recent = read_recent_requests(m_host);
     if (!recent) return recent.error();

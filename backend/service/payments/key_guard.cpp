@@ -108,7 +108,7 @@ StageResult KeyGuard::answer_cancelled(const Submission& submission, const event
         base::Error error = cancelled_error(by);
         if (submission.request.payment.recurrence && !is_series_cancelled(m_host, submission.key()))
             error.message = msg("the first payment of this standing order was cancelled, but not the later ones; do not submit it again");
-        return fail(std::move(error));
+        return fail(error);
     }
     if (view::is_paid(**first)) return Continue{};
     if (view::is_dismissed(**first)) return Answer{answer_by_bookings(**first)};

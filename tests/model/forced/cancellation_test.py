@@ -307,8 +307,8 @@ def check_all(site, payments, later=False, lost=False):
 
 def lose_log(site, node, payments):
     site.remove(f"{node}.db*", "--accept-loss", node, "--reason", "the disk has failed")
-    for payment in payments if node == "A" else ():
-        site.insist("account", "open", payment.payer, "--node", "A", "--balance", OPENING, retrying="restoring")
+    for account in ["RESERVE", *(one.payer for one in payments)] if node == "A" else ():
+        site.insist("account", "open", account, "--node", "A", "--balance", OPENING, retrying="restoring")
     site.ctl("recovery", "accept", "--reason", "checked")
     check_all(site, [one for one in payments if not one.paid], later=True, lost=node == "T")
 

@@ -22,6 +22,7 @@ VALUES = {"node": "A", "account": PAYER, "reason": "test", "name": "one", "loan"
           "rule": "drop PREPARE to C", "secret": "0" * 64, "token": "1" * 64, "lines": [{"account": "new", "currency": "EUR"}],
           "Submit.payment": json.loads(transfer("two"))["payment"], "ClosePayment.result": "RESULT_PAID", "Order.action": "ORDER_ACTION_RETRY",
           "ControlNode.action": "NODE_ACTION_RESUME", "ChangePeople.change": "PEOPLE_CHANGE_ADD", "Settle.action": "SETTLE_ACTION_SETTLE",
+          "payments": ["one"], "request": {"payment": "one", "type": "return"}, "AnswerRequest.id": "one",
           "ChangeApplication.change": "CHANGE_REMOVE", "application": {"name": "shop"},
           "SetSubscription.action": "SUBSCRIPTION_ACTION_PAUSE", "RecordReconciliation.result": {"account": PAYER, "node": "A"}}
 SETTINGS = {"SetAccount": {"alone": True}}  # It needs any one of several fields.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
 // Bulk actions on a live cluster: payments with the same cause get one summary, one button, and a result each.
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
@@ -329,6 +330,7 @@ class DeskManyTest : public QObject {
         QVERIFY(client.node(base::NodeId::of("C"), client::NodeAction::resume, "Ana").ok());
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(2), 20'000);
         QTest::keyClicks(dialog->findChild<QLineEdit*>(QStringLiteral("manyReason")), QStringLiteral("B is cut off"));
+        dialog->findChild<QComboBox*>()->setCurrentIndex(1);
         dialog->actButton()->click();
         const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
         QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Abort at the coordinator: 2 of 4 done. 2 had already been paid."),

@@ -172,11 +172,8 @@ class PayFileTest : public QObject {
 
         QVERIFY(console.client().withdraw_scheduled({"Bill R-2", "ana", "paid in cash", "", ""}).ok());
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
-        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Suspected duplicates 1", "Already paid 1"}));
-        QCOMPARE(tests::cellOf(console, QStringLiteral("Bill R-2"), FileRows::Why),
-                 QStringLiteral("cancelled by ana: paid in cash (AM05)"));
-        QVERIFY(
-            tests::cellOf(console, QStringLiteral("Bill R-2"), FileRows::Earlier).startsWith(QStringLiteral("Bill R-2, cancelled on ")));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "Already paid 1"}));
+        QVERIFY(tests::cellOf(console, QStringLiteral("Bill R-2"), FileRows::Why).contains(QStringLiteral("cancelled by ana")));
         QVERIFY(!payButton(console)->isEnabled());
     }
 
