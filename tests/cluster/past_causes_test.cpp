@@ -148,14 +148,14 @@ class PastCausesTest : public QObject {
             (void)QTest::qWaitFor([&] { return sink.view().last_hlc() > asked; }, 2000);
             return sink.view();
         };
-        const auto forced = [&now] {
-            for (const Cause& cause : now().causes(wall_now()))
-                if (cause.kind == Cause::Kind::heuristic) return QString::fromStdString(cause.id());
-            return QString();
-        };
         client::OrderRequest order;
+        const auto forced = [&] {
+            const auto payment = now().find(order.xid);
+            const view::Branch* branch = payment ? payment->branch(NodeId::of("A")) : nullptr;
+            return branch && branch->heuristic != events::Heuristic::none ? QString::number(branch->decided_hlc) : QString();
+        };
         order.xid = now().open_transactions().at(0);
-        order.action = client::Action::force_commit;
+        order.action = client::Action::force_rollback;  // against the decision, so that the case stays open
         order.branch = NodeId::of("A");
         order.actor = "Ana";
         order.reason = order.idempotency_key = "the customer waits";

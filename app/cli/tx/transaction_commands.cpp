@@ -361,7 +361,10 @@ void order(Context& context, PaymentOptions options, client::Action action) {
         return context.json ? context.print({{"xid", xid->text()}, {"consequence", consequence->text()}}) : say("{}\nNothing was forced.\n", consequence->text());
     }
     if (action == client::Action::abort || action == client::Action::refuse || action == client::Action::force_rollback) {
-        const auto preview = view::is_xa(*xid) ? view::WholeOutcome() : client::resolve_whole(*client, {.xid = *xid, .preview = true, .actor = context.actor});
+        // A rejected preview would be audited in addition to the rejected action.
+        const auto users = client->people();
+        const bool can_preview = !view::is_xa(*xid) && users && view::allows(users->you, &view::Person::resolve) && client->show(*xid);
+        const auto preview = !can_preview ? view::WholeOutcome() : client::resolve_whole(*client, {.xid = *xid, .preview = true, .actor = context.actor});
         const auto after = choose_after_rollback(context, options.after_rollback, preview ? *preview : view::WholeOutcome(), action == client::Action::abort);
         if (!after) return;
         request.after_rollback = *after;

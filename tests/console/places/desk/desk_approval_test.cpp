@@ -103,6 +103,7 @@ struct OpenForce {
         dialog.show();
         dialog.findChild<QLineEdit*>(QStringLiteral("forceReason"))->setText(QStringLiteral("the customer waits"));
         dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"))->setText(QStringLiteral("120.00"));
+        dialog.findChild<QComboBox*>()->setCurrentIndex(1);
     }
     QString words() const {
         QString all;
@@ -337,6 +338,7 @@ class DeskApprovalTest : public QObject {
         QCOMPARE(dialog.actButton()->text(), QStringLiteral("Request ROLLBACK"));
         dialog.findChild<QLineEdit*>(QStringLiteral("forceReason"))->setText(QStringLiteral("the customer waits"));
         dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"))->setText(QStringLiteral("120.00"));
+        dialog.findChild<QComboBox*>()->setCurrentIndex(1);
         QTRY_VERIFY(dialog.actButton()->isEnabled());
         QTest::mouseClick(dialog.actButton(), Qt::LeftButton);
         QVERIFY2(words().contains(QStringLiteral("Requesting approval")), qPrintable(words()));  // nothing is carried out
