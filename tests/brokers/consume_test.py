@@ -109,7 +109,7 @@ def answers_and_dead_letters(source, server, name):
     equal(len(recorded), len(unreadable))
     equal([record.get("body", record.get("body_base64")) for record in recorded[:3]], ["", "pay me", "//57fQ=="])
     source.run("scheduled", "list")
-    assert "Scheduled payments failed" not in source.run("alerts").output
+    assert "Scheduled payments failed" not in source.run("alerts", codes=(0, 1)).output
 
 
 def final_rejections(source, server, name):

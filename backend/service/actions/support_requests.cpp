@@ -188,7 +188,7 @@ Result<view::RequestReply> SupportRequests::pay(const Caller& caller, const Requ
     return error;
 }
 
-// The approval is logged last. If a crash prevents that, the request stays open, and approving it again changes nothing.
+// The approval is logged last. If a crash prevents that, the request stays open, and approving it again pays nothing more.
 Result<view::RequestReply> SupportRequests::answer(const Caller& caller, const Requester& by, const std::string& id, bool approves) {
     if (id.empty()) return base::invalid_argument(msg("id: required"));
     if (const auto signed_by = signed_note_of(by, {}); !signed_by) return signed_by.error();
