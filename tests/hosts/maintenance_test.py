@@ -448,7 +448,8 @@ def a_bank_joins_although_hosts_are_killed(cluster):
             report(f"killing {host.name}")
             host.kill()
             if host.name == "h3":
-                eventually(lambda: matches("waits until h3 runs", cluster.ctl("cluster", "check")))
+                # If h3 had finished its restart, h1 takes its turn, and the new bank waits instead.
+                eventually(lambda: matches("waits until (h3 runs|the gateways have reached all hosts)", cluster.ctl("cluster", "check")))
                 eventually(lambda: matches("bank D is being added", transfer("early", "AD").submit(cluster.primary().client)))
             host.start()
         pay_when_ready(cluster, "D")
