@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Notifications for four-eyes approval. An approver is notified of each request, and whoever asked to force an outcome of the answer and
-// its reason. Each start notifies of open requests and of answers that came while the console was closed. The audit log supplies requests
-// that were made in a terminal meanwhile, up to a week back at the first start. GUI thread.
+// Notifications for four-eyes approval. An approver is notified of each request. A user who has requested a forced outcome is notified of
+// the answer and its reason. Each start notifies of open requests and of answers that came while the console was closed. The audit log
+// supplies requests that were made in a terminal meanwhile, up to a week back at the first start. GUI thread.
 #pragma once
 #include <QObject>
 #include <map>
