@@ -58,10 +58,13 @@ class Site(Service):
         eventually(lambda: self.do("tx", "list", "--limit", 1)["complete"], PATIENCE_S)
 
     def repair(self):
+        def all_up():
+            stopped = {name: node.state for name, node in self.client().nodes().items() if node.state != "up"}
+            for name, state in stopped.items():
+                self.ctl("node", "resume" if state == "suspended" else "start", name)
+            return equal(stopped, {})
         self.insist("fault", "clear")
-        for name, node in self.client().nodes().items():
-            if node.state != "up":
-                self.insist("node", "resume" if node.state == "suspended" else "start", name, retrying=[NODE_RESTARTING, "already up"])
+        eventually(all_up, PATIENCE_S, retrying=[TRANSIENT, NODE_RESTARTING, "already up"])  # A restarted host starts its nodes itself.
 
     def kill(self):
         if not self.on_hosts:
@@ -70,6 +73,7 @@ class Site(Service):
         primary.kill()
         self.sandbox.primary()
         primary.start()
+        self.repair()  # A case may have crashed a bank on another host.
         self.sandbox.wait_until_healthy()
 
     def evict(self):
