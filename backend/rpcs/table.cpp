@@ -44,6 +44,7 @@ constexpr auto rpc_table = std::to_array<Policy>({
     also_for_applications({"ListAccounts", Right::look, any_gateway, safe}),
     {"GetAccountHistory", Right::look, any_gateway, safe},
     {"GetStatement", Right::look, any_gateway, safe},
+    {"ReadBooks", Right::look, any_gateway, safe},
     {"ListDifferences", Right::look, any_gateway, safe},
     {"KeepTrace", Right::look, any_gateway, safe},
     {"ListPeople", Right::look, any_gateway, safe},

@@ -156,6 +156,26 @@ class AgainstPostgresTest : public QObject {
     void submit_by_turns() { plain_transfers_by_turns({.clients = 32, .warm_up_s = 15, .seconds = 15, .rounds = 3}); }
     void one_submit_by_turns() { plain_transfers_by_turns({.clients = 1, .warm_up_s = 1, .seconds = 3, .rounds = 5}); }
 
+    // A shop that calls GetPayment once for each payment, or of whose payments 5 % are declined, beside one that only pays.
+    void shop_by_turns() {
+        const Turns turns = as_requested({.clients = 32, .seconds = 8, .rounds = 3});
+        const std::array names{"only pays", "asks with status_only", "asks for the full reply", "5 % are declined"};
+        std::vector<ShopHabit> habits(names.size() * static_cast<std::size_t>(turns.rounds));
+        for (std::size_t turn = 0; turn < habits.size(); ++turn) habits[turn] = static_cast<ShopHabit>(turn % names.size());
+        const std::vector<SubmitLoad> loads = run_shop(habits, accounts, turns.clients, 100'000, turns.seconds);
+        for (const SubmitLoad& load : loads) QVERIFY2(load.transfers.problem.empty(), load.transfers.problem.c_str());
+        for (std::size_t habit = 0; habit < names.size(); ++habit) {
+            std::vector<double> ratios;
+            fmt::print("{:24}", names.at(habit));
+            for (std::size_t turn = habit; turn < loads.size(); turn += names.size()) {
+                fmt::print("  {:5.0f}/s ({:4.0f} us)", loads[turn].transfers.per_second, loads[turn].processor_us);
+                ratios.push_back(loads[turn].transfers.per_second / loads[turn - habit].transfers.per_second);
+            }
+            std::ranges::sort(ratios);
+            fmt::print("  median {:.2f} of the rate of paying only\n", ratios[ratios.size() / 2]);
+        }
+    }
+
     // Indoubt's participants keep their accounts in the servers that the plain client uses.
     void postgres_participants_by_turns() {
         const PostgresServers servers(PostgresServers::programs(), 3);

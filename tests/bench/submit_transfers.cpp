@@ -32,20 +32,23 @@ int free_http_port() {
 
 struct PlainTransfer {
     std::string key, debtor, creditor;
+    bool declined = false;  // The debtor cannot afford it.
 };
 
 // Each client has one transfer in flight.
 class SubmitClients {
   public:
-    using Answered = std::function<void(std::size_t client, bool paid)>;
+    using Answered = std::function<void(std::size_t client, bool as_expected)>;
     virtual ~SubmitClients() = default;
     virtual void send(std::size_t client, const PlainTransfer& transfer) = 0;
+    virtual void ask(std::size_t /*client*/, const std::string& /*key*/, bool /*status_only*/) {}
     virtual void await_answers(const Answered& answered) = 0;
 };
 
 class HttpClients final : public SubmitClients {
   public:
-    HttpClients(std::size_t count, int port, std::string authorization) : m_authorization(std::move(authorization)), m_received(count) {
+    HttpClients(std::size_t count, int port, std::string authorization)
+        : m_authorization(std::move(authorization)), m_received(count), m_expected(count) {
         const sockaddr_in address = loopback_port(port);
         const int enabled = 1;
         while (m_sockets.size() < count) {
@@ -61,12 +64,19 @@ class HttpClients final : public SubmitClients {
     void send(std::size_t client, const PlainTransfer& transfer) override {
         const std::string body =
             fmt::format(R"({{"wait": "WAIT_APPLIED", "payment": {{"idempotencyKey": "{}", "debtor": {{"account": "{}"}},)"
-                        R"("creditor": {{"account": "{}"}}, "amount": {{"minor": 1, "currency": "EUR"}}}}}})",
-                        transfer.key, transfer.debtor, transfer.creditor);
+                        R"("creditor": {{"account": "{}"}}, "amount": {{"minor": {}, "currency": "EUR"}}}}}})",
+                        transfer.key, transfer.debtor, transfer.creditor, transfer.declined ? 99'000'000'000 : 1);
+        post(client, "Submit", body, transfer.declined ? "PAYMENT_STATUS_FAILED" : "OUTCOME_COMMIT");
+    }
+    void ask(std::size_t client, const std::string& key, bool status_only) override {
+        post(client, "GetPayment", fmt::format(R"({{"idempotencyKey": "{}", "statusOnly": {}}})", key, status_only), "PAYMENT_STATUS_PAID");
+    }
+    void post(std::size_t client, std::string_view method, const std::string& body, std::string_view expected) {
+        m_expected[client] = expected;
         const std::string request = fmt::format(
-            "POST /indoubt.v1.OperatorService/Submit HTTP/1.1\r\nHost: localhost\r\nAuthorization: {}\r\n"
+            "POST /indoubt.v1.OperatorService/{} HTTP/1.1\r\nHost: localhost\r\nAuthorization: {}\r\n"
             "Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
-            m_authorization, body.size(), body);
+            method, m_authorization, body.size(), body);
         ::send(m_sockets[client].fd, request.data(), request.size(), MSG_NOSIGNAL);
     }
     // Every reply is one line of JSON.
@@ -77,7 +87,7 @@ class HttpClients final : public SubmitClients {
             const ssize_t size = ::recv(m_sockets[client].fd, m_buffer.data(), m_buffer.size(), 0);
             if (size <= 0) return answered(client, false);
             if (m_received[client].append(m_buffer.data(), static_cast<std::size_t>(size)).ends_with("}\n"))
-                answered(client, std::exchange(m_received[client], {}).find("OUTCOME_COMMIT") != std::string::npos);
+                answered(client, std::exchange(m_received[client], {}).contains(m_expected[client]));
         }
     }
 
@@ -85,6 +95,7 @@ class HttpClients final : public SubmitClients {
     const std::string m_authorization;
     std::vector<pollfd> m_sockets;
     std::vector<std::string> m_received;
+    std::vector<std::string_view> m_expected;
     std::array<char, 4096> m_buffer{};
 };
 
@@ -162,58 +173,102 @@ double processor_us(const Daemon& daemon) {
     return static_cast<double>(used.tv_sec) * 1e6 + static_cast<double>(used.tv_nsec) / 1e3;
 }
 
+// A daemon with its clients.
+class SubmitSite {
+  public:
+    SubmitSite(SubmitOver transport, int accounts_each, int clients)
+        : m_daemon({"--bench-accounts", QString::number(accounts_each), "--trace", "sampled", "--listen", "127.0.0.1:0", "--http",
+                    QString("127.0.0.1:%1").arg(m_port)}),
+          m_clients(static_cast<std::size_t>(clients)),
+          m_account(1, accounts_each) {
+        QFile token_file(m_daemon.token_file());
+        if (!m_daemon.up() || !token_file.open(QIODevice::ReadOnly)) return;
+        m_authorization = "Bearer " + token_file.readAll().trimmed().toStdString();
+        m_address = m_daemon.address().toStdString();
+        m_subscriber = std::jthread(watch_events, m_address, m_authorization);
+        if (transport == SubmitOver::http)
+            m_callers = std::make_unique<HttpClients>(m_clients.size(), m_port, m_authorization);
+        else
+            m_callers = std::make_unique<GrpcClients>(m_clients.size(), m_address, m_authorization);
+    }
+    std::uint64_t sent() const { return m_sent; }
+
+    SubmitLoad run(ShopHabit habit, double warm_up_s, double seconds) {
+        if (!m_callers) return {{.problem = "no daemon: " + m_daemon.problem().toStdString()}};
+        const auto from = Clock::now() + std::chrono::duration<double>(warm_up_s), until = from + std::chrono::duration<double>(seconds);
+        const bool asks = habit == ShopHabit::asks_for_status || habit == ShopHabit::asks_for_story;
+        SubmitLoad load;
+        std::jthread meter;
+        std::vector<std::int64_t> latencies_us;
+        std::uint64_t answers = m_sent, failures = 0;
+        const SubmitClients::Answered answered = [&](std::size_t client, bool as_expected) {
+            failures += as_expected ? 0 : 1;
+            if (asks && as_expected && !std::exchange(m_clients[client].has_asked, true))
+                return m_callers->ask(client, m_clients[client].key, habit == ShopHabit::asks_for_status);
+            const auto now = Clock::now();
+            ++answers;
+            if (now >= from && !meter.joinable()) {
+                load.processor_us = -processor_us(m_daemon);
+                meter = std::jthread(watch_history_lag, m_address, m_authorization, &load.history_lag_s);
+            }
+            if (now >= from && now < until) latencies_us.push_back((now - m_clients[client].began) / std::chrono::microseconds(1));
+            if (now < until && failures == 0) send(client, habit);
+        };
+        for (std::size_t client = 0; client < m_clients.size(); ++client) send(client, habit);
+        while (answers < m_sent) m_callers->await_answers(answered);
+        load.processor_us += processor_us(m_daemon);
+        meter = {};
+
+        if (failures > 0 || latencies_us.empty()) return {{.problem = fmt::format("{} calls had an unexpected answer", failures)}};
+        std::ranges::sort(latencies_us);
+        const std::size_t count = latencies_us.size();
+        load.transfers = {static_cast<double>(count) / seconds, 0, latencies_us[count / 2], latencies_us[count * 99 / 100], {}};
+        load.processor_us /= static_cast<double>(count);
+        return load;
+    }
+
+  private:
+    using Clock = std::chrono::steady_clock;
+    struct Client {
+        std::string key;
+        Clock::time_point began;
+        bool has_asked = false;
+    };
+
+    void send(std::size_t client, ShopHabit habit) {
+        constexpr std::uint64_t payments_per_decline = 20;
+        m_clients[client] = {std::to_string(++m_sent), Clock::now()};
+        m_callers->send(client,
+                        {m_clients[client].key, fmt::format("A-{:06}", m_account(m_random)), fmt::format("B-{:06}", m_account(m_random)),
+                         habit == ShopHabit::has_declines && m_sent % payments_per_decline == 0});
+    }
+
+    const int m_port = free_http_port();
+    const Daemon m_daemon;
+    std::string m_authorization, m_address;
+    std::jthread m_subscriber;
+    std::vector<Client> m_clients;
+    std::unique_ptr<SubmitClients> m_callers;
+    std::mt19937 m_random{1};
+    std::uniform_int_distribution<int> m_account;
+    std::uint64_t m_sent = 0;
+};
+
 }  // namespace
 
 SubmitLoad run_submit_transfers(SubmitOver transport, int accounts_each, int clients, double warm_up_s, double seconds) {
-    using Clock = std::chrono::steady_clock;
-    const int port = free_http_port();
-    const Daemon daemon({"--bench-accounts", QString::number(accounts_each), "--trace", "sampled", "--listen", "127.0.0.1:0", "--http",
-                         QString("127.0.0.1:%1").arg(port)});
-    QFile token_file(daemon.token_file());
-    if (!daemon.up() || !token_file.open(QIODevice::ReadOnly)) return {{.problem = "no daemon: " + daemon.problem().toStdString()}};
-    const std::string authorization = "Bearer " + token_file.readAll().trimmed().toStdString(), address = daemon.address().toStdString();
-    const std::jthread subscriber(watch_events, address, authorization);
+    return SubmitSite(transport, accounts_each, clients).run(ShopHabit::pays, warm_up_s, seconds);
+}
 
-    std::vector<Clock::time_point> began(static_cast<std::size_t>(clients));
-    std::unique_ptr<SubmitClients> callers;
-    if (transport == SubmitOver::http)
-        callers = std::make_unique<HttpClients>(began.size(), port, authorization);
-    else
-        callers = std::make_unique<GrpcClients>(began.size(), address, authorization);
-    std::mt19937 random(1);
-    std::uniform_int_distribution account(1, accounts_each);
-    std::uint64_t sent = 0, answers = 0, failures = 0;
-    const auto send = [&](std::size_t client) {
-        began[client] = Clock::now();
-        callers->send(client, {std::to_string(++sent), fmt::format("A-{:06}", account(random)), fmt::format("B-{:06}", account(random))});
-    };
-
-    const auto from = Clock::now() + std::chrono::duration<double>(warm_up_s), until = from + std::chrono::duration<double>(seconds);
-    SubmitLoad load;
-    std::jthread meter;
-    std::vector<std::int64_t> latencies_us;
-    const SubmitClients::Answered answered = [&](std::size_t client, bool paid) {
-        const auto now = Clock::now();
-        ++answers;
-        failures += paid ? 0 : 1;
-        if (now >= from && !meter.joinable()) {
-            load.processor_us = -processor_us(daemon);
-            meter = std::jthread(watch_history_lag, address, authorization, &load.history_lag_s);
-        }
-        if (now >= from && now < until) latencies_us.push_back((now - began[client]) / std::chrono::microseconds(1));
-        if (now < until && failures == 0) send(client);
-    };
-    for (std::size_t client = 0; client < began.size(); ++client) send(client);
-    while (answers < sent) callers->await_answers(answered);
-    load.processor_us += processor_us(daemon);
-    meter = {};
-
-    if (failures > 0 || latencies_us.empty()) return {{.problem = fmt::format("{} payments failed", failures)}};
-    std::ranges::sort(latencies_us);
-    const std::size_t count = latencies_us.size();
-    load.transfers = {static_cast<double>(count) / seconds, 0, latencies_us[count / 2], latencies_us[count * 99 / 100], {}};
-    load.processor_us /= static_cast<double>(count);
-    return load;
+std::vector<SubmitLoad> run_shop(const std::vector<ShopHabit>& turns, int accounts_each, int clients, std::uint64_t earlier,
+                                 double seconds) {
+    SubmitSite site(SubmitOver::http, accounts_each, clients);
+    while (site.sent() < earlier)
+        if (const SubmitLoad load = site.run(ShopHabit::pays, 0, 1); !load.transfers.problem.empty()) return {load};
+    std::vector<SubmitLoad> loads;
+    loads.reserve(turns.size());
+    for (const ShopHabit habit : turns) loads.push_back(site.run(habit, 1, seconds));
+    return loads;
 }
 
 }  // namespace indoubt::tests

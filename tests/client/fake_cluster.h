@@ -162,7 +162,7 @@ class FakeCluster : public client::OperatorClient {
                 list.accounts.push_back({key.first, key.second, "", account.currency, account.minor, account.minor});
         return list;
     }
-    base::Result<client::AccountHistory> history(const std::string&) override { return unused(); }
+    base::Result<client::AccountHistory> history(const std::string&, std::size_t) override { return unused(); }
     base::Result<client::AccountHistory> older_bookings(base::NodeId, const std::string&, std::int64_t) override { return unused(); }
     base::Result<> keep_trace(const base::Xid&) override { return unused(); }
     void end_calls() override {}

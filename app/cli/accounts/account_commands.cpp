@@ -262,7 +262,9 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
         if (!context.take(external)) return;
         if (*external) return print_external_history(context, **external);
     }
-    auto found = client->history(base::account_number(options.account));
+    const std::size_t shown = only_head ? options.activity : options.bookings;
+    const bool needs_all = *at != 0 || shown == AccountBookings::everything;
+    auto found = client->history(base::account_number(options.account), needs_all ? 0 : shown + 1);
     if (!context.take(found)) return;
     name_others(context, *client, found->account);
     auto at_minor = *at == 0 ? std::nullopt : view::balance_at(found->account, found->postings, *at);

@@ -65,7 +65,7 @@ base::Result<> all_are_up(client::OperatorClient& client, const std::string& acc
 // the payment goes out even if the cluster cannot say whose account it is.
 base::Result<base::NodeId> owner_of(client::OperatorClient& client, const std::string& account, const std::string& named, std::string* holder) {
     if (!named.empty() && (!holder || !holder->empty())) return base::NodeId::parse(named);
-    auto found = client.history(account);
+    auto found = client.history(account, 1);
     if (!named.empty()) {
         auto node = base::NodeId::parse(named);
         if (node && found && found->account.node == *node) *holder = found->account.holder;

@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -69,8 +70,14 @@ AccountsAnswer refusal(const ports::AccountsCall& call, Refusal reason, Text tex
 
 Pool::Pool(adapter::Settings settings, databases::Engine engine) : m_settings(std::move(settings)), m_engine(engine) {}
 
+Pool::~Pool() {
+    if (m_driver_signal >= 0) ::close(m_driver_signal);
+}
+
 void Pool::start() {
     const Lock lock(m_mutex);
+    if (m_engine == databases::Engine::postgresql) m_driver_signal = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    if (m_driver_signal >= 0) spawn(nullptr, &Pool::drive);
     spawn(nullptr, &Pool::watch_deadlines);
     spawn(nullptr, &Pool::watch_server);
 }
@@ -78,6 +85,7 @@ void Pool::start() {
 void Pool::stop() {
     Lock lock(m_mutex);
     m_stopping = true;
+    if (m_driver_signal >= 0) ::eventfd_write(m_driver_signal, 1);
     for (Worker& worker : m_workers) {
         if (worker.socket >= 0 && (worker.job || !worker.lane)) ::shutdown(worker.socket, SHUT_RDWR);
         worker.wake.notify_one();
@@ -165,10 +173,58 @@ void Pool::dispatch(Lane& lane) {
         }
         Worker* const worker = free_worker(lane);
         if (!worker) return;
-        worker->job = std::move(*job);
-        worker->wake.notify_one();
+        assign(*worker, std::move(*job));
         job = lane.queue.erase(job);
     }
+}
+
+void Pool::assign(Worker& worker, Job job) {
+    worker.job = std::move(job);
+    worker.driven = m_driver_signal >= 0 && worker.session && worker.generation == m_generation && !m_stopping;
+    if (!worker.driven) return worker.wake.notify_one();
+    m_to_send.push_back(&worker);
+    if (std::exchange(m_driver_sleeps, false)) ::eventfd_write(m_driver_signal, 1);
+}
+
+void Pool::drive(Worker& /*self*/, Lock& lock) {
+    base::give_way();  // The node hands out all its calls before the first one is sent.
+    std::vector<Worker*> sending, awaited, succeeded, given_up;
+    std::vector<pollfd> sockets;
+    while (!m_stopping) {
+        sending.swap(m_to_send);
+        const bool sleeps = m_driver_sleeps = sending.empty();
+        lock.unlock();
+        for (Worker* worker : std::exchange(sending, {}))
+            (!is_closed(worker->socket) && worker->session->send_ahead(worker->job->call, m_settings.ids) ? awaited : given_up)
+                .push_back(worker);
+        sockets.clear();
+        for (const Worker* worker : awaited) sockets.push_back({worker->socket, POLLIN, 0});
+        sockets.push_back({m_driver_signal, POLLIN, 0});
+        ::poll(sockets.data(), sockets.size(), sleeps ? -1 : 0);
+        if (eventfd_t count = 0; sockets.back().revents != 0) ::eventfd_read(m_driver_signal, &count);
+        for (std::size_t i = 0; i < awaited.size(); ++i) {
+            const Session::Arrival arrival = sockets[i].revents == 0 ? Session::Arrival::waiting : awaited[i]->session->receive();
+            if (arrival != Session::Arrival::waiting)
+                (arrival == Session::Arrival::succeeded ? succeeded : given_up).push_back(std::exchange(awaited[i], nullptr));
+        }
+        std::erase(awaited, nullptr);
+        lock.lock();
+        m_driver_sleeps = false;
+        for (Worker* worker : std::exchange(given_up, {})) end_driving(*worker, false, lock);
+        for (Worker* worker : std::exchange(succeeded, {})) end_driving(*worker, true, lock);
+    }
+    awaited.append_range(m_to_send);
+    for (Worker* worker : awaited) end_driving(*worker, false, lock);
+}
+
+void Pool::end_driving(Worker& worker, bool succeeded, Lock& lock) {
+    if (succeeded) finish(worker, execute(worker, lock), lock);
+    worker.driven = false;
+    if (!succeeded || m_stopping) return worker.wake.notify_one();
+    worker.used = Clock::now();
+    Lane& lane = *worker.lane;
+    lane.idle.insert(worker.session ? lane.idle.end() : lane.idle.begin(), &worker);
+    dispatch(lane);
 }
 
 Pool::Worker* Pool::free_worker(Lane& lane) {
@@ -189,6 +245,10 @@ void Pool::work(Worker& worker, Lock& lock) {
             worker.attached.empty() ? await_job(worker, lock) : await_decision(worker, lock);
             continue;
         }
+        if (worker.session && worker.session->has_sent_ahead()) {
+            finish(worker, execute(worker, lock), lock);
+            continue;
+        }
         const auto connected = connect(worker, lock);
         if (connected && worker.job->expired)
             worker.job.reset();  // The connection serves the next call.
@@ -203,7 +263,12 @@ void Pool::await_job(Worker& worker, Lock& lock) {
     Lane& lane = *worker.lane;
     lane.idle.insert(worker.session ? lane.idle.end() : lane.idle.begin(), &worker);
     dispatch(lane);
-    while (!worker.wake.wait_for(lock, idle_time_max, [&] { return m_stopping || worker.job; })) disconnect(worker, lock);
+    const auto is_wanted = [&] { return !worker.driven && (m_stopping || worker.job); };
+    for (worker.used = Clock::now(); !worker.wake.wait_until(lock, worker.used + idle_time_max, is_wanted);) {
+        if (Clock::now() - worker.used < idle_time_max) continue;
+        worker.used = Clock::now();
+        if (!worker.driven) disconnect(worker, lock);
+    }
 }
 
 void Pool::await_decision(Worker& worker, Lock& lock) {

@@ -2,6 +2,9 @@
 // Runs calls on a bounded number of sessions, each with its own thread, and answers every call by its deadline. Prepares have their own
 // sessions, so the calls that release locks never queue behind those that wait for them.
 //
+// Waking a thread for each call would cost more than the call. So one driver thread sends the usual calls of all sessions, and reads their
+// answers. It passes a call to the session's own thread as soon as anything may block, such as connecting or the handling of an error.
+//
 // Two Prepares with a common account never take their locks at the same time. The procedures may lock a further row between two accounts,
 // such as a nostro account, which would let them deadlock. It also serves a busy account in order, and with one waiting connection.
 #pragma once
@@ -22,6 +25,7 @@ namespace indoubt::sql {
 class Pool : public std::enable_shared_from_this<Pool> {
   public:
     Pool(adapter::Settings settings, databases::Engine engine);
+    ~Pool();
     void start();
     void submit(ports::AccountsCall call);
     void stop();  // No callback runs after it has returned.
@@ -53,6 +57,8 @@ class Pool : public std::enable_shared_from_this<Pool> {
         std::uint64_t generation = 0;  // of its session
         int socket = -1;               // a duplicate, which other threads can shut down even if the client library has closed its own
         base::Xid attached;            // see Session::keeps_branches()
+        bool driven = false;           // The driver has its job, so its own thread must not use the session.
+        Clock::time_point used = {};   // when it last became idle
         bool finished = false;
     };
 
@@ -61,6 +67,9 @@ class Pool : public std::enable_shared_from_this<Pool> {
     Lane& lane_of(ports::AccountsMethod method);
     Worker* free_worker(Lane& lane);
     void dispatch(Lane& lane);
+    void assign(Worker& worker, Job job);
+    void drive(Worker& self, Lock& lock);
+    void end_driving(Worker& worker, bool succeeded, Lock& lock);
     void work(Worker& worker, Lock& lock);
     void await_job(Worker& worker, Lock& lock);
     void await_decision(Worker& worker, Lock& lock);
@@ -89,6 +98,9 @@ class Pool : public std::enable_shared_from_this<Pool> {
     // participants.
     Lane m_prepares{16, 1024}, m_decisions{12, 65'536};
     std::list<Worker> m_workers;
+    std::vector<Worker*> m_to_send;  // for the driver
+    int m_driver_signal = -1;        // an eventfd; -1: there is no driver
+    bool m_driver_sleeps = false;
     std::map<base::Xid, events::PaymentPtr> m_prepared;
     std::map<base::Xid, Clock::time_point> m_detaching;  // when the connection of a branch was closed
     std::uint64_t m_prepared_count = 0;

@@ -68,6 +68,7 @@ class PostgresSession final : public Session {
     std::int64_t number() const override { return m_connection.session(); }
     int socket() const override { return m_connection.socket(); }
     bool keeps_branches() const override { return false; }
+    Arrival receive() override { return m_connection.receive(); }
 
     Result<LockWaits> lock_waits() override {
         // pg_blocking_pids() gives 0 for a prepared transaction. Its locks, including those of its savepoints, share one virtual id.
@@ -226,8 +227,13 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
         return done ? replicated() : done.error();
     }
 
-    Result<Vote> post(const Work& work) override {
-        if (const auto defined = define_statements(!work.postings.empty()); !defined) return refuse(defined.error(), nullptr);
+    struct Script {
+        Statements statements;
+        std::size_t journal = 0;              // the statement that inserts the journal's row
+        std::vector<const Posting*> origins;  // of the statements up to the last posting's
+    };
+
+    Script script_of(const Work& work) const {
         Statements statements = begin();
         const std::size_t journal = statements.size();
         statements.push_back(named(Named::journal, {work.id, work.required, work.postings.empty() ? never_pruned : "", m_expected}));
@@ -241,6 +247,27 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
         if (m_has_unlogged) statements.push_back({unlogged_write_check});
         // After an error the pipeline skips this statement, which would otherwise report success for a rollback.
         statements.push_back({work.prepares ? "PREPARE TRANSACTION '" + work.id + "'" : "COMMIT /* " + work.id + " */"});
+        return {std::move(statements), journal, std::move(origins)};
+    }
+
+    bool send_post(const Work& work) override {
+        if (!m_pooled && m_defined < named_statements().size()) return false;
+        m_connection.send_ahead(script_of(work).statements);
+        return true;
+    }
+
+    static std::string ending(const std::string& branch, Outcome outcome) {
+        return (outcome == Outcome::commit ? "COMMIT PREPARED '" : "ROLLBACK PREPARED '") + branch + "'";
+    }
+
+    bool send_end(const std::string& branch, Outcome outcome) override {
+        m_connection.send_ahead(ending(branch, outcome));
+        return true;
+    }
+
+    Result<Vote> post(const Work& work) override {
+        if (const auto defined = define_statements(!work.postings.empty()); !defined) return refuse(defined.error(), nullptr);
+        const auto [statements, journal, origins] = script_of(work);
         const auto done = m_connection.pipeline(statements);
         if (done) return vote_yes(replicated());
         const std::size_t failed = m_connection.completed();
@@ -264,7 +291,7 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
     }
 
     Result<Outcome> end(const std::string& branch, Outcome outcome) override {
-        const auto done = m_connection.command((outcome == Outcome::commit ? "COMMIT PREPARED '" : "ROLLBACK PREPARED '") + branch + "'");
+        const auto done = m_connection.command(ending(branch, outcome));
         if (const auto durable = replicated(); !durable) return durable.error();
         if (done) return outcome;
         // A branch that another session is ending is reported as busy. It becomes unknown only after its changes are visible.

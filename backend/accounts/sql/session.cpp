@@ -27,26 +27,53 @@ Result<> Session::require(const Ids& ids) {
     return found->size() == ids.size() ? Result<>(base::Ok{}) : mismatch();
 }
 
-Result<> Session::confirm_server(const ports::AccountsCall& call) {
+static bool ends_branch(const ports::AccountsCall& call) {
+    return call.method == AccountsMethod::commit || call.method == AccountsMethod::abort;
+}
+
+static std::string newest_required(const ports::AccountsCall& call) {
+    // Within one incarnation, only a deletion removes a commit. The newest id is enough to show a restore that was made that way.
+    return call.required.empty() ? "" : call.required.back();
+}
+
+bool Session::is_check_due(const ports::AccountsCall& call, Clock::time_point now) const {
     constexpr std::chrono::seconds check_interval{10};
-    const auto now = Clock::now();
-    const auto idle = now - std::exchange(m_used, now);
+    return call.method == AccountsMethod::recover || (call.payment && now - m_checked > check_interval);
+}
+
+// Whether the call can run without first asking the server who it is.
+bool Session::is_confirmed(const ports::AccountsCall& call, Clock::time_point now) {
     m_expected = call.server ? call.server->incarnation() : "";
-    if (m_attached) return base::Ok{};
+    if (m_attached) return true;
+    const bool has_stayed = !may_have_moved(call.method, now - m_used);
     // Maintenance that waits for a prepared branch locks the journal, so ending the branch must not depend on that table.
-    if (call.method == AccountsMethod::commit || call.method == AccountsMethod::abort) {
-        if (!call.server || (m_run == call.server->run && !may_have_moved(call.method, idle))) return base::Ok{};
+    if (ends_branch(call)) return !call.server || (m_run == call.server->run && has_stayed);
+    return !is_check_due(call, now) && call.method != AccountsMethod::look_up && is_expected_server() && has_stayed;
+}
+
+Result<> Session::confirm_server(const ports::AccountsCall& call) {
+    const auto now = Clock::now();
+    const bool confirmed = std::exchange(m_sent_ahead, false) || is_confirmed(call, now);
+    m_used = now;
+    if (confirmed) return base::Ok{};
+    if (ends_branch(call)) {
         if (auto updated = update_run(); !updated) return updated;
         return m_run == call.server->run ? Result<>(base::Ok{}) : mismatch();
     }
-    const bool due = call.method == AccountsMethod::recover || (call.payment && now - m_checked > check_interval);
-    if (due) {
+    if (is_check_due(call, now)) {
         if (auto checked = check_server(); !checked) return checked;
         m_checked = now;
     }
-
-    if (!due && call.method != AccountsMethod::look_up && is_expected_server() && !may_have_moved(call.method, idle)) return base::Ok{};
     return identify();
+}
+
+bool Session::send_ahead(const ports::AccountsCall& call, const adapter::BranchIds& ids) {
+    constexpr std::size_t legs_max = 4;  // The statements fit into the socket's buffer, so sending them does not block.
+    if ((call.method != AccountsMethod::prepare && !ends_branch(call)) || !is_confirmed(call, Clock::now())) return false;
+    const std::string id = ids.id(call.xid);
+    if (ends_branch(call)) return m_sent_ahead = send_end(id, call.method == AccountsMethod::commit ? Outcome::commit : Outcome::abort);
+    if (unsuitable || call.payment->legs.size() > legs_max || check_names(*call.payment).refusal != events::Refusal::none) return false;
+    return m_sent_ahead = send_post({id, postings_of(id, *call.payment), newest_required(call)});
 }
 
 bool Session::is_expected_server() const { return m_expected.empty() || (m_server && m_server->incarnation() == m_expected); }
@@ -118,9 +145,7 @@ Result<ports::AccountsAnswer> Session::execute(const ports::AccountsCall& call, 
         const bool prepares = call.method == AccountsMethod::prepare;
         const std::string id = prepares ? ids.id(call.xid) : call.id;
         Result<Vote> vote = unsuitable ? Vote{events::Refusal::accounts_error, *unsuitable} : check_names(*call.payment);
-        // Within one incarnation, only a deletion removes a commit. The newest id is enough to show a restore that was made that way.
-        const std::string newest = call.required.empty() ? "" : call.required.back();
-        if (vote->refusal == events::Refusal::none) vote = post({id, postings_of(id, *call.payment), newest, prepares});
+        if (vote->refusal == events::Refusal::none) vote = post({id, postings_of(id, *call.payment), newest_required(call), prepares});
         if (!vote) return vote.error();
         m_spent = vote->refusal == events::Refusal::accounts_error && !vote->caused_by_data;
         answer.refusal = vote->refusal;

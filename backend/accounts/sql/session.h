@@ -34,6 +34,12 @@ class Session {
     // After an error, the outcome is unknown and the session must be closed. UNAVAILABLE means that the connection was lost, and
     // DATA_LOSS that the journal lacks a required id, does not exist, or is not the expected incarnation.
     Result<ports::AccountsAnswer> run(const ports::AccountsCall& call, const adapter::BranchIds& ids);
+    // Sends a call that needs only one round trip, and does not wait. It returns false if it has sent nothing. Otherwise call receive()
+    // whenever the socket is readable, and run() once the answer is no longer awaited. After a success, run() does not block.
+    bool send_ahead(const ports::AccountsCall& call, const adapter::BranchIds& ids);
+    using Arrival = databases::Arrival;
+    virtual Arrival receive() { return Arrival::failed; }
+    bool has_sent_ahead() const { return m_sent_ahead; }
     virtual Result<LockWaits> lock_waits() = 0;
     virtual Result<std::vector<BusySession>> busy_sessions(const adapter::BranchIds& ids) = 0;
     virtual std::int64_t number() const = 0;  // as the server lists it
@@ -55,6 +61,9 @@ class Session {
         bool prepares = true;  // false: it commits at once, unless the id is in the journal already
     };
     virtual Result<Vote> post(const Work& work) = 0;
+    // The first halves of post() and end(), for a client library that can send without waiting.
+    virtual bool send_post(const Work& /*work*/) { return false; }
+    virtual bool send_end(const std::string& /*branch*/, events::Outcome /*outcome*/) { return false; }
     // Returns Outcome::none if the server does not list the branch as prepared, or its answer cannot be trusted.
     virtual Result<events::Outcome> end(const std::string& branch, events::Outcome outcome) = 0;
     // Those that may belong to this database.
@@ -91,6 +100,8 @@ class Session {
     Result<ports::AccountsAnswer> execute(const ports::AccountsCall& call, const adapter::BranchIds& ids);
     Result<ports::AccountsAnswer> answer_while_locked(const ports::AccountsCall& call, const adapter::BranchIds& ids);
     Result<> update_run();
+    bool is_check_due(const ports::AccountsCall& call, Clock::time_point now) const;
+    bool is_confirmed(const ports::AccountsCall& call, Clock::time_point now);
     Result<> confirm_server(const ports::AccountsCall& call);
     Result<ports::AccountsAnswer> look_up(const ports::AccountsCall& call, const adapter::BranchIds& ids);
     bool is_expected_server() const;
@@ -102,7 +113,7 @@ class Session {
     ports::AccountsServerPtr m_server;
     std::string m_run;
     Clock::time_point m_checked = Clock::now(), m_used = m_checked;
-    bool m_spent = false;
+    bool m_spent = false, m_sent_ahead = false;
 };
 
 // With `install`, they create the tables and procedures that are missing.

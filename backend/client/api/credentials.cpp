@@ -61,13 +61,13 @@ Result<std::string> Credentials::token() {
     return m_token = std::move(token).value();
 }
 
-Result<std::string> Credentials::sign(grpc::ClientContext& context) {
+Result<std::string> Credentials::sign(grpc::ClientContext& context, bool checked) {
     const bool uses_tls = has_gateways() || !m_connection.ca_file.empty();
     if (!uses_tls && !is_on_this_machine(name()))
         return base::invalid_argument(
             msg("%1 is not a loopback address, so the token was not sent; to connect with TLS, use an invitation or add --cluster FILE",
                 name()));
-    if (!uses_tls && security::stranger_listens(name()))
+    if (!uses_tls && !checked && security::stranger_listens(name()))
         return base::Error{base::ErrorCode::permission_denied, msg("the process listening at %1 belongs to another user, so the token "
                                                                    "was not sent; check that your cluster is still running there",
                                                                    name())};

@@ -19,7 +19,8 @@ class Credentials {
 
     // Adds the token to a call, and returns it. The file is read when the token is first needed, and again after forget_token(), because
     // a cluster writes a new one at each start. Without TLS, the token is sent only to this user's processes on this machine.
-    Result<std::string> sign(grpc::ClientContext& context);
+    // `checked`: the call uses a connection on which an earlier one has passed that check, which is slow for TCP.
+    Result<std::string> sign(grpc::ClientContext& context, bool checked = false);
     void forget_token();
     // Whether the file now holds a token other than the one that was rejected.
     bool has_other_token(const std::string& refused);

@@ -171,9 +171,9 @@ class GrpcClient final : public OperatorClient {
 
     Result<AccountList> accounts(const std::string& filter, std::size_t limit, std::int64_t at_hlc) override;
     Result<AccountList> accounts_of(const std::vector<std::string>& numbers) override;
-    Result<AccountHistory> history(const std::string& account) override { return history({}, account, 0); }
-    Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) override { return history(node, account, before_hlc); }
-    Result<AccountHistory> history(NodeId node, const std::string& account, std::int64_t before_hlc);
+    Result<AccountHistory> history(const std::string& account, std::size_t newest) override { return history({}, account, 0, newest); }
+    Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) override { return history(node, account, before_hlc, 0); }
+    Result<AccountHistory> history(NodeId node, const std::string& account, std::int64_t before_hlc, std::size_t newest);
     Result<> keep_trace(const Xid& xid) override {
         v1::KeepTraceRequest request;
         to_message(xid, *request.mutable_xid());
@@ -419,11 +419,12 @@ Result<AccountList> GrpcClient::accounts_of(const std::vector<std::string>& numb
     return list;
 }
 
-Result<AccountHistory> GrpcClient::history(NodeId node, const std::string& account, std::int64_t before_hlc) {
+Result<AccountHistory> GrpcClient::history(NodeId node, const std::string& account, std::int64_t before_hlc, std::size_t newest) {
     AccountHistory history;
     v1::GetAccountHistoryRequest request;
     request.set_account(account);
     request.set_node(node.name());
+    request.set_newest(static_cast<std::uint32_t>(newest));
     request.set_before_hlc(before_hlc);
     auto done = pages(&Stub::GetAccountHistory, request, [&](const auto& reply) -> Result<bool> {
         auto row = from_message(reply.account());

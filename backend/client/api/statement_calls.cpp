@@ -14,6 +14,7 @@ namespace indoubt::client {
 namespace {
 
 constexpr std::chrono::seconds statement_call_timeout{60};
+constexpr std::chrono::hours books_call_timeout{1};
 
 base::Error no_statements() { return {base::ErrorCode::unimplemented, msg("statements require a connection to one running cluster")}; }
 
@@ -28,40 +29,49 @@ Result<Page> statement_page_from(const Result<Reply>& reply) {
 
 }  // namespace
 
-Result<statements::LedgerStatement> StatementCalls::scan(const statements::StatementQuery& query, const TakeEntry& take) const {
+Result<> StatementCalls::read_books(const statements::BooksQuery& query,
+                                    const std::function<Result<>(const statements::BooksPart&)>& take) const {
+    if (!m_target) return no_statements();
+    v1::ReadBooksRequest request;
+    request.set_first_day(query.first_day);
+    request.set_last_day(query.last_day);
+    request.set_from_hlc(query.from_hlc);
+    request.set_until_hlc(query.until_hlc);
+    request.set_postings(query.postings);
+    return m_target->read(&Stub::ReadBooks, request, books_call_timeout, [&](const v1::ReadBooksReply& reply) -> Result<> {
+        statements::BooksPart part;
+        if (wire::Failure failure; !wire::from_generated(reply, part, failure)) return base::data_loss(failure.path + ": " + failure.what);
+        return take(part);
+    });
+}
+
+Result<statements::LedgerStatement> StatementCalls::statement(const statements::StatementQuery& query) const {
     if (!m_target) return no_statements();
     v1::GetStatementRequest request;
     request.set_account(query.account);
     request.set_node(query.node);
     request.set_first_day(query.first_day);
     request.set_last_day(query.last_day);
+    std::vector<statements::Entry> entries;
     for (base::WideSum moved = 0;;) {
         auto page = statement_page_from<statements::LedgerStatement>(m_target->ask(&Stub::GetStatement, request, statement_call_timeout));
         if (!page) return page;
         for (statements::Entry& entry : std::exchange(page->entries, {})) {
             moved += entry.minor;
-            if (auto taken = take(std::move(entry)); !taken) return taken.error();
+            entries.push_back(std::move(entry));
         }
+        if (entries.size() > statements::entries_max)
+            return base::failed_precondition(
+                msg("the account has more than %1 postings on these days, which is the limit of a statement", statements::entries_max));
         request.set_page_token(page->next_page_token);
         if (!page->next_page_token.empty()) continue;
         page->first_day = query.first_day;
         page->last_day = query.last_day;
         page->closing_minor = static_cast<std::int64_t>(page->opening_minor + moved);
+        std::ranges::reverse(entries);
+        page->entries = std::move(entries);
         return page;
     }
-}
-
-Result<statements::LedgerStatement> StatementCalls::statement(const statements::StatementQuery& query) const {
-    std::vector<statements::Entry> entries;
-    auto whole = scan(query, [&](statements::Entry&& entry) -> Result<> {
-        entries.push_back(std::move(entry));
-        if (entries.size() <= statements::entries_max) return base::Ok{};
-        return base::failed_precondition(
-            msg("the account has more than %1 postings on these days, which is the limit of a statement", statements::entries_max));
-    });
-    std::ranges::reverse(entries);
-    if (whole) whole->entries = std::move(entries);
-    return whole;
 }
 
 Result<statements::DifferenceList> StatementCalls::differences(const statements::DifferenceQuery& query) const {

@@ -17,9 +17,7 @@ class StatementCalls {
   public:
     explicit StatementCalls(std::shared_ptr<Target> target) : m_target(std::move(target)) {}
 
-    // Passes the entries to `take`, newest first, and returns the statement without them.
-    using TakeEntry = std::function<Result<>(statements::Entry&&)>;
-    Result<statements::LedgerStatement> scan(const statements::StatementQuery& query, const TakeEntry& take) const;
+    Result<> read_books(const statements::BooksQuery& query, const std::function<Result<>(const statements::BooksPart&)>& take) const;
     // These two read all pages. Entries and differences are oldest first.
     Result<statements::LedgerStatement> statement(const statements::StatementQuery& query) const;
     Result<statements::DifferenceList> differences(const statements::DifferenceQuery& query) const;

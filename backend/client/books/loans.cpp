@@ -117,7 +117,7 @@ base::Result<events::PaymentPtr> plan_loan(client::OperatorClient& client, const
     const auto invalid = [](const Text& field, const Text& why) { return base::invalid_argument(msg("%1: %2", field, why)); };
     const auto rate = annual_rate_ppm(order.rate);
     if (!rate) return invalid(fields.rate, rate.error().message);
-    const auto found = client.history(order.account);
+    const auto found = client.history(order.account, 1);
     if (!found) return found.error();
     const auto currency = order.currency.empty() ? found->account.currency : base::Currency::parse_any(order.currency);
     if (!currency) return invalid(fields.currency, currency.error().message);

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <limits>
+#include <numeric>
 #include <ranges>
 #include <set>
+#include <unordered_map>
 
 #include "base/spelling.h"
 #include "base/time_zone.h"
@@ -35,57 +37,85 @@ bool is_explained(const TrialBalance& trial) {
     return std::ranges::all_of(rest, [](const auto& total) { return total.second.difference() == 0; });
 }
 
-// Accounts are read one after another, so postings after `until_hlc` are left out.
-base::Result<> add_account(client::OperatorClient& client, const view::AccountRow& account, std::int64_t until_hlc, const TakePosting& take,
-                           TrialBalance& trial) {
-    const auto& [first, last] = trial.period;
-    base::WideSum moved = 0;
-    const auto statement = client.statement_calls().scan({account.account, account.node.name(), first, last},
-                                                         [&](statements::Entry&& entry) -> base::Result<> {
-                                                             if (entry.hlc > until_hlc) return base::Ok{};
-                                                             moved += entry.minor;
-                                                             return take(account, entry);
-                                                         });
-    if (!statement) return statement.error();
-    if (statement->opened_on > last) return base::Ok{};
-    const auto balance = static_cast<std::int64_t>(statement->opening_minor + moved);
+void add_line(const view::AccountRow& account, std::int64_t balance, TrialBalance& trial) {
     trial.lines.push_back({account, balance});
     TrialBalance::Total& total = trial.totals[account.currency];
     (balance < 0 ? total.debit : total.credit) += std::abs(balance);
     total.opening += account.opening_minor;
-    if (statement->opened_on < first || statement->opening_minor == 0) return base::Ok{};
-    return take(account, {statement->opened_on, statement->opening_minor});
 }
 
-// The payments whose postings of the last day, and of so many days before it, do not add up to zero. One that has no posting after the
-// first of several days is left out, because it has probably completed a payment of the day before.
-base::Result<std::vector<TrialBalance::PartlyPosted>> unbalanced_payments(client::OperatorClient& client, const TrialBalance& trial,
-                                                                          int days_before, std::int64_t until_hlc) {
-    const std::string& last = trial.period.last;
-    const std::string first = events::date_text(events::day_of(last).value_or(0) - days_before);
+// Reads the books of the listed accounts. Without `take`, it reads no postings.
+class BooksReader {
+  public:
+    BooksReader(client::OperatorClient& client, const std::vector<view::AccountRow>& accounts, std::int64_t until_hlc)
+        : m_client(client), m_until_hlc(until_hlc) {
+        for (const view::AccountRow& account : accounts) m_accounts[account.node].emplace(account.account, &account);
+    }
+    std::int64_t until_hlc() const { return m_until_hlc; }
+
+    base::Result<> read(const Period& days, std::int64_t from_hlc, const TakePosting& take, TrialBalance* trial) {
+        const statements::BooksQuery query{days.first, days.last, from_hlc, m_until_hlc, take != nullptr};
+        return m_client.statement_calls().read_books(query, [&](const statements::BooksPart& part) -> base::Result<> {
+            for (const statements::BookedAccount& booked : part.postings)
+                if (const view::AccountRow* account = take ? find(booked) : nullptr)
+                    for (const statements::Entry& entry : booked.entries)
+                        if (auto taken = take(*account, entry); !taken) return taken;
+            for (const statements::BookedAccount& booked : part.balances) {
+                const view::AccountRow* account = trial ? find(booked) : nullptr;
+                if (!account) continue;
+                add_line(*account, booked.closing_minor, *trial);
+                if (!take || booked.opening_minor == 0) continue;
+                if (auto taken = take(*account, {booked.opened_on, booked.opening_minor}); !taken) return taken;
+            }
+            return base::Ok{};
+        });
+    }
+
+  private:
+    const view::AccountRow* find(const statements::BookedAccount& booked) {
+        const auto& of_bank = m_accounts[booked.node];
+        const auto found = of_bank.find(booked.account);
+        return found == of_bank.end() ? nullptr : found->second;
+    }
+
+    client::OperatorClient& m_client;
+    std::int64_t m_until_hlc;
+    std::map<base::NodeId, std::unordered_map<std::string_view, const view::AccountRow*>> m_accounts;
+};
+
+// A time in which to look for the causes of a difference: the last day and so many before it, from `from_hlc` on.
+struct LookBack {
+    int days = 0;
+    std::int64_t from_hlc = 0;
+};
+
+// The payments whose postings in that time do not add up to zero. One that has postings only at its beginning, which is the first of
+// several days or the first half of a shorter time, is left out, because it has probably completed an earlier payment.
+base::Result<std::vector<TrialBalance::PartlyPosted>> unbalanced_payments(BooksReader& books, const std::string& last, LookBack back) {
+    const std::string first = events::date_text(events::day_of(last).value_or(0) - back.days);
+    const std::int64_t middle_hlc = back.from_hlc == 0 ? 0 : std::midpoint(back.from_hlc, books.until_hlc());
     std::map<std::pair<base::Xid, base::Currency>, TrialBalance::PartlyPosted> sums;
     std::set<base::Xid> posted_later;
-    for (const auto& [account, balance] : trial.lines) {
-        const auto add = [&](statements::Entry&& entry) -> base::Result<> {
-            if (entry.hlc > until_hlc) return base::Ok{};
-            const auto sum = sums.try_emplace({entry.xid, account.currency}, entry.xid, entry.reference, account.currency).first;
-            if (entry.day != first || days_before == 0) posted_later.insert(entry.xid);
-            if ((sum->second.minor += entry.minor) == 0) sums.erase(sum);
-            return base::Ok{};
-        };
-        if (const auto read = client.statement_calls().scan({account.account, account.node.name(), first, last}, add); !read)
-            return read.error();
-    }
+    const auto add = [&](const view::AccountRow& account, const statements::Entry& entry) -> base::Result<> {
+        const auto sum = sums.try_emplace({entry.xid, account.currency}, entry.xid, entry.reference, account.currency).first;
+        if (back.days == 0 ? entry.hlc >= middle_hlc : entry.day != first) posted_later.insert(entry.xid);
+        if ((sum->second.minor += entry.minor) == 0) sums.erase(sum);
+        return base::Ok{};
+    };
+    if (const auto read = books.read({first, last}, back.from_hlc, add, nullptr); !read) return read.error();
     std::vector<TrialBalance::PartlyPosted> found;
     for (auto& [key, payment] : sums)
         if (posted_later.contains(payment.xid)) found.push_back(std::move(payment));
     return found;
 }
 
-// The last day is enough unless a payment has straddled its beginning too, or the difference is older.
-base::Result<> find_partly_posted(client::OperatorClient& client, TrialBalance& trial, std::int64_t until_hlc) {
-    for (const int days_before : {0, 8}) {
-        auto found = unbalanced_payments(client, trial, days_before, until_hlc);
+// The last seconds explain payments that are in progress. The last day is enough unless a payment has straddled its beginning too, or the
+// difference is older.
+base::Result<> find_partly_posted(BooksReader& books, TrialBalance& trial) {
+    constexpr std::int64_t in_progress_ns = 2'000'000'000;
+    for (const LookBack back : {LookBack{.from_hlc = books.until_hlc() - in_progress_ns}, LookBack{}, LookBack{.days = 8}}) {
+        if (back.from_hlc != 0 && !trial.provisional) continue;
+        auto found = unbalanced_payments(books, trial.period.last, back);
         if (!found) return found.error();
         trial.partly_posted = std::move(found).value();
         if (is_explained(trial)) return base::Ok{};
@@ -111,11 +141,11 @@ base::Result<TrialBalance> read_period(client::OperatorClient& client, const Per
             return base::unavailable(msg("the books would be incomplete, because %1 is down or unreachable", one.node.name()));
     const bool external = std::ranges::any_of(info->shape.members, [](const auto& member) { return !member.accounts.empty(); });
     TrialBalance trial{*days, info->time_zone, days->last >= calendar->today, external};
-    const std::int64_t until_hlc = std::max(clock->now_hlc, clock->newest_hlc);
-    for (const view::AccountRow& account : accounts->accounts)
-        if (auto added = add_account(client, account, until_hlc, take, trial); !added) return added.error();
+    BooksReader books(client, accounts->accounts, std::max(clock->now_hlc, clock->newest_hlc));
+    trial.lines.reserve(accounts->accounts.size());
+    if (auto read = books.read(*days, 0, take, &trial); !read) return read.error();
     if (!external && !trial.balances())
-        if (auto found = find_partly_posted(client, trial, until_hlc); !found) return found.error();
+        if (auto found = find_partly_posted(books, trial); !found) return found.error();
     return trial;
 }
 
@@ -159,7 +189,7 @@ std::vector<Text> TrialBalance::remarks() const {
 }
 
 base::Result<TrialBalance> trial_balance(client::OperatorClient& client, const std::string& day) {
-    return read_period(client, {day, day}, [](const auto&, const auto&) { return base::Ok{}; });
+    return read_period(client, {day, day}, {});
 }
 
 // Adds the cells of the debit and the credit. A negative amount is a debit.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The trial balance and the journal of the built-in ledgers, from the statements of all accounts. The calls block, and fail unless every
-// bank answers.
+// The trial balance and the journal of the built-in ledgers, which the service reads from the logs. The calls block, and fail unless
+// every bank answers.
 #pragma once
 #include <map>
 #include <string>

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <ranges>
 
 #include "base/check.h"
 #include "base/limits.h"
@@ -216,13 +217,14 @@ Result<MarginRun> run_phase(client::OperatorClient& client, const MarginRun& run
         const auto reply = client.submit(nothing, std::nullopt, client::Wait::applied);
         if (!reply) return reply.error();
     }
-    for (const MarginLine& line : run.lines) {
-        if (line.pending_minor || line.is_withheld || line.open_minor() == 0 || (line.open_minor() < 0) != collects) continue;
-        const events::Payment payment = margin_payment(run.day, line, figures, actor);
-        const auto reply = client.submit(payment, std::nullopt, client::Wait::decided);
+    std::vector<events::Payment> payments;
+    for (const MarginLine& line : run.lines)
+        if (!line.pending_minor && !line.is_withheld && line.open_minor() != 0 && (line.open_minor() < 0) == collects)
+            payments.push_back(margin_payment(run.day, line, figures, actor));
+    const auto replies = submit_all(client, payments);
+    for (const auto& [payment, reply] : std::views::zip(payments, replies))
         if (!reply || reply->outcome == events::Outcome::abort)
             errors[payment.idempotency_key] = reply ? reply->text : reply.error().message;
-    }
     if (const auto waited = await_progress([&] { return count_unfinished(client, run.day); }); !waited) return waited.error();
     return read_run(client, run.day);
 }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/securities/stored_payments.h"
 
+#include <condition_variable>
 #include <limits>
+#include <mutex>
 #include <thread>
 
 #include "client/api/named_account.h"
 #include "client/api/operator_client.h"
+#include "client/api/retrying_session.h"
 
 namespace indoubt::securities {
 
@@ -15,6 +18,35 @@ view::FindAccount account_finder(client::OperatorClient& client) {
         if (!known.contains(name)) known.emplace(name, client::one_account(client, name, {}));
         return known.at(name);
     };
+}
+
+std::vector<Result<client::SubmitReply>> submit_all(client::OperatorClient& client, const std::vector<events::Payment>& payments,
+                                                    const std::vector<bool>& must_wait) {
+    constexpr std::size_t in_flight_max = 64;
+    constexpr std::chrono::seconds patience{90};  // It includes a gateway's failover.
+    std::vector<Result<client::SubmitReply>> replies(payments.size(), base::unavailable(msg("no response")));
+    std::mutex mutex;
+    std::condition_variable answered;
+    std::size_t in_flight = 0;
+    const auto await_fewer_than = [&](std::size_t count) {
+        std::unique_lock lock(mutex);
+        for (std::size_t before = in_flight; in_flight >= count; before = in_flight)
+            if (!answered.wait_for(lock, patience, [&] { return in_flight < before; })) return false;
+        ++in_flight;
+        return true;
+    };
+    auto session = client::patient(client.submit_session());
+    std::size_t sent = 0;
+    for (; sent < payments.size() && await_fewer_than(sent < must_wait.size() && must_wait[sent] ? 1 : in_flight_max); ++sent)
+        session->submit(payments[sent], client::Wait::decided, [&, index = sent](const Result<client::SubmitReply>& reply) {
+            const std::lock_guard lock(mutex);
+            replies[index] = reply;
+            --in_flight;
+            answered.notify_one();
+        });
+    if (sent == payments.size()) (void)await_fewer_than(1);
+    session.reset();  // No callback runs after this.
+    return replies;
 }
 
 Result<Schedule> read_schedule(client::OperatorClient& client, const std::string& filter) {

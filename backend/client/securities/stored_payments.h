@@ -3,6 +3,7 @@
 #pragma once
 #include <functional>
 #include <map>
+#include <vector>
 
 #include "client/api/replies.h"
 #include "view/queries/trades.h"
@@ -13,6 +14,11 @@ using base::Result;
 
 // It asks the cluster once for each account, so its balances are those of that moment.
 view::FindAccount account_finder(client::OperatorClient& client);
+
+// Submits the payments over one stream, and returns the decision on each. A payment for which `must_wait` holds is sent only after all
+// earlier ones have their answers.
+std::vector<Result<client::SubmitReply>> submit_all(client::OperatorClient& client, const std::vector<events::Payment>& payments,
+                                                    const std::vector<bool>& must_wait = {});
 
 struct Schedule {
     std::string today;

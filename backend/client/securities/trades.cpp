@@ -16,6 +16,7 @@
 #include "events/likeness.h"
 #include "payments/files/plain_table.h"
 #include "payments/files/text.h"
+#include "view/fold/accounts/account_identity.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/outcomes/result.h"
 
@@ -201,12 +202,32 @@ Text shortfalls_of(const events::Payment& trade, const view::FindAccount& find) 
     return text;
 }
 
-void submit_trade(client::OperatorClient& client, Trade& trade, const std::string& actor) {
-    events::Payment request = trade.payment;
-    request.legs.clear();
+// The order of trades matters only at an account that cannot cover all its debits, or that has a ceiling or a daily limit. A trade must
+// wait if it uses such an account, and so does one of those that were sent since the last wait.
+std::vector<bool> dependent_trades(const Trades& trades, const view::FindAccount& find) {
+    std::map<view::AccountId, base::WideSum> debits;
+    for (const Trade& trade : trades)
+        for (const events::Leg& leg : trade.payment.legs)
+            if (events::takes(leg.kind)) debits[view::identity_of(leg)] += leg.amount.minor;
+    const auto is_scarce = [&](const events::Leg& leg) {
+        const auto account = find({{}, leg.account, leg.bank});
+        return !account || debits[view::identity_of(leg)] > account->available_minor() || account->ceiling_minor != 0 ||
+               account->day_limit_minor != 0;
+    };
+    std::vector<bool> must_wait;
+    std::set<view::AccountId> in_use;
+    for (const Trade& trade : trades) {
+        const auto& legs = trade.payment.legs;
+        must_wait.push_back(std::ranges::any_of(legs, [&](const events::Leg& leg) { return in_use.contains(view::identity_of(leg)); }));
+        if (must_wait.back()) in_use.clear();
+        for (const events::Leg& leg : legs)
+            if (is_scarce(leg)) in_use.insert(view::identity_of(leg));
+    }
+    return must_wait;
+}
+
+void take_reply(client::OperatorClient& client, const Result<client::SubmitReply>& reply, Trade& trade) {
     trade.detail = {};
-    request.by = workload::fitted(actor, base::limits::text_bytes_max);
-    const auto reply = client.submit(request, std::nullopt, client::Wait::decided);
     if (!reply) {
         using enum base::ErrorCode;
         const base::ErrorCode code = reply.error().code;
@@ -214,7 +235,7 @@ void submit_trade(client::OperatorClient& client, Trade& trade, const std::strin
         trade.state = refused ? TradeState::rejected : TradeState::unknown;
         trade.detail = reply.error().message;
         if (reply.error().reason == base::ReasonCode::key_reused) {
-            const auto holder = earlier_with_key(client, request.idempotency_key);
+            const auto holder = earlier_with_key(client, trade.payment.idempotency_key);
             trade.detail = why_id_is_used(holder && *holder ? (*holder)->payment.get() : nullptr);
         }
         return;
@@ -341,7 +362,14 @@ Result<Trades> plan_trade_file(client::OperatorClient& client, workload::TableFi
 }
 
 Result<Trades> settle_trades(client::OperatorClient& client, Trades trades, const std::string& actor) {
-    for (Trade& trade : trades) submit_trade(client, trade, actor);
+    std::vector<events::Payment> requests;
+    for (const Trade& trade : trades) {
+        events::Payment& request = requests.emplace_back(trade.payment);
+        request.legs.clear();
+        request.by = workload::fitted(actor, base::limits::text_bytes_max);
+    }
+    const auto replies = submit_all(client, requests, dependent_trades(trades, account_finder(client)));
+    for (std::size_t i = 0; i < trades.size(); ++i) take_reply(client, replies[i], trades[i]);
     const auto followed = await_progress([&] { return update_trades(client, trades); });
     for (Trade& trade : trades)
         if (!followed && trade.state == TradeState::waiting) {

@@ -24,6 +24,22 @@ constexpr void visit_fields(V& v, In<V, LedgerStatement>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, BookedAccount>& x) {
+    v.node(1, "node", x.node);
+    v.text(2, "account", x.account);
+    v.list(3, "entries", x.entries, events::entries_most);
+    v.zigzag(4, "closing_minor", x.closing_minor);
+    v.text(5, "opened_on", x.opened_on);
+    v.zigzag(6, "opening_minor", x.opening_minor);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, BooksPart>& x) {
+    v.list(1, "postings", x.postings, events::entries_most);
+    v.list(2, "balances", x.balances, events::entries_most);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Findings>& x) {
     v.part(1, "result", x.result);
     v.text(2, "first_day", x.first_day);

@@ -39,6 +39,25 @@ struct StatementQuery {
     std::string account, node, first_day, last_day, page_token = {};
 };
 
+struct BooksQuery {
+    std::string first_day, last_day;
+    std::int64_t from_hlc = 0, until_hlc = 0;
+    bool postings = false;
+};
+
+struct BookedAccount {
+    base::NodeId node;
+    std::string account;
+    std::vector<Entry> entries = {};
+    std::int64_t closing_minor = 0;
+    std::string opened_on = {};
+    std::int64_t opening_minor = 0;
+};
+
+struct BooksPart {
+    std::vector<BookedAccount> postings, balances;
+};
+
 struct Findings {
     events::Reconciliation result = {};
     std::string first_day = {};

@@ -5,6 +5,9 @@
 #include <chrono>
 #include <functional>
 #include <limits>
+#include <map>
+#include <optional>
+#include <ranges>
 #include <set>
 
 #include "base/account_number.h"
@@ -54,11 +57,27 @@ Result<std::vector<view::TransactionPtr>> in_the_history(Host& host, const view:
     return found;
 }
 
-std::vector<view::TransactionPtr> in_the_view(const view::View& view, const PaymentFits& fits) {
-    std::vector<view::TransactionPtr> found;
-    for (std::size_t i = 0; i < view.size(); ++i)
-        if (const auto& one = view.at(i); one.payment && !one.duplicates_another() && fits(*one.payment))
-            found.push_back(view.find(one.xid));
+// The attempts among `rows` that fit, in the same order.
+view::Rows attempts_among(view::Rows rows, const PaymentFits& fits) {
+    std::erase_if(rows, [&](const auto& one) { return one->stored || !one->payment || one->duplicates_another() || !fits(*one->payment); });
+    return rows;
+}
+
+// As in_the_history(), for payments that have one of these keys or follow it.
+Result<view::Rows> by_keys(Host& host, const std::set<std::string>& keys, const view::Filter& filter, const PaymentFits& fits,
+                           const std::set<NodeId>& banks) {
+    view::Rows found;
+    auto reading = host.history().read_keys();
+    for (const std::string& key : keys) {
+        const auto rows = reading ? reading->related(key) : base::unavailable({});
+        if (!rows) {
+            reading.reset();
+            return in_the_history(host, filter, fits, banks);
+        }
+        found.append_range(attempts_among(*rows, fits));
+    }
+    std::ranges::sort(found, {}, [](const view::TransactionPtr& one) { return std::pair(one->begun_hlc, one->xid); });
+    found.erase(std::ranges::unique(found, {}, &view::Transaction::xid).begin(), found.end());
     return found;
 }
 
@@ -73,9 +92,14 @@ Result<std::vector<view::TransactionPtr>> continuing(Host& host, const std::set<
                                                      std::int64_t since_hlc) {
     if (keys.empty()) return std::vector<view::TransactionPtr>();
     const auto follows = [&](const events::Payment& payment) { return !payment.follows.empty() && keys.contains(payment.follows); };
-    if (const view::View seen = host.hub().snapshot(); seen.omitted_hlc() < since_hlc && seen.gaps() == 0)
-        return in_the_view(seen, follows);
-    return in_the_history(host, view::following(keys), follows, banks);
+    const auto in_view = host.hub().with_view([&](const view::View& view) -> std::optional<view::Rows> {
+        if (view.omitted_hlc() >= since_hlc || view.gaps() != 0) return std::nullopt;
+        std::map<std::size_t, view::TransactionPtr> by_place;
+        for (const std::string& key : keys)
+            for (const view::TransactionPtr& one : attempts_among(view.with_key(key), follows)) by_place[view.index_of(one->xid)] = one;
+        return by_place | std::views::values | std::ranges::to<view::Rows>();
+    });
+    return in_view ? *in_view : by_keys(host, keys, view::following(keys), follows, banks);
 }
 
 Result<view::TransactionPtr> payment_by_xid(Host& host, const Xid& xid) {
@@ -141,10 +165,13 @@ view::Filter reserving_filter() { return view::with_account("/reserved"); }
 
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key) {
     const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
-    const view::View now = host.hub().snapshot();
-    auto found = in_the_view(now, has_key);
-    if (std::ranges::all_of(found, [&](const auto& one) { return aborted(*one) || !now.seen_records(one->xid).begin; })) {
-        auto all = in_the_history(host, view::with_reference(key), has_key, {});
+    view::Rows found;
+    const bool is_in_view = host.hub().with_view([&](const view::View& view) {
+        found = attempts_among(view.with_key(key), has_key);
+        return std::ranges::any_of(found, [&](const auto& one) { return !aborted(*one) && view.seen_records(one->xid).begin; });
+    });
+    if (!is_in_view) {
+        auto all = by_keys(host, {key}, view::with_reference(key), has_key, {});
         if (!all) return all.error();
         found = std::move(all).value();
     }
@@ -240,7 +267,12 @@ Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::Accou
         return reserved && reserved->posted_minor != 0;
     });
     // Without reserved money, only an authorisation that is not booked yet can be open, and the hub has it.
-    if (!any_reserved) return open_among(host, in_the_view(seen, authorises), from_ns, account.node);
+    if (!any_reserved) {
+        view::Rows all;
+        for (std::size_t i = 0; i < seen.size(); ++i)
+            if (const view::Transaction& one = seen.at(i); one.payment && authorises(*one.payment)) all.push_back(seen.find(one.xid));
+        return open_among(host, attempts_among(std::move(all), authorises), from_ns, account.node);
+    }
     auto found = in_the_history(host, view::with_account(base::parts_of(account.account).number).with(reserving_filter()), authorises,
                                 {account.node});
     if (!found) return found.error();

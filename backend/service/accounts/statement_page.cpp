@@ -84,9 +84,9 @@ void add_party_names(Host& host, const events::Leg& leg, statements::Entry& entr
     }
 }
 
-statements::Entry statement_entry(Host& host, const view::Posting& posting, std::string day, const view::TransactionPtr& transaction,
+statements::Entry statement_entry(Host& host, const view::Posting& posting, const view::TransactionPtr& transaction,
                                   const view::AccountId& account) {
-    statements::Entry entry{std::move(day), posting.amount_minor, posting.xid, posting.hlc};
+    statements::Entry entry{events::date_text(events::day_of_ns(posting.hlc)), posting.amount_minor, posting.xid, posting.hlc};
     if (!transaction || !transaction->payment) return entry;
     const events::Payment& payment = *transaction->payment;
     // The sign does not tell, because a compensation reverses it.
@@ -116,27 +116,30 @@ statements::LedgerStatement statement_head(const Host& host, const view::Account
     return head;
 }
 
-// Adds the postings of the requested days, and moves the balance back. The legs of one payment make one entry.
+// Adds the postings of the requested days, and moves the balance back.
 Result<> add_statement_entries(Host& host, statements::LedgerStatement& page, const view::View& folded,
                                const statements::StatementQuery& query, std::int64_t from_hlc, std::int64_t before_hlc) {
     auto postings = folded.postings(page.node, page.account);
     std::ranges::reverse(postings);
-    auto& entries = page.entries;
     for (const view::Posting& posting : postings) {
         if (posting.hlc < from_hlc || posting.hlc >= before_hlc) continue;
-        std::string day = events::date_text(events::day_of_ns(posting.hlc));
+        const std::string day = events::date_text(events::day_of_ns(posting.hlc));
         if (day < query.first_day) continue;
         if (!base::add_minor(page.opening_minor, -posting.amount_minor)) return bad_page_token();
-        if (day > query.last_day) continue;
-        if (!entries.empty() && entries.back().xid == posting.xid && entries.back().hlc == posting.hlc)
-            entries.back().minor += posting.amount_minor;
-        else
-            entries.push_back(statement_entry(host, posting, std::move(day), folded.find(posting.xid), {page.node, page.account}));
+        if (day <= query.last_day) add_statement_entry(host, folded, {page.node, page.account}, posting, page.entries);
     }
     return base::Ok{};
 }
 
 }  // namespace
+
+void add_statement_entry(Host& host, const view::View& folded, const view::AccountId& account, const view::Posting& posting,
+                         std::vector<statements::Entry>& entries) {
+    if (!entries.empty() && entries.back().xid == posting.xid && entries.back().hlc == posting.hlc)
+        entries.back().minor += posting.amount_minor;
+    else
+        entries.push_back(statement_entry(host, posting, folded.find(posting.xid), account));
+}
 
 Result<statements::LedgerStatement> statement_page(Host& host, const statements::StatementQuery& query) {
     const auto first = events::day_of(query.first_day), last = events::day_of(query.last_day);

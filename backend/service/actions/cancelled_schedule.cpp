@@ -3,8 +3,6 @@
 
 #include <algorithm>
 #include <future>
-#include <optional>
-#include <unordered_set>
 
 #include "events/loan.h"
 #include "service/actions/scheduled_actions.h"
@@ -14,35 +12,13 @@
 #include "view/fold/view.h"
 
 namespace indoubt::operators {
-namespace {
 
 // The node that holds the schedule may not know that a payment has begun: an earlier incarnation may have started it.
-class BegunKeys {
-  public:
-    explicit BegunKeys(const view::View& view) : m_view(view) {}
-    bool contains(const std::string& key) {
-        if (!m_keys) {
-            m_keys.emplace();
-            for (std::size_t i = 0; i < m_view.size(); ++i)
-                if (const view::Transaction& one = m_view.at(i); one.payment && view::may_have_paid(one))
-                    m_keys->insert(one.payment->idempotency_key);
-        }
-        return m_keys->contains(key);
-    }
-
-  private:
-    const view::View& m_view;
-    std::optional<std::unordered_set<std::string_view>> m_keys;
-};
-
-}  // namespace
-
 std::vector<view::ScheduledRow> schedule_with_cancellations(const Host& host, const view::View& view) {
     std::vector<view::ScheduledRow> rows = view.scheduled();
     if (cancellations_version(host) == 0) return rows;
-    BegunKeys begun(view);
     for (view::ScheduledRow& row : rows)
-        if (const auto batch = row.over ? nullptr : cancellation_of(host, row.key()); batch && !begun.contains(row.key())) {
+        if (const auto batch = row.over ? nullptr : cancellation_of(host, row.key()); batch && !view::begun_as(view, row.key())) {
             auto over = std::make_shared<events::Record>(*withdrawal_by(batch->cancellation));
             over->idempotency_key = row.key();
             over->low_water = row.scheduled->low_water;
@@ -57,14 +33,13 @@ bool withdraw_cancelled(Host& host, const std::set<std::string_view>& keys) {
     std::vector<view::ScheduledRow> rows = keys.empty() ? view.scheduled() : std::vector<view::ScheduledRow>();
     for (const std::string_view key : keys)
         if (auto row = view.scheduled(std::string(key))) rows.push_back(std::move(*row));
-    BegunKeys begun(view);
     bool none_waits = true;
     std::vector<std::future<runtime::OutAnswer>> answers;
     for (const view::ScheduledRow& row : rows) {
         const auto batch = row.over ? nullptr : cancellation_of(host, row.key());
         if (!batch) continue;
         none_waits = false;
-        if (begun.contains(row.key()) || !require_unbooked(host, row)) continue;
+        if (view::begun_as(view, row.key()) || !require_unbooked(host, row)) continue;
         events::OperatorNote note = *withdrawal_by(batch->cancellation)->order;
         const bool continues = row.payment()->recurrence && !events::is_of_loan(*row.payment()) && !is_series_cancelled(host, row.key());
         if (continues) note.facts.action_kind = events::ActionKind::skip_occurrence;

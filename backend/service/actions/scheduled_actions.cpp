@@ -52,15 +52,6 @@ Result<view::ScheduledRow> scheduled_named(const view::View& view, const std::st
     return *std::max_element(over.begin(), over.end(), [](const auto& a, const auto& b) { return a.over_hlc < b.over_hlc; });
 }
 
-// The node that holds the schedule may not know that the payment has begun: an earlier incarnation may have started it, and another
-// node may have finished it since.
-view::TransactionPtr begun_as(const view::View& view, const std::string& key) {
-    for (std::size_t i = view.size(); i-- > 0;)
-        if (const view::Transaction& one = view.at(i); one.payment && one.payment->idempotency_key == key && view::may_have_paid(one))
-            return view.find(one.xid);
-    return nullptr;
-}
-
 base::Error paid_already(const Xid& xid) {
     return base::failed_precondition(
         msg("the scheduled payment was already executed as %1; only a reverse payment can return the money", xid.short_text()));
@@ -211,7 +202,9 @@ static Result<DecidedPayment> end_loan(Host& host, const Users& users, const Cal
     if (!unbooked && unbooked.error().reason == base::ReasonCode::key_spent)
         return base::failed_precondition(msg("the loan %1 is already cancelled", row->payment()->refs.reference));
     if (!unbooked) return unbooked.error();
-    if (const auto begun = begun_as(host.hub().snapshot(), row->key())) {
+    // The node that holds the schedule may not know that the payment has begun: an earlier incarnation may have started it, and another
+    // node may have finished it since.
+    if (const auto begun = host.hub().with_view([&](const view::View& view) { return view::begun_as(view, row->key()); })) {
         if (view::is_paid(*begun)) return paid_already(begun->xid);
         return base::failed_precondition(msg("an instalment is being collected now; cancel the loan when that attempt has finished"));
     }

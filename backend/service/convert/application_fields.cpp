@@ -23,7 +23,7 @@ constexpr PermittedFields application_sends[] = {
     {"Party", "name account bic"},
     {"Amount", "minor currency"},
     {"References", "reference"},
-    {"GetPaymentRequest", "idempotency_key"},
+    {"GetPaymentRequest", "idempotency_key status_only"},
     {"ListEventsRequest", "position types limit wait_ms"},
 };
 

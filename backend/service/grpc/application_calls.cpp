@@ -11,6 +11,7 @@
 #include "payments/types/fill.h"
 #include "service/actions/application_actions.h"
 #include "service/convert/application_fields.h"
+#include "service/grpc/payment_calls.h"
 #include "service/grpc/unary_calls.h"
 #include "service/history/story.h"
 #include "service/payments/application_grant.h"
@@ -20,13 +21,14 @@ namespace indoubt::operators {
 namespace {
 
 // The other party's number stays hidden, because the application may know only an alias of it.
-bool is_own_party(const view::View& view, const rpcs::Application& application, const events::Payment& payment,
-                  const events::Party& party) {
+bool is_own_party(Host& host, const rpcs::Application& application, const events::Payment& payment, const events::Party& party) {
     const auto account = types::account_in(payment, party);
-    return account && is_granted(view, application, {account->node, events::LegKind::check, party.account, {}, account->bank});
+    return account && host.hub().with_view([&](const view::View& view) {
+        return is_granted(view, application, {account->node, events::LegKind::check, party.account, {}, account->bank});
+    });
 }
 
-void fill_own_payment(const view::View& view, const rpcs::Application& application, const view::Transaction& row, std::int64_t now_hlc,
+void fill_own_payment(Host& host, const rpcs::Application& application, const view::Transaction& row, std::int64_t now_hlc,
                       v1::Transaction& out) {
     const events::Payment& stored = *row.payment;
     to_message(row, out);
@@ -35,8 +37,8 @@ void fill_own_payment(const view::View& view, const rpcs::Application& applicati
     v1::Payment& payment = *out.mutable_payment();
     payment.set_idempotency_key(std::string(events::key_for_application(application.name, stored.idempotency_key)));
     payment.set_follows(std::string(events::key_for_application(application.name, stored.follows)));
-    if (!is_own_party(view, application, stored, stored.debtor)) payment.clear_debtor();
-    if (!is_own_party(view, application, stored, stored.creditor)) payment.clear_creditor();
+    if (!is_own_party(host, application, stored, stored.debtor)) payment.clear_debtor();
+    if (!is_own_party(host, application, stored, stored.creditor)) payment.clear_creditor();
     if (payment.idempotency_key().find('/') == std::string::npos) return;
     // The application cannot have submitted such a key, so these are an operator's.
     payment.clear_refs();
@@ -47,17 +49,17 @@ void fill_own_payment(const view::View& view, const rpcs::Application& applicati
 Result<> get_own_payment(Host& host, const Call& call, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply) {
     const rpcs::Application& application = *call.caller.application;
     if (request.idempotency_key().empty()) return base::invalid_argument({});
-    if (auto current = await_barrier(host); !current) return current;
-    const auto story = story_of_key(host, events::application_prefix(application.name) + request.idempotency_key(), call.cancelled);
+    const auto story = payment_of_key(host, events::application_prefix(application.name) + request.idempotency_key(),
+                                      request.status_only() ? KeyExtent::payment : KeyExtent::follow_ups, call.arrived, call.cancelled);
     if (!story) return story.error();
-    const view::View view = host.hub().snapshot();
-    fill_own_payment(view, application, *story->payment, story->now_hlc, *reply.mutable_payment());
+    fill_own_payment(host, application, *story->payment, story->now_hlc, *reply.mutable_payment());
     for (const view::Transaction& follow_up : story->follow_ups)
         if (!events::key_for_application(application.name, follow_up.payment->idempotency_key).empty())
-            fill_own_payment(view, application, follow_up, story->now_hlc, *reply.add_follow_ups());
+            fill_own_payment(host, application, follow_up, story->now_hlc, *reply.add_follow_ups());
     reply.set_has_every_payment(story->has_every_payment);
     reply.set_id(story->payment->xid.text());
     reply.set_status(reply.payment().whole().status());
+    if (request.status_only()) keep_status_only(reply);
     return base::Ok{};
 }
 

@@ -69,6 +69,6 @@ void tell_evidence(const History& history, const view::View& view, const std::ve
 grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_t before_hlc, v1::GetAccountHistoryReply& reply);
 // Extends the view's postings of an account, which may not reach back to its opening, with as many earlier ones as fit in one reply. Each
 // posting has the balance after it. `row` says from what time the history is complete.
-void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings);
+void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings, std::size_t newest);
 
 }  // namespace indoubt::operators

@@ -50,10 +50,10 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
     return grpc::Status::OK;
 }
 
-void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings) {
+void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings, std::size_t newest) {
     // Payments that were open at the start were restated with their old postings, but the later postings of other payments were not.
     if (row.known_hlc != 0) std::erase_if(postings, [&](const auto& posting) { return posting.hlc < row.known_hlc; });
-    const auto past = host.past_account(row.node, row.account, payments_per_batch, 0);
+    const auto past = host.past_account(row.node, row.account, std::clamp(newest, payments_of_a_page, payments_per_batch), 0);
     // If there is a gap between the index and the view, postings may be missing, so the history before the view is unknown.
     const bool joined = past.indexed_hlc == 0 || (row.known_hlc != 0 && past.indexed_hlc >= row.known_hlc);
     if (!past.missing.empty() || !joined) return;

@@ -6,6 +6,7 @@
 #include "service/convert/convert.h"
 #include "service/grpc/components.h"
 #include "service/grpc/queries.h"
+#include "service/grpc/unary_calls.h"
 #include "service/history/story.h"
 #include "service/host/barrier.h"
 #include "view/export/fields.h"
@@ -44,21 +45,39 @@ bool is_key_or_id(const view::PaymentStory& story, const std::string& text) {
 
 }  // namespace
 
-grpc::Status get_payment(Host& host, const Caller& caller, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply,
-                         const GivenUp& given_up) {
+void keep_status_only(v1::GetPaymentReply& reply) {
+    v1::GetPaymentReply whole = std::exchange(reply, {});
+    reply.set_id(whole.id());
+    reply.set_status(whole.status());
+    reply.set_has_every_payment(whole.has_every_payment());
+    reply.set_matched_loosely(whole.matched_loosely());
+    v1::Payment &terms = *whole.mutable_payment()->mutable_payment(), &kept = *reply.mutable_payment()->mutable_payment();
+    kept.set_idempotency_key(terms.idempotency_key());
+    kept.set_follows(terms.follows());
+    kept.set_allocated_debtor(terms.release_debtor());
+    kept.set_allocated_creditor(terms.release_creditor());
+    kept.set_allocated_amount(terms.release_amount());
+}
+
+grpc::Status get_payment(Host& host, const Call& call, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply) {
     const bool by_key = !request.idempotency_key().empty(), by_id = !request.id().empty(), by_text = !request.text().empty();
     if (std::ranges::count(std::array{by_key, by_id, by_text, request.has_xid()}, true) != 1)
         return to_status(base::invalid_argument(msg("specify exactly one of idempotency_key, id, xid and text")));
-    if (const auto current = await_barrier(host); !current) return to_status(current.error());
-    const auto story = by_key    ? story_of_key(host, request.idempotency_key(), given_up, caller.person.name)
-                       : by_id   ? story_of_id(host, request.id(), given_up)
-                       : by_text ? story_of_text(host, request.text(), given_up)
-                                 : story_of_row(host, request.xid(), given_up);
+    const auto story = [&]() -> Result<view::PaymentStory> {
+        const std::string &key = request.idempotency_key(), &user = call.caller.person.name;
+        if (by_key && request.status_only()) return payment_of_key(host, key, KeyExtent::payment, call.arrived, call.cancelled, user);
+        if (const auto current = await_barrier(host); !current) return current.error();
+        return by_key    ? story_of_key(host, key, call.cancelled, user)
+               : by_id   ? story_of_id(host, request.id(), call.cancelled)
+               : by_text ? story_of_text(host, request.text(), call.cancelled)
+                         : story_of_row(host, request.xid(), call.cancelled);
+    }();
     if (!story) return to_status(story.error());
     wire::to_generated(*story, reply);
     reply.set_id(story->payment->xid.text());
     reply.set_matched_loosely(by_text && !is_key_or_id(*story, request.text()));
     reply.set_status(static_cast<v1::PaymentStatus>(view::status_of(*story->payment, story->now_hlc)));
+    if (request.status_only()) keep_status_only(reply);
     return grpc::Status::OK;
 }
 

@@ -9,8 +9,9 @@
 
 namespace indoubt::operators {
 
-grpc::Status get_payment(Host& host, const Caller& caller, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply,
-                         const GivenUp& given_up);
+struct Call;
+grpc::Status get_payment(Host& host, const Call& call, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply);
+void keep_status_only(v1::GetPaymentReply& reply);  // Removes what a request with `status_only` does not get.
 Result<> resolve_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ResolvePaymentRequest& request,
                          v1::ResolvePaymentReply& reply);
 Result<> close_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ClosePaymentRequest& request,

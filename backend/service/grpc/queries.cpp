@@ -182,10 +182,11 @@ Status list_accounts(Host& host, const v1::ListAccountsRequest& request, v1::Lis
 }
 
 Status get_account_history(Host& host, const v1::GetAccountHistoryRequest& request, v1::GetAccountHistoryReply& reply) {
+    const std::size_t newest = request.before_hlc() != 0 ? 0 : request.newest() == 0 ? view::View::npos - 1 : request.newest();
     std::vector<view::Posting> postings;
     auto row = host.hub().with_view([&](const view::View& view) {
         auto found = account_named(view, request.account(), request.node());
-        if (found) postings = view.postings(found->node, found->account);
+        if (found) postings = view.postings(found->node, found->account, newest + 1);
         return found;
     });
     if (!row) return to_status(row.error());
@@ -195,7 +196,11 @@ Status get_account_history(Host& host, const v1::GetAccountHistoryRequest& reque
         for (const auto& posting : postings) sum += posting.amount_minor;
         return row->opened && sum == row->posted_minor;
     };
-    if (!whole()) complete_history(host, *row, postings);  // the view began after the account did
+    // The view may have begun after the account did. The postings from before its knowledge of the balance have gaps.
+    const bool has_enough = postings.size() > newest && row->known_hlc != 0 && postings.front().hlc >= row->known_hlc;
+    if (!has_enough && !whole()) complete_history(host, *row, postings, newest);
+    const bool complete = postings.size() <= newest && whole();
+    if (postings.size() > newest) postings.erase(postings.begin(), postings.end() - static_cast<std::ptrdiff_t>(newest));
     to_message(*row, *reply.mutable_account());
     std::size_t first = 0;
     if (!request.page_token().empty()) {
@@ -213,7 +218,7 @@ Status get_account_history(Host& host, const v1::GetAccountHistoryRequest& reque
         bytes += added->ByteSizeLong();
     }
     if (next < postings.size()) reply.set_next_page_token(postings[next - 1].xid.text() + " " + std::to_string(postings[next - 1].hlc));
-    reply.set_complete(whole());
+    reply.set_complete(complete);
     return Status::OK;
 }
 

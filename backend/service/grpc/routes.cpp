@@ -108,9 +108,8 @@ void add_payment_routes(UnaryCalls& calls, Components& c) {
         [&c](const auto& request, auto& reply, const Call& call) { return resolve_reference(c.host, request, reply, call.cancelled); });
     calls.add_query<v1::GetTransactionRequest, v1::GetTransactionReply>(
         c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_transaction(c.host, request, reply); });
-    calls.add<v1::GetPaymentRequest, v1::GetPaymentReply>(c.searches, [&c](const auto& request, auto& reply, const Call& call) {
-        return get_payment(c.host, call.caller, request, reply, call.cancelled);
-    });
+    calls.add<v1::GetPaymentRequest, v1::GetPaymentReply>(
+        c.searches, [&c](const auto& request, auto& reply, const Call& call) { return get_payment(c.host, call, request, reply); });
     calls.add_change<v1::ResolvePaymentRequest, v1::ResolvePaymentReply>(
         c.orders,
         [&c](const auto& request, auto& reply, const Call& call) { return resolve_payment(c.actions, call.caller, request, reply); });

@@ -20,6 +20,7 @@
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rejected_calls.h"
+#include "service/grpc/statement_calls.h"
 #include "service/grpc/unary_calls.h"
 #include "service/grpc/unary_handler.h"
 #include "service/history/keyframes.h"
@@ -40,8 +41,9 @@ using TypedMethods = Generated::WithCallbackMethod_TryRule<
     Generated::WithCallbackMethod_DownloadBackup<
     Generated::WithCallbackMethod_ReadFeed<
     Generated::WithCallbackMethod_ExportTransactions<
+    Generated::WithCallbackMethod_ReadBooks<
     Generated::WithCallbackMethod_Pay<
-    Generated::WithCallbackMethod_Watch<Generated::Service>>>>>>>>;
+    Generated::WithCallbackMethod_Watch<Generated::Service>>>>>>>>>;
 
 }  // namespace
 
@@ -143,6 +145,9 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     }
     Stream<v1::ExportTransactionsReply>* ExportTransactions(CallbackServerContext* context, const v1::ExportTransactionsRequest* request) override {
         return admit(*context, *request, [&](const Caller&) { return make_export_stream(m_host, m_components.exports, *context, *request); });
+    }
+    Stream<v1::ReadBooksReply>* ReadBooks(CallbackServerContext* context, const v1::ReadBooksRequest* request) override {
+        return admit(*context, *request, [&](const Caller&) { return make_books_stream(m_host, m_components.exports, *context, *request); });
     }
     Stream<v1::ReadFeedReply>* ReadFeed(CallbackServerContext* context, const v1::ReadFeedRequest* request) override {
         return admit(*context, *request, [&](const Caller& caller) {

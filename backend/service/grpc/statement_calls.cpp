@@ -2,9 +2,11 @@
 #include "service/grpc/statement_calls.h"
 
 #include "payments/statements/fields.h"
+#include "service/accounts/books.h"
 #include "service/accounts/statement_page.h"
 #include "service/actions/differences.h"
 #include "service/convert/convert.h"
+#include "service/grpc/paced_stream.h"
 #include "wire/by_fields.h"
 
 namespace indoubt::operators {
@@ -15,6 +17,20 @@ grpc::Status get_statement(Host& host, const v1::GetStatementRequest& request, v
     if (!page) return to_status(page.error());
     wire::to_generated(*page, reply);
     return grpc::Status::OK;
+}
+
+grpc::ServerWriteReactor<v1::ReadBooksReply>* make_books_stream(Host& host, Worker& worker, grpc::CallbackServerContext& context,
+                                                                const v1::ReadBooksRequest& request) {
+    using Stream = PacedStream<v1::ReadBooksReply>;
+    return new Stream(worker, context, [&](const Stream::Send& send) {
+        const statements::BooksQuery query{request.first_day(), request.last_day(), request.from_hlc(), request.until_hlc(),
+                                           request.postings()};
+        return read_books(host, query, [&](const statements::BooksPart& part) -> Result<> {
+            v1::ReadBooksReply reply;
+            wire::to_generated(part, reply);
+            return send(reply) ? Result<>(base::Ok{}) : base::unavailable(msg("the export was interrupted"));
+        });
+    });
 }
 
 grpc::Status list_differences(Host& host, const v1::ListDifferencesRequest& request, v1::ListDifferencesReply& reply) {

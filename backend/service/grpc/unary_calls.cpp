@@ -25,20 +25,22 @@ void UnaryCalls::serve(const UnaryCallPtr& call) {
     if (call->method().input_type() == v1::SubmitRequest::descriptor())
         return submit_payment(m_components.host, *m_components.admission, m_components.statuses, call, std::move(admitted));
     const Route& route = m_routes.at(call->method().input_type());
-    const bool queued = route.worker->run([this, &route, call, admitted = std::move(admitted)]() mutable {
-        const grpc::Status status = run(route, *call, admitted.caller);
-        admitted.slot.reset();
-        count_rejected_call(m_components.host.requests(), call->request(), status);
-        call->finish(status);
-    });
+    const bool queued =
+        route.worker->run([this, &route, call, admitted = std::move(admitted), arrived = std::chrono::steady_clock::now()]() mutable {
+            const grpc::Status status = run(route, *call, admitted.caller, arrived);
+            admitted.slot.reset();
+            count_rejected_call(m_components.host.requests(), call->request(), status);
+            call->finish(status);
+        });
     if (!queued) call->finish(to_status(cluster_stopping()));
 }
 
-grpc::Status UnaryCalls::run(const Route& route, transport::UnaryCall& call, const Caller& caller) {
+grpc::Status UnaryCalls::run(const Route& route, transport::UnaryCall& call, const Caller& caller,
+                             std::chrono::steady_clock::time_point arrived) {
     m_components.host.import_changes();
     if (call.cancelled()) return {grpc::StatusCode::CANCELLED, "the call was cancelled before it began"};
     if (const Text gone = m_components.users.why_gone(caller); !gone.empty()) return to_status({base::ErrorCode::unauthenticated, gone});
-    const Call context{caller, [&call] { return call.cancelled(); }};
+    const Call context{caller, [&call] { return call.cancelled(); }, {}, arrived};
     if (!caller.application) return route.run(call.request(), call.reply(), context);
     INDOUBT_CHECK(route.run_for_application != nullptr, "a method that applications may call has a handler for them");
     const Result<> done = route.run_for_application(call.request(), call.reply(), context);

@@ -2,6 +2,7 @@
 // Serves the unary RPCs of OperatorService. It checks the permission of each call, and runs the handler on a worker, because the threads of
 // the transports must not wait. Add all handlers before the first call; after that it is thread-safe.
 #pragma once
+#include <chrono>
 #include <functional>
 #include <unordered_map>
 #include <utility>
@@ -17,7 +18,8 @@ namespace indoubt::operators {
 struct Call {
     const Caller& caller;
     std::function<bool()> cancelled;
-    std::string claimed_actor = {};  // of a change: the actor that the client sent
+    std::string claimed_actor = {};                                                    // of a change: the actor that the client sent
+    std::chrono::steady_clock::time_point arrived = std::chrono::steady_clock::now();  // before it waited for a worker
 };
 
 // A handler has the parameters (const Request&, Reply&, const Call&), and returns a grpc::Status or a Result<>.
@@ -79,7 +81,7 @@ class UnaryCalls {
         std::function<grpc::Status(Message& request, Message& reply, const Call& call)> run;
         std::function<Result<>(const Message& request, Message& reply, const Call& call)> run_for_application = {};
     };
-    grpc::Status run(const Route& route, transport::UnaryCall& call, const Caller& caller);
+    grpc::Status run(const Route& route, transport::UnaryCall& call, const Caller& caller, std::chrono::steady_clock::time_point arrived);
     static grpc::Status as_status(grpc::Status status) { return status; }
     static grpc::Status as_status(const Result<>& result) { return result ? grpc::Status::OK : to_status(result.error()); }
     static Result<> as_result(Result<> result) { return result; }

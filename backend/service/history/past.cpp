@@ -34,8 +34,7 @@ base::Error not_all_asked(const Host& host) {
     return base::unavailable(msg("the payment is not in memory, and %1; try again in a few seconds", whose_log_is_missing(host)));
 }
 
-// Its opening is in the log's first records; without the account the fold would pass over what was booked on it.
-static events::Event assumed_opening(const view::AccountRow& row) {
+events::Event assumed_opening(const view::AccountRow& row) {
     events::Record record;
     record.kind = events::RecordKind::account;
     record.accounts.push_back({.account = row.account, .holder = row.holder, .currency = row.currency});
@@ -86,9 +85,8 @@ PastTransaction past_transaction(Host& host, const Xid& xid, bool wait) {
 }
 
 PastTransaction find_payment(Host& host, const Xid& xid) {
-    const view::View now = host.hub().snapshot();
-    const auto in_hub = now.find(xid);
-    if (now.seen_records(xid).begin) return {in_hub, true, {}};
+    const auto [in_hub, has_begin] = host.hub().with_view([&](const view::View& view) { return std::pair(view.find(xid), view.seen_records(xid).begin); });
+    if (has_begin) return {in_hub, true, {}};
     // What the hub has of the payment may be newer than the file.
     auto reading = host.history().read(in_hub ? PaymentHistory::Needs::actions : PaymentHistory::Needs::payments);
     const auto row = reading ? reading->find(xid) : Result<view::TransactionPtr>(reading.error());

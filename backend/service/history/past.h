@@ -23,6 +23,9 @@ struct PastTransaction {
 PastTransaction past_transaction(Host& host, const Xid& xid, bool wait = true);
 // The whole payment, even if the hub has only its latest events, such as a note. The logs are read only if the read model cannot tell.
 PastTransaction find_payment(Host& host, const Xid& xid);
+// An account's opening is in the log's first records. Without this event, a fold of later ones would pass over what was booked on it.
+events::Event assumed_opening(const view::AccountRow& row);
+
 // A view with the postings and payments of one page of Host::past_account().
 view::View fold_account(const view::AccountRow& row, const Host::Past& past);
 Text names_of(const std::vector<NodeId>& nodes);  // "A, B and C"

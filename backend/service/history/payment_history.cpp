@@ -12,6 +12,7 @@
 #include "service/history/follower.h"
 #include "view/fold/causes/reachability.h"
 #include "view/queries/payment_status.h"
+#include "view/queries/same_payer.h"
 
 namespace indoubt::operators {
 
@@ -46,6 +47,7 @@ struct HistoryRun {
     const std::int64_t started_hlc;  // the hub may lack any payment up to this time
     Keyframes keyframes;
     Follower follower;
+    const std::shared_ptr<read_model::Snapshot::Connections> connections = std::make_shared<read_model::Snapshot::Connections>();
 };
 
 namespace {
@@ -54,14 +56,6 @@ constexpr std::uint64_t awaited_records_max = 100'000;  // about two seconds of 
 constexpr std::uint64_t records_per_payment = 8;
 
 bool has_branch_in_doubt(const view::Transaction& payment) { return std::ranges::any_of(payment.branches, &view::Branch::in_doubt); }
-
-// A trace event can precede the first record. Lists use the record's time, so that a payment keeps its place when it moves to the file.
-view::TransactionPtr dated(view::TransactionPtr payment, std::int64_t first_record_hlc) {
-    if (first_record_hlc == 0 || first_record_hlc == payment->begun_hlc) return payment;
-    auto copy = std::make_shared<view::Transaction>(*payment);
-    copy->begun_hlc = first_record_hlc;
-    return copy;
-}
 
 // The view's state of a finished payment, which also has what only trace events show. Null unless it agrees with the row.
 view::TransactionPtr with_trace(const view::View& view, const view::Transaction& row) {
@@ -82,11 +76,9 @@ view::TransactionPtr with_trace(const view::View& view, const view::Transaction&
 // The latest change that the view may not show: to a payment that it has evicted, or of which it may have only a fragment.
 std::int64_t latest_partial_change(const view::View& view) {
     std::int64_t hlc = view.omitted_hlc();
-    for (std::size_t i = 0; i < view.size(); ++i) {
-        const view::Transaction& payment = view.at(i);
-        if (const view::SeenRecords seen = view.seen_records(payment.xid); !seen.begin && seen.first_hlc != 0)
-            hlc = std::max(hlc, payment.changed_hlc());
-    }
+    for (const view::TransactionPtr& payment : view.changed_since(view.last_hlc()))
+        if (const view::SeenRecords seen = view.seen_records(payment->xid); !seen.begin && seen.first_hlc != 0)
+            hlc = std::max(hlc, payment->changed_hlc());
     return hlc;
 }
 
@@ -104,9 +96,15 @@ Result<LiveSet> live_set(const view::View& view, read_model::Snapshot* file, std
     if (file)
         for (const auto& position : file->progress().logs) newest_record_hlc = std::max(newest_record_hlc, position.hlc);
 
+    std::vector<view::TransactionPtr> candidates = view.changed_since(std::min(watermark_hlc, newest_record_hlc));
+    for (const Xid& xid : unsynced)
+        if (view::TransactionPtr payment = view.find(xid)) candidates.push_back(std::move(payment));
+    std::ranges::sort(candidates, {}, &view::Transaction::xid);
+    candidates.erase(std::ranges::unique(candidates).begin(), candidates.end());
+
     LiveSet live;
-    for (std::size_t i = 0; i < view.size(); ++i) {
-        const view::Transaction& payment = view.at(i);
+    for (const view::TransactionPtr& candidate : candidates) {
+        const view::Transaction& payment = *candidate;
         const view::SeenRecords seen = view.seen_records(payment.xid);
         const bool newer = payment.changed_hlc() > watermark_hlc || seen.first_hlc > newest_record_hlc || unsynced.contains(payment.xid);
         bool is_live = newer || payment.open();
@@ -119,18 +117,13 @@ Result<LiveSet> live_set(const view::View& view, read_model::Snapshot* file, std
             is_live = (whole || has_branch_in_doubt(payment)) && (newer || !row || row->open());
             if (!whole && logged) live.fragment_hlc = std::max(live.fragment_hlc, payment.changed_hlc());
         }
-        if (is_live) live.payments.push_back(dated(view.find(payment.xid), seen.first_hlc));
+        if (is_live) live.payments.push_back(dated(candidate, seen.first_hlc));
     }
-    std::ranges::sort(live.payments, {}, [](const view::TransactionPtr& payment) { return payment->xid; });
     return live;
 }
 
-// The file must have passed this time before it can be combined with the view. Late records have old times, so the file is known to have
-// them only after it has passed the time at which their node became reachable.
 std::int64_t required_hlc(const HistoryRun* run, const view::View& view) {
-    std::int64_t hlc = std::max(run ? run->started_hlc : 0, view.omitted_hlc());
-    for (const view::NodeRow& node : view.nodes()) hlc = std::max(hlc, node.reachable_hlc);
-    return hlc;
+    return std::max(run ? run->started_hlc : 0, operators::required_hlc(view));
 }
 
 // Why the file has only reached `reached_hlc`.
@@ -175,6 +168,21 @@ Result<view::Rows> HistoryReading::related(const std::string& key) {
         if (belongs(row) && !std::ranges::binary_search(m_live, row->xid, {}, [](const view::TransactionPtr& live) { return live->xid; }))
             rows.push_back(row);
     return rows;
+}
+
+Result<std::optional<view::Rows>> HistoryReading::repetitions(const view::Transaction& payment) {
+    constexpr std::size_t most = 200;
+    auto rows = m_file ? checked(m_file->like(*payment.payment, most)) : view::Rows();
+    if (!rows) return rows.error();
+    if (rows->size() == most) return std::optional<view::Rows>();
+    std::erase_if(*rows, [this](const auto& row) { return std::ranges::binary_search(m_live, row->xid, {}, &view::Transaction::xid); });
+    for (view::TransactionPtr& row : *rows)
+        if (view::TransactionPtr traced = with_trace(m_view, *row)) row = std::move(traced);
+    rows->append_range(m_live);
+    std::erase_if(*rows, [&](const view::TransactionPtr& row) {
+        return row->xid == payment.xid || !view::repeats(payment, *row) || !view::is_listed(*row, m_scope);
+    });
+    return std::optional(std::move(*rows));
 }
 
 Result<> HistoryReading::scan(const view::PaymentQuery& query, std::uint64_t limit, const read_model::VisitPayment& visit) {
@@ -230,7 +238,7 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     m_file.reset();
     m_generation = status.generation;
     if (status.usable) {
-        auto file = read_model::Snapshot::open(m_run->path, cancelled);
+        auto file = read_model::Snapshot::open(m_run->path, cancelled, m_run->connections);
         if (!file) return file.error();
         if (m_run->follower.status().generation != m_generation) return base::data_loss(msg("the history does not match the logs"));
         m_file = std::move(*file);
@@ -291,7 +299,10 @@ void PaymentHistory::start() {
 }
 
 void PaymentHistory::stop() {
-    if (const auto run = current()) run->follower.stop();
+    const auto run = current();
+    if (!run) return;
+    run->connections->close();  // The writer must be the last, so that it folds the write-ahead log into the file.
+    run->follower.stop();
 }
 
 std::optional<std::int64_t> PaymentHistory::lag_ns() const {
@@ -314,6 +325,18 @@ std::map<std::string, Text> PaymentHistory::unwritable() const {
 }
 
 Keyframes& PaymentHistory::keyframes() { return current()->keyframes; }
+
+std::optional<KeyReading> PaymentHistory::read_keys(std::chrono::steady_clock::time_point asked) {
+    const auto run = current();
+    Hub& hub = m_host.hub();
+    if (!run || !hub.catch_up(asked)) return std::nullopt;
+    const FollowerStatus status = run->follower.status();
+    const bool has_all_logs = status.usable && status.unreadable_logs.empty() && status.unreadable.exact();
+    if (!has_all_logs || status.watermark_hlc < std::max(run->started_hlc, hub.unlisted_hlc())) return std::nullopt;
+    auto file = read_model::Snapshot::open(run->path, {}, run->connections);
+    if (!file || run->follower.status().generation != status.generation) return std::nullopt;
+    return KeyReading(hub, std::move(*file), status.watermark_hlc);
+}
 
 Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cancelled& cancelled, std::chrono::milliseconds patience) {
     const auto deadline = std::chrono::steady_clock::now() + patience;

@@ -10,6 +10,7 @@
 #include <set>
 #include <vector>
 
+#include "service/history/key_reading.h"
 #include "storage/read_model/snapshot.h"
 #include "view/fold/view.h"
 #include "view/queries/complete_until.h"
@@ -40,6 +41,9 @@ class HistoryReading {
     base::Result<> group(view::Scope scope = view::Scope::payments);
     // After group(): the rows that have this idempotency key or follow it.
     base::Result<view::Rows> related(const std::string& key);
+
+    // After group(): the other listed rows that repeat this one (view::repeats). Nothing if they are too many for a look-up.
+    base::Result<std::optional<view::Rows>> repetitions(const view::Transaction& payment);
 
     // Each matching payment once, in the order of the query. `query.context` must refer to view().
     base::Result<> scan(const view::PaymentQuery& query, std::uint64_t limit, const read_model::VisitPayment& visit);
@@ -102,6 +106,9 @@ class PaymentHistory {
     // Waits for at most `patience`, and never for a long rebuild. The reading then says how far it is complete.
     base::Result<HistoryReading> read(Needs needs, const read_model::Cancelled& cancelled = {},
                                       std::chrono::milliseconds patience = std::chrono::seconds(3));
+
+    // It has everything that happened before `asked`. It is empty unless the history has every payment, and needs no time to catch up.
+    std::optional<KeyReading> read_keys(std::chrono::steady_clock::time_point asked = std::chrono::steady_clock::now());
 
     // These two are as in Follower, and quick.
     std::optional<std::int64_t> lag_ns() const;

@@ -18,14 +18,12 @@ bool is_answered_by(const view::PaymentGroup& payment, const Progress& answer) {
     return std::ranges::any_of(payment.rows, [](const view::TransactionPtr& row) { return row->stored && !row->stored->outage; });
 }
 
-ReplyStatus status_in(HistoryReading& reading, const std::string& key, const Progress& answer) {
+ReplyStatus status_in(const view::Rows& rows, std::int64_t now_hlc, const std::string& key, const Progress& answer) {
     ReplyStatus found = status_by_itself(answer);
-    const auto rows = reading.related(key);
-    if (!rows) return found;
     if (answer.outcome == events::Outcome::abort && answer.xid.empty()) found.status = view::PaymentStatus::rejected;
     bool key_may_pay = false;
-    for (const view::PaymentGroup& payment : view::payments_with_key(*rows, key)) {
-        const view::PaymentStatus status = view::status_of(*payment.lead, reading.now_hlc());
+    for (const view::PaymentGroup& payment : view::payments_with_key(rows, key)) {
+        const view::PaymentStatus status = view::status_of(*payment.lead, now_hlc);
         if (is_answered_by(payment, answer))
             found = {status, payment.lead->xid};
         else
@@ -63,11 +61,21 @@ void ReplyStatuses::look_up(const std::string& key, const Progress& answer, cons
 
 void ReplyStatuses::answer_waiting() {
     std::unique_lock lock(m_mutex);
-    const std::vector<Waiting> batch = std::exchange(m_waiting, {});
+    std::vector<Waiting> batch = std::exchange(m_waiting, {});
     lock.unlock();
+    if (auto keys = m_host.history().read_keys())
+        std::erase_if(batch, [&](const Waiting& one) {
+            const auto rows = keys->related(one.key);
+            if (rows) one.done(status_in(*rows, keys->now_hlc(), one.key, one.answer));
+            return rows.ok();
+        });
+    if (batch.empty()) return;
     auto reading = m_host.history().read(PaymentHistory::Needs::actions, {}, std::chrono::seconds(2));
     const bool complete = reading && reading->has_every_payment() && reading->group();
-    for (const auto& [key, answer, done] : batch) done(complete ? status_in(*reading, key, answer) : status_by_itself(answer));
+    for (const auto& [key, answer, done] : batch) {
+        const auto rows = complete ? reading->related(key) : base::unavailable({});
+        done(rows ? status_in(*rows, reading->now_hlc(), key, answer) : status_by_itself(answer));
+    }
 }
 
 }  // namespace indoubt::operators

@@ -2,7 +2,9 @@
 #include "service/history/story.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -10,6 +12,7 @@
 #include "service/history/past.h"
 #include "service/history/range_source.h"
 #include "service/history/request_notes.h"
+#include "service/host/barrier.h"
 #include "view/advice/customer.h"
 #include "view/advice/payment_advice.h"
 #include "view/advice/related_payments.h"
@@ -38,14 +41,42 @@ Result<> scan_payments(HistoryReading& reading, const view::Filter& filter, cons
     return reading.scan({filter, filter_context(&reading.view(), reading.now_hlc())}, read_model::no_limit, visit);
 }
 
+using RelatedRows = std::function<Result<view::Rows>(const std::string& key)>;
+
+Result<> add_follow_ups_from(const RelatedRows& related, view::PaymentStory& story) {
+    if (!view::is_paid(*story.payment)) return base::Ok{};
+    std::vector<std::string> keys{story.payment->payment->idempotency_key};
+    for (std::size_t next = 0; next < keys.size(); ++next) {
+        const std::string key = keys[next];
+        const auto rows = related(key);
+        if (!rows) return rows.error();
+        for (const view::TransactionPtr& row : *rows) {
+            if (row->payment->follows != key || (view::is_superseded(*row) && (row->stored || !view::ended_paid(*row)))) continue;
+            story.follow_ups.push_back(*row);
+            const std::string& own = row->payment->idempotency_key;
+            if (keys.size() <= story_follow_ups_max && std::ranges::count(keys, own) == 0) keys.push_back(own);
+        }
+    }
+    auto& all = story.follow_ups;
+    std::ranges::sort(all, {}, &view::Transaction::begun_hlc);
+    if (all.size() > story_follow_ups_max) all.erase(all.begin(), all.end() - story_follow_ups_max);
+    return base::Ok{};
+}
+
+// A story that says only how complete the reading is.
+view::PaymentStory blank_story(const HistoryReading& reading) {
+    view::PaymentStory story;
+    story.now_hlc = reading.now_hlc();
+    story.complete_until = reading.complete_until();
+    story.has_every_payment = reading.has_every_payment();
+    return story;
+}
+
 class StoryReader {
   public:
-    StoryReader(Host& host, HistoryReading& reading) : m_host(host), m_reading(reading) {}
+    StoryReader(Host& host, HistoryReading& reading) : m_host(host), m_reading(reading), m_story(blank_story(reading)) {}
 
     Result<view::PaymentStory> read(const view::TransactionPtr& row) {
-        m_story.now_hlc = m_reading.now_hlc();
-        m_story.complete_until = m_reading.complete_until();
-        m_story.has_every_payment = m_reading.has_every_payment();
         if (auto done = add_rows(row); !done) return done.error();
         if (m_story.payment->payment && !m_story.payment->payment->idempotency_key.empty())
             for (const auto part : {&StoryReader::add_original, &StoryReader::add_follow_ups, &StoryReader::add_similar})
@@ -85,29 +116,15 @@ class StoryReader {
         return base::Ok{};
     }
 
-    Result<> add_follow_ups() {
-        if (!view::is_paid(*m_story.payment)) return base::Ok{};
-        std::vector<std::string> keys{m_story.payment->payment->idempotency_key};
-        for (std::size_t next = 0; next < keys.size(); ++next) {
-            const std::string key = keys[next];
-            const auto rows = m_reading.related(key);
-            if (!rows) return rows.error();
-            for (const view::TransactionPtr& row : *rows) {
-                if (row->payment->follows != key || (view::is_superseded(*row) && (row->stored || !view::ended_paid(*row)))) continue;
-                m_story.follow_ups.push_back(*row);
-                const std::string& own = row->payment->idempotency_key;
-                if (keys.size() <= story_follow_ups_max && std::ranges::count(keys, own) == 0) keys.push_back(own);
-            }
-        }
-        auto& all = m_story.follow_ups;
-        std::ranges::sort(all, {}, &view::Transaction::begun_hlc);
-        if (all.size() > story_follow_ups_max) all.erase(all.begin(), all.end() - story_follow_ups_max);
-        return base::Ok{};
-    }
+    Result<> add_follow_ups() { return add_follow_ups_from(std::bind_front(&HistoryReading::related, &m_reading), m_story); }
 
     Result<> add_similar() {
         const view::Transaction& own = *m_story.payment;
         if (advice::is_refund(*own.payment)) return add_other_refunds();
+        auto repetitions = m_reading.repetitions(own);
+        if (!repetitions) return repetitions.error();
+        m_repetitions = std::move(*repetitions);
+        if (m_repetitions && m_repetitions->empty()) return base::Ok{};
         const std::string& reference = view::shared_reference(*own.payment);
         view::Filter alike = view::with_account(own.payment->debtor.account);
         const auto amount = own.payment->amount;
@@ -124,12 +141,20 @@ class StoryReader {
                 if (likely && other->xid != own.xid && view::is_similar(own, *other)) m_story.similar.push_back(*other);
                 return m_story.similar.size() < story_similar_max && (likely || other->begun_hlc > own.begun_hlc);
             };
-            return scan_payments(m_reading, alike.with(view::Filter::parse(states, view::Scope::payments).value()), add);
+            return scan_repetitions(alike.with(view::Filter::parse(states, view::Scope::payments).value()), add);
         };
         // The list is limited, so those that forbid a repetition come first.
         if (auto done = scan(unfinished, false); !done) return done;
         if (auto done = scan(paid, true); !done) return done;
         return scan("-" + unfinished + " -" + paid, true);
+    }
+
+    // `visit` must ignore the payment itself, and those that do not repeat it.
+    Result<> scan_repetitions(const view::Filter& filter, const read_model::VisitPayment& visit) {
+        if (!m_repetitions) return scan_payments(m_reading, filter, visit);
+        for (view::TransactionPtr& row : view::select(*m_repetitions, {filter, filter_context(&m_reading.view(), m_reading.now_hlc())}))
+            if (!visit(std::move(row))) break;
+        return base::Ok{};
     }
 
     // After a failure, a customer may have paid under another reference. One such payment is enough to advise against a further one.
@@ -140,7 +165,7 @@ class StoryReader {
         const auto later = view::Filter::parse(states + " at:" + view::utc_text(view::submitted_hlc(own)) + ".." + view::utc_text(until),
                                                view::Scope::payments);
         if (!later) return later.error();
-        return scan_payments(m_reading, alike.with(*later), [&](const view::TransactionPtr& other) {
+        return scan_repetitions(alike.with(*later), [&](const view::TransactionPtr& other) {
             if (view::may_replace(own, *other) && !view::is_similar(own, *other)) m_story.similar.push_back(*other);
             return m_story.similar.empty();
         });
@@ -198,6 +223,7 @@ class StoryReader {
     Host& m_host;
     HistoryReading& m_reading;
     view::PaymentStory m_story;
+    std::optional<view::Rows> m_repetitions;
 };
 
 Result<view::PaymentStory> with_incident(Host& host, Result<view::PaymentStory> story, const GivenUp& given_up) {
@@ -212,9 +238,35 @@ Result<view::PaymentStory> with_incident(Host& host, Result<view::PaymentStory> 
     return story;
 }
 
-base::Error no_story(const HistoryReading& reading, const Text& what) {
-    if (reading.has_every_payment()) return base::not_found(what);
-    return base::unavailable(msg("%1, but %2; try again in a few seconds", what, view::cause_text(reading.complete_until())));
+base::Error no_story(const view::PaymentStory& blank, const Text& what) {
+    if (blank.has_every_payment) return base::not_found(what);
+    return base::unavailable(msg("%1, but %2; try again in a few seconds", what, view::cause_text(blank.complete_until)));
+}
+
+Result<view::TransactionPtr> meant_by_key(const view::PaymentStory& blank, const view::Rows& rows, const std::string& key,
+                                          const std::string& user) {
+    auto payments = view::payments_with_key(rows, key);
+    const auto is_of_others = [&](const view::PaymentGroup& payment) {
+        return std::ranges::none_of(payment.rows, [&](const view::TransactionPtr& row) { return row->payment->by == user; });
+    };
+    if (!user.empty() && !std::ranges::all_of(payments, is_of_others)) std::erase_if(payments, is_of_others);
+    view::TransactionPtr meant = view::meant_payment(payments);
+    const std::string_view shown = base::beginning(key, base::limits::text_bytes_max);
+    if (!meant) return no_story(blank, msg("no payment has the idempotency key \"%1\"", shown));
+    if (view::is_unpaid(view::status_of(*meant, 0)) && !blank.has_every_payment)
+        return no_story(blank, msg("no known attempt has paid \"%1\"", shown));
+    return meant;
+}
+
+Result<view::PaymentStory> short_story(view::PaymentStory story, const RelatedRows& related, const std::string& key, KeyExtent extent,
+                                       const std::string& user) {
+    const auto rows = related(key);
+    const auto meant = rows ? meant_by_key(story, *rows, key, user) : rows.error();
+    if (!meant) return meant.error();
+    story.payment = *meant;
+    if (extent == KeyExtent::follow_ups)
+        if (auto added = add_follow_ups_from(related, story); !added) return added.error();
+    return story;
 }
 
 // A follow-up bears the reference of its original payment, so the reference means the original.
@@ -249,7 +301,7 @@ Result<view::PaymentStory> story_of(Host& host, const Xid& row, const GivenUp& g
     if (!reading) return reading.error();
     const auto found = reading->find(row);
     if (!found) return found.error();
-    if (!*found) return no_story(*reading, unknown_payment(row).message);
+    if (!*found) return no_story(blank_story(*reading), unknown_payment(row).message);
     return with_incident(host, StoryReader(host, *reading).read(*found), given_up);
 }
 
@@ -257,18 +309,25 @@ Result<view::PaymentStory> story_of_key(Host& host, const std::string& key, cons
     auto reading = read_payments(host, given_up);
     if (!reading) return reading.error();
     const auto rows = reading->related(key);
-    if (!rows) return rows.error();
-    auto payments = view::payments_with_key(*rows, key);
-    const auto is_of_others = [&](const view::PaymentGroup& payment) {
-        return std::ranges::none_of(payment.rows, [&](const view::TransactionPtr& row) { return row->payment->by == user; });
-    };
-    if (!user.empty() && !std::ranges::all_of(payments, is_of_others)) std::erase_if(payments, is_of_others);
-    const view::TransactionPtr meant = view::meant_payment(payments);
-    const std::string_view shown = base::beginning(key, base::limits::text_bytes_max);
-    if (!meant) return no_story(*reading, msg("no payment has the idempotency key \"%1\"", shown));
-    if (view::is_unpaid(view::status_of(*meant, 0)) && !reading->has_every_payment())
-        return no_story(*reading, msg("no known attempt has paid \"%1\"", shown));
-    return with_incident(host, StoryReader(host, *reading).read(meant), given_up);
+    const auto meant = rows ? meant_by_key(blank_story(*reading), *rows, key, user) : rows.error();
+    if (!meant) return meant.error();
+    return with_incident(host, StoryReader(host, *reading).read(*meant), given_up);
+}
+
+Result<view::PaymentStory> payment_of_key(Host& host, const std::string& key, KeyExtent extent, std::chrono::steady_clock::time_point asked,
+                                          const GivenUp& given_up, const std::string& user) {
+    if (auto keys = host.history().read_keys(asked)) {
+        view::PaymentStory blank;
+        blank.now_hlc = keys->now_hlc();
+        blank.complete_until = {keys->now_hlc()};
+        blank.has_every_payment = true;
+        auto story = short_story(std::move(blank), std::bind_front(&KeyReading::related, &*keys), key, extent, user);
+        if (story || story.error().code == base::ErrorCode::not_found) return story;
+    }
+    if (auto current = await_barrier(host); !current) return current.error();
+    auto reading = read_payments(host, given_up);
+    if (!reading) return reading.error();
+    return short_story(blank_story(*reading), std::bind_front(&HistoryReading::related, &*reading), key, extent, user);
 }
 
 Result<view::PaymentStory> story_of(Host& host, const std::string& text, const GivenUp& given_up) {
@@ -285,7 +344,7 @@ Result<view::PaymentStory> story_of(Host& host, const std::string& text, const G
         });
         if (!scanned) return scanned.error();
     }
-    if (matches.empty()) return no_story(*reading, msg("no payment matches '%1'", text));
+    if (matches.empty()) return no_story(blank_story(*reading), msg("no payment matches '%1'", text));
     const auto meant = only_payment(std::move(matches), text);
     if (!meant) return meant.error();
     return with_incident(host, StoryReader(host, *reading).read(*meant), given_up);

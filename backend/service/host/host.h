@@ -202,6 +202,7 @@ class Host {
     virtual std::int64_t view_complete_since() const { return 0; }
     // A moment (hlc) up to which every node's log is on disk, and no record comes any more.
     virtual Result<std::int64_t> cut_logs() = 0;
+    virtual Result<std::int64_t> await_records() { return cut_logs(); }  // The same, but a gateway does not need the unreachable hosts.
 
   private:
     ScreeningQueue m_screening;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/copy_on_write.h"
 #include "base/give_way.h"
 #include "events/fetch_ahead.h"
 #include "wire/codec.h"
@@ -55,14 +56,22 @@ std::vector<std::string> encoded_batches(const std::vector<events::Event>& event
 
 void History::append(BatchPtr batch) {
     m_next = batch->last();
+    if (m_spans.empty() || m_spans.back()->last - m_spans.back()->first >= Span::events_min) m_spans.push_back(std::make_shared<Span>(batch->first));
+    Span& span = base::own(m_spans.back());
+    span.last = m_next;
+    for (const std::uint64_t tag : batch->xid_tags) span.add(tag);
     m_bytes += bytes_of(*batch);
     m_bytes_since_state += bytes_of(*batch);
     m_batches.push_back(std::move(batch));
     drop_oldest();
 }
 
+std::deque<BatchPtr>::const_iterator History::batch_at(std::uint64_t index) const {
+    return std::ranges::upper_bound(m_batches, index, {}, &Batch::last);
+}
+
 BatchPtr History::at(std::uint64_t index) const {
-    auto found = std::upper_bound(m_batches.begin(), m_batches.end(), index, [](std::uint64_t wanted, const BatchPtr& batch) { return wanted < batch->last(); });
+    const auto found = batch_at(index);
     return found == m_batches.end() ? nullptr : *found;
 }
 
@@ -70,12 +79,15 @@ std::vector<events::Event> History::of(const base::Xid& xid) const {
     std::vector<events::Event> result = first_state()->open().of(xid);
     const std::uint64_t tag = base::hash_value(xid);
     std::string own;  // its events alone, which are a batch too
-    for (const auto& batch : m_batches) {
-        const auto& tags = batch->xid_tags;
-        for (auto at = std::find(tags.begin(), tags.end(), tag); at != tags.end(); at = std::find(at + 1, tags.end(), tag)) {
-            const auto place = static_cast<std::size_t>(at - tags.begin());
-            const std::size_t begin = place == 0 ? 0 : batch->ends[place - 1];
-            own.append(batch->encoded, begin, batch->ends[place] - begin);
+    for (const auto& span : m_spans) {
+        if (!span->may_have(tag)) continue;
+        for (const BatchPtr& batch : std::ranges::subrange(batch_at(span->first), batch_at(span->last))) {
+            const auto& tags = batch->xid_tags;
+            for (auto at = std::find(tags.begin(), tags.end(), tag); at != tags.end(); at = std::find(at + 1, tags.end(), tag)) {
+                const auto place = static_cast<std::size_t>(at - tags.begin());
+                const std::size_t begin = place == 0 ? 0 : batch->ends[place - 1];
+                own.append(batch->encoded, begin, batch->ends[place] - begin);
+            }
         }
     }
     auto events = wire::decode_events(own, wire::Origin::own);
@@ -121,6 +133,7 @@ void History::drop_oldest() {
         m_bytes -= m_states.front().bytes;
         m_states.pop_front();
         for (; m_batches.front()->first < first(); m_batches.pop_front()) m_bytes -= bytes_of(*m_batches.front());
+        while (m_spans.front()->last <= first()) m_spans.pop_front();
     }
 }
 

@@ -3,6 +3,7 @@
 // view's state lie between them. A subscriber starts at such a copy, and the oldest batches are dropped up to one.
 // Not thread-safe: the hub guards it. Batches are immutable and may outlive it.
 #pragma once
+#include <bitset>
 #include <cstdint>
 #include <deque>
 #include <memory>
@@ -73,11 +74,21 @@ class History {
         StatePtr state;
         std::size_t bytes = 0;
     };
+    // Consecutive batches, with a Bloom filter of their XIDs. A search for a payment skips most of them.
+    struct Span {
+        static constexpr std::size_t events_min = 4096, bits = 8 * events_min;
+        std::uint64_t first = 0, last = 0;  // as in Batch
+        std::bitset<bits> filter = {};
+        void add(std::uint64_t tag) { filter[tag % bits] = filter[tag / bits % bits] = true; }
+        bool may_have(std::uint64_t tag) const { return filter[tag % bits] && filter[tag / bits % bits]; }
+    };
+    std::deque<BatchPtr>::const_iterator batch_at(std::uint64_t index) const;
     const State& recent() const;
     void drop_oldest();
 
     std::size_t m_events_max, m_bytes_max;
     std::deque<BatchPtr> m_batches;
+    std::deque<std::shared_ptr<Span>> m_spans;  // The first one may begin before the first batch.
     std::deque<State> m_states{{0, std::make_shared<const StateCopy>(), 0}};
     std::size_t m_bytes = 0, m_bytes_since_state = 0;
     std::uint64_t m_next = 0;

@@ -13,6 +13,8 @@
 #include "base/text.h"
 #include "events/clearing_leg.h"
 #include "events/fetch_ahead.h"
+#include "events/safeguards.h"
+#include "storage/read_model/rows.h"
 #include "view/fold/causes/rejections.h"
 #include "view/queries/request_rows.h"
 
@@ -261,6 +263,11 @@ void Hub::fold(const events::Event& event) {
         if (const auto payment = m_view.find(event.xid); !payment || !payment->faulted) m_node_events.push_back(event);
     auto unsynced = event.kind == events::EventKind::restart ? m_view.unsynced(event.node) : std::vector<events::Event>();
     m_view.fold(event);
+    if (const events::Record* record = event.record(); record && event.kind == events::EventKind::append)
+        if (read_model::may_change_request(*record) || events::is_cancellation(*record) || (!event.xid.empty() && !m_view.seen_records(event.xid).begin)) {
+            const std::lock_guard lock(m_door_mutex);
+            m_unlisted_hlc = std::max<std::int64_t>(m_unlisted_hlc, event.hlc);
+        }
     if (event.record() && event.record()->kind == events::RecordKind::heuristic)
         if (const auto forced = m_view.find(event.record()->xid)) m_forced_keys.add(*forced);
     if (event.record() && event.record()->outcome == events::Outcome::abort)
@@ -345,7 +352,9 @@ std::int64_t Hub::ask_for_end() {
     return now;
 }
 
-bool Hub::catch_up() {
+bool Hub::catch_up(std::chrono::steady_clock::time_point asked) {
+    if (const std::lock_guard lock(m_inbox_mutex); m_caught_up_from > asked) return true;
+    const auto began = std::chrono::steady_clock::now();
     const std::int64_t wanted = m_barrier ? m_barrier() : m_host_ns();
     if (m_barrier && wanted == 0) return false;
     std::unique_lock lock(m_inbox_mutex);
@@ -354,6 +363,7 @@ bool Hub::catch_up() {
     m_wakeup.notify_all();
     const bool done = m_caught_up.wait_for(lock, catch_up_most, [&] { return m_edge_done >= wanted || m_stopping; });
     --m_hurried;
+    if (done) m_caught_up_from = std::max(m_caught_up_from, began);
     return done;
 }
 
@@ -378,6 +388,7 @@ void Hub::turn_away(view::TransactionPtr payment, bool keep) {
     if (keep) {
         m_outage_entries.push_back(view::outage_entry(*payment));
         m_changed_hlc = m_host_ns();
+        m_unlisted_hlc = std::max<std::int64_t>(m_unlisted_hlc, m_changed_hlc);
     }
     if (m_at_the_door.size() < untaken_max) m_at_the_door.push_back(std::move(payment));
 }

@@ -6,6 +6,7 @@
 // edge at that batch's begin; an idle or dead one does not hold it, for whatever it does later is later on the host's clock.
 #pragma once
 #include <atomic>
+#include <chrono>
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
@@ -64,7 +65,8 @@ class Hub {
     void stop();                                        // folds what is left, then wakes subscribers a last time
 
     // Any thread, not the hub's own. Everything pushed before the call is folded when it returns (or `false` after 500 ms).
-    [[nodiscard]] bool catch_up();
+    // A caller that only needs what was pushed before `asked` shares the wait of one that began since then.
+    [[nodiscard]] bool catch_up(std::chrono::steady_clock::time_point asked = std::chrono::steady_clock::now());
     // The same wait, for a caller that continues either way: after its own write, or before it only displays the view.
     void refresh() { (void)catch_up(); }
     // With nodes on other hosts, catch_up() first calls `barrier`. It returns a time after all that the reachable hosts had done when it
@@ -77,6 +79,9 @@ class Hub {
     std::int64_t watermark() const { return m_edge_done; }
     // When the hub last took in something that the read model may have to store. It is no earlier than the time of that event.
     std::int64_t changed_hlc() const { return m_changed_hlc; }
+    // The time of the latest change to a payment that the view's attempts do not show: a stored or rejected request, a cancellation, or
+    // a record of an attempt whose BEGIN the view lacks.
+    std::int64_t unlisted_hlc() const { return m_unlisted_hlc; }
     bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
     ForcedKeys& forced_keys() { return m_forced_keys; }
     bool has_seen_scheduled_payments() const { return m_scheduled_seen; }  // likewise
@@ -177,6 +182,8 @@ class Hub {
     std::atomic<std::int64_t> m_edge_done{0};           // written with m_inbox_mutex
 
     std::atomic<std::int64_t> m_changed_hlc{0};         // written with m_door_mutex
+    std::atomic<std::int64_t> m_unlisted_hlc{0};        // likewise
+    std::chrono::steady_clock::time_point m_caught_up_from;  // m_inbox_mutex; when the latest successful catch_up() began
 
     std::vector<events::Event> m_pending;               // hub thread; events from the last edge on: they wait for a later one
     std::int64_t m_pending_from = 0;                    // hub thread; that last edge

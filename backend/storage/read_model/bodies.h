@@ -21,6 +21,7 @@ class Bodies {
     // Runs inside the writer's transaction, and may store the dictionary. After a rollback, load() again.
     Result<std::string> encode(storage::Connection& connection, const view::Transaction& payment);
     Result<view::TransactionPtr> decode(std::string_view data) const;
+    bool has_dictionary() const { return !m_dictionary.empty(); }
 
   private:
     std::string m_dictionary;  // Bodies that were compressed before there was one do not refer to it.

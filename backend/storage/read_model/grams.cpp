@@ -50,6 +50,15 @@ std::int64_t key_hash(std::string_view key) {
     return static_cast<std::int64_t>(base::mix64(base::Hasher().add(key).value()) >> (64 - bits));
 }
 std::string key_token(std::string_view key) { return 'k' + std::to_string(key_hash(key)); }
+std::vector<std::string> likeness_tokens(const events::Payment& payment) {
+    std::vector<std::string> tokens;
+    for (const events::Leg& debit : payment.legs)
+        for (const events::Leg& credit : payment.legs)
+            if (debit.kind == events::LegKind::debit && credit.kind == events::LegKind::credit)
+                tokens.push_back('l' +
+                                 std::to_string(key_hash(debit.name() + ' ' + credit.name() + ' ' + std::to_string(payment.amount.minor))));
+    return tokens;
+}
 std::string amount_token(std::int64_t minor) { return 'm' + std::to_string(static_cast<std::uint64_t>(minor)); }
 std::string xid_head_token(std::string_view own_digits) { return 'h' + std::string(own_digits.substr(0, xid_token_digits)); }
 std::string xid_tail_token(std::string_view digits) { return 't' + std::string(digits.substr(digits.size() - xid_token_digits)); }
@@ -74,6 +83,7 @@ std::string grams_of(const view::Transaction& payment) {
         if (!key->empty()) document.token(key_token(*key));
     document.text(content.remark.english());
     document.token(amount_token(content.amount.minor));
+    for (const std::string& token : likeness_tokens(content)) document.token(token);
     for (const events::Party* party : {&content.debtor, &content.creditor}) {
         document.text(party->name);
         document.text(party->bic);

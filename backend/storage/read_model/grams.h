@@ -2,14 +2,15 @@
 // The FTS5 index `grams`: one document per payment. It yields candidates, which the filter then matches exactly. Internal to this library.
 //
 // A document's tokens are the byte trigrams of its texts in normalised spelling, its amounts, both ends of the part of its XID that
-// is unique, and a hash of its key and of the key that it follows. FTS5's own trigram tokenizer counts characters, so it could not find a
-// Chinese name of one or two characters.
+// is unique, hashes of its key and of the key that it follows, and its likeness tokens. FTS5's own trigram tokenizer counts characters, so
+// it could not find a Chinese name of one or two characters.
 #pragma once
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "storage/tables/sqlite.h"
 #include "view/fold/transaction.h"
@@ -22,6 +23,8 @@ inline constexpr std::size_t xid_own_digits = 16;  // the digits before these de
 inline constexpr std::size_t xid_token_digits = 4;
 std::int64_t key_hash(std::string_view key);
 std::string key_token(std::string_view key);
+// A hash of the amount with each pair of a debited and a credited account. A payment shares one with all that repeat it (view::repeats).
+std::vector<std::string> likeness_tokens(const events::Payment& payment);
 std::string amount_token(std::int64_t minor);
 std::string xid_head_token(std::string_view own_digits);  // both need at least xid_token_digits hexadecimal digits
 std::string xid_tail_token(std::string_view digits);

@@ -12,7 +12,7 @@ namespace indoubt::read_model {
 
 // Increment the version of what you change. Everything else is covered by file_version (schema.h).
 inline constexpr int rows_version = 1;    // the tables payment and route, their indexes, columns_of() and route_of()
-inline constexpr int text_version = 1;    // the tables grams and name, grams_of() and view::name_words()
+inline constexpr int text_version = 2;    // the tables grams and name, grams_of() and view::name_words()
 inline constexpr int totals_version = 1;  // the table minute, and summary::Tally
 
 // For each part that is being rebuilt, the id of the first payment that it lacks.

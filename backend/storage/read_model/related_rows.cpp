@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "base/strings.h"
 #include "events/series.h"
 #include "storage/read_model/grams.h"
 #include "storage/read_model/schema.h"
@@ -86,24 +87,30 @@ Result<bool> RelatedRows::is_grouped(const std::string& key) {
     return found;
 }
 
-Result<view::Rows> RelatedRows::read(storage::Statement& rows) {
+Result<view::Rows> RelatedRows::read(storage::Statement& rows, std::size_t most) {
     view::Rows found;
     const auto done = for_each_row(m_connection, rows, [&]() -> Result<bool> {
         auto row = m_bodies.decode(rows.bytes(0));
         if (!row) return row.error();
         found.push_back(std::move(*row));
-        return true;
+        return found.size() < most;
     });
     if (!done) return done.error();
     return found;
 }
 
-Result<view::Rows> RelatedRows::related(const std::string& key) {
+Result<view::Rows> RelatedRows::related(const std::string& key) { return matching(key_token(key), SIZE_MAX); }
+
+Result<view::Rows> RelatedRows::like(const events::Payment& payment, std::size_t most) {
+    const std::vector<std::string> tokens = likeness_tokens(payment);
+    return tokens.empty() ? view::Rows() : matching(base::join(tokens, " OR "), most);
+}
+
+Result<view::Rows> RelatedRows::matching(const std::string& query, std::size_t most) {
     constexpr const char* sql = "SELECT data FROM grams CROSS JOIN body ON body.id = grams.rowid WHERE grams MATCH ?";
     if (!m_related.is_prepared() && !storage::prepare_all(m_connection, {{&m_related, sql}})) return file_error(m_connection);
-    const std::string token = key_token(key);
-    m_related.bind(1, token);
-    return read(m_related);
+    m_related.bind(1, query);
+    return read(m_related, most);
 }
 
 Result<view::LoggedCancellation> RelatedRows::cancellation(const std::string& key) {

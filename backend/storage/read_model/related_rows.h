@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the stored rows that belong to the payments with one idempotency key. Internal to this library; one thread.
 #pragma once
+#include <cstdint>
 #include <span>
 #include <string>
 
@@ -15,6 +16,7 @@ class RelatedRows {
 
     Result<bool> is_grouped(const std::string& key);
     Result<view::Rows> related(const std::string& key);
+    Result<view::Rows> like(const events::Payment& payment, std::size_t most);  // as in Snapshot
     Result<view::LoggedCancellation> cancellation(const std::string& key);
     view::StoredRows stored();  // refers to this object
 
@@ -22,7 +24,8 @@ class RelatedRows {
     Result<view::Rows> changed_requests(std::span<const events::Event> records);
 
   private:
-    Result<view::Rows> read(storage::Statement& rows);
+    Result<view::Rows> read(storage::Statement& rows, std::size_t most = SIZE_MAX);
+    Result<view::Rows> matching(const std::string& query, std::size_t most);
     Result<view::Rows> waiting_requests();
 
     storage::Connection& m_connection;

@@ -185,15 +185,17 @@ Result<storage::Statement> prepare_sql(storage::Connection& connection, const st
 }
 
 Result<Progress> read_progress(storage::Connection& connection) {
-    auto rows =
-        prepare_sql(connection, "SELECT watermark, follower, node, lsn, hlc FROM progress LEFT JOIN position ORDER BY position.rowid");
-    if (!rows) return rows.error();
+    auto rows = prepare_sql(connection, progress_query);
+    return rows ? read_progress(connection, *rows) : rows.error();
+}
+
+Result<Progress> read_progress(storage::Connection& connection, storage::Statement& rows) {
     Progress progress;
-    const auto read = for_each_row(connection, *rows, [&]() -> Result<bool> {
-        progress.watermark_hlc = rows->number(0);
-        progress.follower_state = rows->bytes(1);
-        if (const NodeId node = NodeId::from_packed(static_cast<std::uint64_t>(rows->number(2))); !node.empty())
-            progress.logs.push_back({node, static_cast<std::uint64_t>(rows->number(3)), rows->number(4)});
+    const auto read = for_each_row(connection, rows, [&]() -> Result<bool> {
+        progress.watermark_hlc = rows.number(0);
+        progress.follower_state = rows.bytes(1);
+        if (const NodeId node = NodeId::from_packed(static_cast<std::uint64_t>(rows.number(2))); !node.empty())
+            progress.logs.push_back({node, static_cast<std::uint64_t>(rows.number(3)), rows.number(4)});
         return true;
     });
     if (!read) return read.error();

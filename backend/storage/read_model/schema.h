@@ -81,7 +81,10 @@ std::string xid_key(const Xid& xid);
 std::string encode_payment(const view::Transaction& payment);
 Result<view::TransactionPtr> decode_payment(std::string_view data);
 
+inline constexpr const char* progress_query =
+    "SELECT watermark, follower, node, lsn, hlc FROM progress LEFT JOIN position ORDER BY position.rowid";
 Result<Progress> read_progress(storage::Connection& connection);
+Result<Progress> read_progress(storage::Connection& connection, storage::Statement& rows);  // `rows` is that query
 
 // The writer locks this while it replaces the file, and a snapshot while it opens the file. Otherwise a snapshot could combine the old
 // database with the new write-ahead log.

@@ -25,7 +25,8 @@ namespace {
 
 // Sorts that exceed the cache spill to temporary files.
 constexpr const char* snapshot_settings =
-    "PRAGMA cache_size=-8192; PRAGMA temp_store=FILE; PRAGMA trusted_schema=OFF; CREATE TEMP TABLE excluded(id INTEGER PRIMARY KEY); BEGIN";
+    "PRAGMA cache_size=-8192; PRAGMA temp_store=FILE; PRAGMA trusted_schema=OFF; CREATE TEMP TABLE excluded(id INTEGER PRIMARY KEY)";
+constexpr std::size_t idle_connections_max = 4;
 constexpr int steps_between_cancel_checks = 10'000;
 
 // What the SQL functions need to know about the statement that calls them.
@@ -40,7 +41,7 @@ struct RunningQuery {
 
 struct Snapshot::Parts {
     storage::Connection connection;  // declared first, so that it closes after the statements
-    storage::Statement body;
+    storage::Statement body, transaction, rollback, positions;
     Bodies bodies;
     RelatedRows related{connection, bodies};
     view::Scope scope = view::Scope::attempts;
@@ -128,7 +129,7 @@ struct Snapshot::Parts {
         return base::Ok{};
     }
 
-    Result<> begin() {
+    Result<> set_up() {
         sqlite3* db = connection.get();
         sqlite3_db_config(db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
         const auto define = [&](const char* name, int arguments, void (*function)(sqlite3_context*, int, sqlite3_value**)) {
@@ -141,16 +142,42 @@ struct Snapshot::Parts {
         const auto version = connection.number("PRAGMA user_version");
         if (!version) return version.error();
         if (*version != file_version) return damaged_file(msg("it belongs to another version or cluster"));
-        auto stored = read_progress(connection);
-        if (!stored) return stored.error();
-        progress = std::move(*stored);
-        auto loaded = Bodies::load(connection);
-        if (!loaded) return loaded.error();
-        bodies = std::move(*loaded);
-        if (!storage::prepare_all(connection, {{&body, "SELECT data FROM body WHERE id = ?"}})) return file_error(connection);
+        if (!storage::prepare_all(connection, {{&body, "SELECT data FROM body WHERE id = ?"},
+                                               {&transaction, "BEGIN"},
+                                               {&rollback, "ROLLBACK"},
+                                               {&positions, progress_query}}))
+            return file_error(connection);
         sqlite3_progress_handler(
             db, steps_between_cancel_checks, [](void* parts) { return static_cast<Parts*>(parts)->check_cancelled() ? 1 : 0; }, this);
         return base::Ok{};
+    }
+
+    Result<> begin() {
+        if (!transaction.run()) return file_error(connection);
+        auto stored = read_progress(connection, positions);
+        if (!stored) return stored.error();
+        progress = std::move(*stored);
+        if (bodies.has_dictionary()) return base::Ok{};  // It never changes.
+        auto loaded = Bodies::load(connection);
+        if (!loaded) return loaded.error();
+        bodies = std::move(*loaded);
+        return base::Ok{};
+    }
+
+    // Returns whether the connection can begin again. The rollback also empties temp.excluded.
+    bool end() {
+        cancelled = {};
+        scope = view::Scope::attempts;
+        excludes = false;
+        routes.clear();
+        decoded = nullptr;
+        return !was_cancelled && rollback.run();
+    }
+
+    bool is_replaced() const {
+        int moved = 0;
+        sqlite3_file_control(connection.get(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
+        return moved != 0;
     }
 
     Result<SqlCondition> compile(RunningQuery& state) {
@@ -192,27 +219,60 @@ struct Snapshot::Parts {
     }
 };
 
-Snapshot::Snapshot(std::unique_ptr<Parts> parts) : m_parts(std::move(parts)) {}
+Snapshot::Connections::Connections() = default;
+Snapshot::Connections::~Connections() = default;
+
+void Snapshot::Connections::close() {
+    const std::lock_guard lock(m_mutex);
+    m_closed = true;
+    m_idle.clear();
+}
+
+std::unique_ptr<Snapshot::Parts> Snapshot::Connections::take() {
+    const std::lock_guard lock(m_mutex);
+    while (!m_idle.empty()) {
+        auto parts = std::move(m_idle.back());
+        m_idle.pop_back();
+        if (!parts->is_replaced()) return parts;
+    }
+    return nullptr;
+}
+
+void Snapshot::Connections::put(std::unique_ptr<Parts> parts) {
+    if (!parts->end()) return;
+    const std::lock_guard lock(m_mutex);
+    if (!m_closed && m_idle.size() < idle_connections_max) m_idle.push_back(std::move(parts));
+}
+
+Snapshot::Snapshot(std::unique_ptr<Parts> parts, std::shared_ptr<Connections> kept) : m_parts(std::move(parts)), m_kept(std::move(kept)) {}
 Snapshot::Snapshot(Snapshot&&) noexcept = default;
 Snapshot& Snapshot::operator=(Snapshot&&) noexcept = default;
-Snapshot::~Snapshot() = default;
 
-Result<Snapshot> Snapshot::open(const std::string& path, Cancelled cancelled) {
+Snapshot::~Snapshot() {
+    if (m_parts && m_kept) m_kept->put(std::move(m_parts));
+}
+
+Result<Snapshot> Snapshot::open(const std::string& path, Cancelled cancelled, std::shared_ptr<Connections> kept) {
     const std::lock_guard lock(replacement_mutex());
-    std::error_code error;
-    if (!std::filesystem::exists(path, error) && !error) return damaged_file(msg("it has been deleted"));
-    auto connection = storage::open_with_checksums(path, storage::Connection::Mode::read_only);
-    if (!connection) return connection.error();
-    auto parts = std::make_unique<Parts>();
-    parts->connection = std::move(*connection);
-    parts->cancelled = std::move(cancelled);
+    std::unique_ptr<Parts> parts = kept ? kept->take() : nullptr;
+    if (!parts) {
+        std::error_code error;
+        if (!std::filesystem::exists(path, error) && !error) return damaged_file(msg("it has been deleted"));
+        auto connection = storage::open_with_checksums(path, storage::Connection::Mode::read_only);
+        if (!connection) return connection.error();
+        parts = std::make_unique<Parts>();
+        parts->connection = std::move(*connection);
+        if (auto ready = parts->set_up(); !ready) return ready.error();
+    }
     if (auto begun = parts->begin(); !begun) return begun.error();
-    return Snapshot(std::move(parts));
+    parts->cancelled = std::move(cancelled);
+    return Snapshot(std::move(parts), std::move(kept));
 }
 
 const Progress& Snapshot::progress() const { return m_parts->progress; }
 void Snapshot::set_scope(view::Scope scope) { m_parts->scope = scope; }
 view::StoredRows Snapshot::stored_rows() { return m_parts->related.stored(); }
+Result<view::Rows> Snapshot::like(const events::Payment& payment, std::size_t most) { return m_parts->related.like(payment, most); }
 storage::Connection& Snapshot::connection() { return m_parts->connection; }
 
 Result<> Snapshot::exclude(std::span<const Xid> xids) {

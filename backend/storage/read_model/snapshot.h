@@ -5,8 +5,10 @@
 #include <functional>
 #include <limits>
 #include <memory>
+#include <mutex>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "storage/read_model/rows.h"
 #include "view/filter/payment_query.h"
@@ -24,7 +26,9 @@ inline constexpr std::uint64_t no_limit = std::numeric_limits<std::int64_t>::max
 
 class Snapshot {
   public:
-    static Result<Snapshot> open(const std::string& path, Cancelled cancelled);
+    class Connections;
+    // With `kept`, which must serve only this path, the snapshot takes a connection from there, and returns it in the end.
+    static Result<Snapshot> open(const std::string& path, Cancelled cancelled, std::shared_ptr<Connections> kept = {});
     Snapshot(Snapshot&&) noexcept;
     Snapshot& operator=(Snapshot&&) noexcept;
     ~Snapshot();
@@ -39,13 +43,33 @@ class Snapshot {
     Result<std::uint64_t> count(const view::Filter& filter, const view::FilterContext& context);
     Result<view::TransactionPtr> find(const Xid& xid);  // null: there is no such row; exclude() does not apply
     view::StoredRows stored_rows();                     // likewise; it refers to the snapshot
+    // Likewise. Unless there are `most`, they include all that repeat the payment (view::repeats).
+    Result<view::Rows> like(const events::Payment& payment, std::size_t most);
 
     storage::Connection& connection();  // for the other queries of this library
 
   private:
     struct Parts;
-    explicit Snapshot(std::unique_ptr<Parts> parts);
+    Snapshot(std::unique_ptr<Parts> parts, std::shared_ptr<Connections> kept);
     std::unique_ptr<Parts> m_parts;
+    std::shared_ptr<Connections> m_kept;
+};
+
+// A few idle connections, because opening one costs more than most look-ups. Thread-safe.
+class Snapshot::Connections {
+  public:
+    Connections();
+    ~Connections();
+    void close();  // It keeps none from now on.
+
+  private:
+    friend class Snapshot;
+    std::unique_ptr<Parts> take();  // null: none is idle
+    void put(std::unique_ptr<Parts> parts);
+
+    std::mutex m_mutex;
+    std::vector<std::unique_ptr<Parts>> m_idle;
+    bool m_closed = false;
 };
 
 }  // namespace indoubt::read_model

@@ -90,8 +90,9 @@ Text being_settled(const view::View& view, const view::Transaction& t) {
     }
 }
 
-// The transactions of the view from `first` on, and the other rows that are not among them, oldest first.
-std::vector<const view::Transaction*> rows_beside(const view::View& view, std::size_t first, const OtherAttempts& attempts) {
+// The `candidates` that the view has from `first` on, and the other rows that it does not have there, oldest first.
+std::vector<const view::Transaction*> rows_beside(const view::View& view, const std::vector<view::TransactionPtr>& candidates,
+                                                  std::size_t first, const OtherAttempts& attempts) {
     std::vector<const view::Transaction*> rows;
     std::set<std::size_t> fragments;  // An evicted payment can return to the view with its trace, but without its records.
     for (const view::TransactionPtr& row : attempts.rows) {
@@ -101,8 +102,10 @@ std::vector<const view::Transaction*> rows_beside(const view::View& view, std::s
         fragments.insert(place);
     }
     const bool mixed = !rows.empty();
-    for (std::size_t i = first; i < view.size(); ++i)
-        if (!fragments.contains(i)) rows.push_back(&view.at(i));
+    std::set<std::size_t> places;
+    for (const view::TransactionPtr& candidate : candidates) places.insert(view.index_of(candidate->xid));
+    for (const std::size_t place : places)
+        if (place >= first && !fragments.contains(place)) rows.push_back(&view.at(place));
     if (mixed) std::ranges::stable_sort(rows, {}, &view::Transaction::begun_hlc);
     return rows;
 }
@@ -114,7 +117,9 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
     const events::Payment& failed = *t.payment;
     bool attempt_open = false, similar_paid = false;
     Text waiting;
-    for (const view::Transaction* row : rows_beside(view, 0, attempts)) {
+    std::vector<view::TransactionPtr> candidates = view.like(failed);
+    candidates.append_range(view.with_key(failed.idempotency_key));
+    for (const view::Transaction* row : rows_beside(view, candidates, 0, attempts)) {
         const view::Transaction& other = *row;
         if (other.xid == t.xid || !other.payment) continue;
         const bool same_key = !failed.idempotency_key.empty() && other.payment->idempotency_key == failed.idempotency_key;
@@ -161,13 +166,26 @@ struct Later {
     bool expired = false;              // it was released after its expiry
 };
 
+// The view's payments that have the key of this payment or of another known row, and all that follow them, directly or not.
+std::vector<view::TransactionPtr> chains_in(const view::View& view, const events::Payment& first, const OtherAttempts& attempts) {
+    std::set<std::string_view> keys{first.idempotency_key};
+    for (const view::TransactionPtr& row : attempts.rows)
+        if (row->payment && !row->payment->follows.empty()) keys.insert(row->payment->idempotency_key);
+    std::vector<view::TransactionPtr> found;
+    for (const std::string_view key : keys) found.append_range(view.with_key(key));
+    for (std::size_t next = 0; next < found.size(); ++next)
+        if (const std::string& key = found[next]->payment->idempotency_key; keys.insert(key).second) found.append_range(view.with_key(key));
+    return found;
+}
+
 // A follow-up begins after the payment that it follows is decided, so one pass finds the whole chain.
 Later later_of(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     Later later;
     const events::Payment& first = *t.payment;
     std::map<std::string, bool> went_back{{first.idempotency_key, false}};
     const std::size_t place = view.index_of(t.xid);
-    for (const view::Transaction* row : rows_beside(view, place == view::View::npos ? 0 : place + 1, attempts)) {
+    for (const view::Transaction* row :
+         rows_beside(view, chains_in(view, first, attempts), place == view::View::npos ? 0 : place + 1, attempts)) {
         const view::Transaction& other = *row;
         if (!other.payment || other.payment->follows.empty() || other.stored || !view::is_paid(other)) continue;
         const events::Payment& one = *other.payment;

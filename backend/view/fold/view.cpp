@@ -2,6 +2,7 @@
 #include "view/fold/view.h"
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <unordered_map>
 #include <unordered_set>
@@ -18,25 +19,25 @@ constexpr std::size_t changed_max = 1u << 18;  // beyond this, whoever asks read
 
 // Whoever kept these has lost what became of them. Where others know that one was paid, nobody may be told to submit it again.
 void find_begun(const View& view, std::span<ScheduledRow> rows) {
-    std::unordered_map<std::string_view, ScheduledRow*> unknown;
-    for (ScheduledRow& row : rows)
-        if (row.over && events::is_end_after_loss(*row.over)) unknown.emplace(row.key(), &row);
-    for (std::size_t i = view.size(); !unknown.empty() && i-- > 0;) {
-        const Transaction& payment = view.at(i);
-        if (!payment.payment || !may_have_paid(payment)) continue;
-        const auto found = unknown.find(payment.payment->idempotency_key);
-        if (found == unknown.end()) continue;
-        ScheduledRow& row = *found->second;
+    for (ScheduledRow& row : rows) {
+        const TransactionPtr begun = row.over && events::is_end_after_loss(*row.over) ? begun_as(view, row.key()) : nullptr;
+        if (!begun) continue;
+        const Transaction& payment = *begun;
         auto over = std::make_shared<events::Record>(*row.over);
         over->parking = std::make_shared<const events::Parking>(
             events::Parking{row.why(), row.due(), events::ParkedEnd::started, payment.xid, row.scheduled->parking->reason});
         over->text.clear();
         over->at_ns = payment.begun_hlc;
         row.over = std::move(over);
-        unknown.erase(found);
     }
 }
 }  // namespace
+
+TransactionPtr begun_as(const View& view, std::string_view key) {
+    for (const TransactionPtr& attempt : view.with_key(key) | std::views::reverse)
+        if (attempt->payment->idempotency_key == key && may_have_paid(*attempt)) return attempt;
+    return nullptr;
+}
 
 std::int64_t AccountRow::available_minor() const {
     const std::int64_t unheld = posted_minor - held_minor;
@@ -124,6 +125,17 @@ SeenRecords View::seen_records(const Xid& xid) const {
     const auto slot = m_state->payments.find(xid);
     return slot == TransactionTable::none ? SeenRecords() : m_state->payments.get(slot)->seen;
 }
+
+static std::vector<TransactionPtr> payments_in(const PaymentTable& payments, const std::vector<Slot>& slots) {
+    std::vector<TransactionPtr> found;
+    found.reserve(slots.size());
+    for (const Slot slot : slots) found.push_back(payments.get(slot));
+    return found;
+}
+
+std::vector<TransactionPtr> View::with_key(std::string_view key) const { return payments_in(m_state->payments, m_state->payments.with_key(key)); }
+std::vector<TransactionPtr> View::like(const events::Payment& payment) const { return payments_in(m_state->payments, m_state->payments.like(payment)); }
+std::vector<TransactionPtr> View::changed_since(std::int64_t hlc) const { return payments_in(m_state->payments, m_state->payments.changed_since(hlc)); }
 
 std::uint64_t View::dropped() const { return m_state->payments.dropped(); }
 std::int64_t View::omitted_hlc() const { return m_state->payments.omitted_hlc(); }
@@ -265,7 +277,7 @@ bool View::has_other_account_names() const { return m_state->accounts.has_other_
 std::vector<AccountRow> View::accounts_by_alias(std::string_view alias) const { return m_state->accounts.by_alias(alias); }
 
 std::optional<AccountRow> View::account(NodeId node, std::string_view account) const { return m_state->accounts.find(node, account); }
-std::vector<Posting> View::postings(NodeId node, std::string_view account) const { return m_state->accounts.postings(node, account); }
+std::vector<Posting> View::postings(NodeId node, std::string_view account, std::size_t newest) const { return m_state->accounts.postings(node, account, newest); }
 std::map<Currency, std::int64_t> View::sums() const { return m_state->accounts.sums(); }
 std::vector<FaultRow> View::faults() const { return m_state->faults.rows(); }
 const std::vector<AlertRow>& View::alerts() const { return m_state->alerts.firing(); }

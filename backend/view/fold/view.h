@@ -35,6 +35,12 @@ class View {
     std::size_t index_of(const Xid& xid) const;               // npos: not known
     static constexpr std::size_t npos = static_cast<std::size_t>(-1);
     SeenRecords seen_records(const Xid& xid) const;
+    // These three use indexes, and return the payments in the order of at().
+    std::vector<TransactionPtr> with_key(std::string_view key) const;  // Those that have this idempotency key, or follow it.
+    // At least those with the same amount that share both a debited and a credited account with it.
+    std::vector<TransactionPtr> like(const events::Payment& payment) const;
+    // Those that have changed after this time, those that are open, and those whose BEGIN the view has not seen.
+    std::vector<TransactionPtr> changed_since(std::int64_t hlc) const;
     std::uint64_t dropped() const;
     std::int64_t omitted_hlc() const;                         // the latest change to a payment that had left, or has left since; 0: none
     // The records of payments that a node has appended, and has neither synced nor been restarted without. Oldest first.
@@ -78,7 +84,7 @@ class View {
     std::vector<AccountRow> accounts_by_alias(std::string_view alias) const;
     bool has_other_account_names() const;  // some account is called NUMBER@BANK, or has had an alias
     std::optional<std::int64_t> balance_at(NodeId node, std::string_view account, std::int64_t hlc) const;  // nothing: not known, or not open then
-    std::vector<Posting> postings(NodeId node, std::string_view account) const;  // those seen, oldest first
+    std::vector<Posting> postings(NodeId node, std::string_view account, std::size_t newest = npos) const;  // those seen, oldest first
     std::map<Currency, std::int64_t> sums() const;            // of money, without instruments
     std::vector<FaultRow> faults() const;
     const std::vector<AlertRow>& alerts() const;              // rules that ring, first come first
@@ -112,5 +118,8 @@ class View {
     bool m_all_changed = false;                               // more than worth listing
     State& edit();
 };
+
+// The newest attempt with this idempotency key that may have paid, or null.
+TransactionPtr begun_as(const View& view, std::string_view key);
 
 }  // namespace indoubt::view

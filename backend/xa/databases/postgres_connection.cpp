@@ -112,9 +112,26 @@ int PostgresConnection::socket() const { return PQsocket(m_connection.get()); }
 Error PostgresConnection::lost() const { return {ErrorCode::unavailable, base::verbatim(one_line(PQerrorMessage(m_connection.get())))}; }
 
 Result<PostgresConnection::Answer> PostgresConnection::ask(const std::string& query) {
-    m_state.clear();
-    if (PQsendQuery(m_connection.get(), query.c_str()) != 1) return lost();
+    if (!m_sent) send_ahead(query);
+    if (!std::exchange(m_sent, std::nullopt).value_or(false)) return lost();
     return collect();
+}
+
+void PostgresConnection::send_ahead(const std::string& command) {
+    m_state.clear();
+    m_sent = PQsendQuery(m_connection.get(), command.c_str()) == 1;
+}
+
+Arrival PostgresConnection::receive() {
+    PGconn* const raw = m_connection.get();
+    if (!m_sent.value_or(false) || PQconsumeInput(raw) != 1) return Arrival::failed;
+    const bool is_pipeline = PQpipelineStatus(raw) != PQ_PIPELINE_OFF;
+    while (PQisBusy(raw) == 0) {
+        const PGresult* const answer = m_received.emplace_back(PQgetResult(raw)).get();
+        if (PQstatus(raw) != CONNECTION_OK || (answer && PQresultStatus(answer) == PGRES_FATAL_ERROR)) return Arrival::failed;
+        if (is_pipeline ? answer && PQresultStatus(answer) == PGRES_PIPELINE_SYNC : !answer) return Arrival::succeeded;
+    }
+    return Arrival::waiting;
 }
 
 Result<> PostgresConnection::define(const std::string& name, const std::string& text) {
@@ -124,11 +141,12 @@ Result<> PostgresConnection::define(const std::string& name, const std::string& 
     return answer ? Result<>(base::Ok{}) : answer.error();
 }
 
-Result<Rows> PostgresConnection::pipeline(const std::vector<Statement>& statements) {
+void PostgresConnection::send_ahead(const std::vector<Statement>& statements) {
     PGconn* const raw = m_connection.get();
     m_state.clear();
     m_completed = 0;
-    if (PQenterPipelineMode(raw) != 1) return lost();
+    m_sent = false;
+    if (PQenterPipelineMode(raw) != 1) return;
     std::vector<const char*> values;
     for (const Statement& statement : statements) {
         values.clear();
@@ -137,9 +155,14 @@ Result<Rows> PostgresConnection::pipeline(const std::vector<Statement>& statemen
         const char* const text = statement.text.c_str();
         const int sent = statement.defined ? PQsendQueryPrepared(raw, text, count, values.data(), nullptr, nullptr, 0)
                                            : PQsendQueryParams(raw, text, count, nullptr, values.data(), nullptr, nullptr, 0);
-        if (sent != 1) return lost();
+        if (sent != 1) return;
     }
-    if (PQpipelineSync(raw) != 1) return lost();
+    m_sent = PQpipelineSync(raw) == 1;
+}
+
+Result<Rows> PostgresConnection::pipeline(const std::vector<Statement>& statements) {
+    if (!m_sent) send_ahead(statements);
+    if (!std::exchange(m_sent, std::nullopt).value_or(false)) return lost();
     Result<Rows> result = Rows{};
     for (std::size_t at = 0; at <= statements.size(); ++at) {  // The synchronization point has an answer too.
         const auto answer = collect();
@@ -147,8 +170,24 @@ Result<Rows> PostgresConnection::pipeline(const std::vector<Statement>& statemen
         if (!answer) result = answer.error();
         if (result && at < statements.size()) result = rows_of(answer->get()), ++m_completed;
     }
-    if (PQexitPipelineMode(raw) != 1) return lost();
+    if (PQexitPipelineMode(m_connection.get()) != 1) return lost();
     return result;
+}
+
+Result<PostgresConnection::Answer> PostgresConnection::next_answer(Clock::time_point until) {
+    if (!m_received.empty()) {
+        Answer first = std::move(m_received.front());
+        m_received.pop_front();
+        return first;
+    }
+    PGconn* const raw = m_connection.get();
+    while (PQisBusy(raw) == 1) {
+        const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now()).count();
+        pollfd ready{PQsocket(raw), POLLIN, 0};
+        if (left <= 0) return Error{ErrorCode::unavailable, msg("no response within %1 seconds", m_timeout_ms / 1000)};
+        if (::poll(&ready, 1, static_cast<int>(left)) > 0 && PQconsumeInput(raw) != 1) return lost();
+    }
+    return Answer(PQgetResult(raw));
 }
 
 Result<PostgresConnection::Answer> PostgresConnection::collect() {
@@ -156,13 +195,9 @@ Result<PostgresConnection::Answer> PostgresConnection::collect() {
     const auto until = Clock::now() + std::chrono::milliseconds(m_timeout_ms);
     Answer kept;
     for (;;) {
-        while (PQisBusy(raw) == 1) {
-            const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now()).count();
-            pollfd ready{PQsocket(raw), POLLIN, 0};
-            if (left <= 0) return Error{ErrorCode::unavailable, msg("no response within %1 seconds", m_timeout_ms / 1000)};
-            if (::poll(&ready, 1, static_cast<int>(left)) > 0 && PQconsumeInput(raw) != 1) return lost();
-        }
-        Answer next(PQgetResult(raw));
+        auto answer = next_answer(until);
+        if (!answer) return answer;
+        Answer next = std::move(*answer);
         if (!next) break;
         if (PQresultStatus(next.get()) == PGRES_FATAL_ERROR) {
             const char* const state = PQresultErrorField(next.get(), PG_DIAG_SQLSTATE);

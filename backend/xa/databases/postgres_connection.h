@@ -2,6 +2,8 @@
 // One connection to a PostgreSQL server. Queries run in read-only transactions and leave no settings behind, because a pool such as
 // PgBouncer gives the same session to the next client.
 #pragma once
+#include <chrono>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -35,6 +37,11 @@ class PostgresConnection {
     Result<> define(const std::string& name, const std::string& text);  // a prepared statement, which stays in the session
     // Runs the statements in one round trip and returns the rows of the last one. It stops at the first error.
     Result<Rows> pipeline(const std::vector<Statement>& statements);
+    // These send a pipeline or a command without waiting. The next call of pipeline() or command(), which must have the same argument,
+    // then only collects the answer, and does not block after receive() has reported success.
+    void send_ahead(const std::vector<Statement>& statements);
+    void send_ahead(const std::string& command);
+    Arrival receive();                                     // It reads what the socket has, and does not block.
     std::size_t completed() const { return m_completed; }  // how many statements of the last pipeline succeeded
     // Whether the server has warned, since the last call, that it cancelled a wait for a synchronous standby. It then reports success.
     bool skipped_replication() { return std::exchange(*m_skipped_replication, false); }
@@ -57,8 +64,9 @@ class PostgresConnection {
     using Answer = std::unique_ptr<pg_result, Clear>;
     PostgresConnection(pg_conn* connection, int timeout_ms) : m_connection(connection), m_timeout_ms(timeout_ms) {}
     static PostgresConnection connect(const Opening& opening, const std::string& database, const std::string& password);  // may have failed
-    Result<Answer> ask(const std::string& query);  // the last answer that has rows, or the last one
-    Result<Answer> collect();                      // the same for what has been sent already
+    Result<Answer> ask(const std::string& query);                             // the last answer that has rows, or the last one
+    Result<Answer> collect();                                                 // the same for what has been sent already
+    Result<Answer> next_answer(std::chrono::steady_clock::time_point until);  // null: the end of a statement's answers
     base::Error lost() const;
 
     std::unique_ptr<bool> m_skipped_replication = std::make_unique<bool>(false);  // libpq keeps its address
@@ -66,6 +74,8 @@ class PostgresConnection {
     int m_timeout_ms;
     std::string m_state;
     std::size_t m_completed = 0;
+    std::optional<bool> m_sent;  // whether sending ahead has succeeded
+    std::deque<Answer> m_received;
 };
 
 }  // namespace indoubt::databases

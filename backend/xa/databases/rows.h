@@ -25,4 +25,7 @@ Number number(const Row& row, std::size_t column) {
     return value;
 }
 
+// The answer to statements that were sent without waiting.
+enum class Arrival : std::uint8_t { waiting, succeeded, failed };
+
 }  // namespace indoubt::databases

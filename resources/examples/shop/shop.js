@@ -57,7 +57,7 @@ const followUp = (type) => (idempotencyKey, follows, minor) => submit({ idempote
 // A payment counts only if it has the payee and the amount that the shop asked for, because all users' tokens share their keys.
 async function refresh(idempotencyKey) {
   const requests = fileOf("requests", idempotencyKey);
-  const page = await payments.getPayment({ idempotencyKey }, timeout());
+  const page = await payments.getPayment({ idempotencyKey, statusOnly: true }, timeout());
   const { payment } = page.payment;
   if (fs.existsSync(requests))
     store("orders", idempotencyKey, `${idempotencyKey} ${read(requests).split("\n").includes(termsOf(payment)) ? stateOf(page) : "foreign"}`);

@@ -18,7 +18,7 @@ from support.connect import post
 METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
-        ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople ListApplications GetPositions CompareStore ReadFeed ListSubscriptions
+        ListRules TryRule ListAccounts GetAccountHistory GetStatement ReadBooks ListDifferences KeepTrace ListPeople ListApplications GetPositions CompareStore ReadFeed ListSubscriptions
         GetRecovery ListRequests Examine GetSharing PreviewClosing QuotePayoff ListEvents GetRequestHealth""",
     "act|resolve": "Order ResolvePayment ClosePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
@@ -41,7 +41,7 @@ PAYMENT_ACTIONS = {
     "act|resolve|approve": "DECLINE",
 }
 NODE_ACTIONS = {"act": "UNSPECIFIED START STOP CRASH RESTART PAUSE RESUME KILL_HOST DRAIN", "administer": "ACCEPT_LOSS"}
-STREAMS = "Watch Pay ExportTransactions ReadMoment ListCauses TryRule ReadFeed DownloadBackup"
+STREAMS = "Watch Pay ExportTransactions ReadBooks ReadMoment ListCauses TryRule ReadFeed DownloadBackup"
 LOAN = {"payment": {"recurrence": {"loan": {"principal_minor": 100}}}}
 USERS = ["look", "resolve", "submit", "accounts", "publish", "act", "approve", "administer", "submit,accounts", "resolve,submit,accounts,publish,approve,administer"]
 

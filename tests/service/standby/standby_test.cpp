@@ -94,7 +94,7 @@ class StandbyTest : public QObject {
     void every_method_is_local_or_forwarded() {
         const auto local = QString(
                                "GetInfo Watch GetClock ListParked ListTransactions ExportTransactions ResolveReference GetTransaction "
-                               "GetPayment ListEvents GetStatement ListDifferences "
+                               "GetPayment ListEvents GetStatement ReadBooks ListDifferences "
                                "GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults "
                                "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions GetSharing "
                                "ListApplications")

@@ -56,6 +56,7 @@ class Gateway final : public RoutingHost {
     }
 
     Past past_payment(const base::Xid& xid, bool wait) override;
+    base::Result<std::int64_t> await_records() override { return sync_mirrors(); }
     Past past_account(base::NodeId node, const std::string& account, std::size_t most, std::uint64_t below) override;
     base::Result<std::vector<std::string>> banks_named(base::NodeId node, const std::string& account) override;
     base::Result<std::vector<events::EarlierPayment>> paid_like(base::NodeId payer, std::span<const events::Likeness> rows) override;

@@ -33,6 +33,7 @@ void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
     ++folded;
     const std::int64_t newest = last.hlc;
     last = std::max(last, events::position(event));
+    payments.set_newest(last.hlc);
     if (event.hlc / 1'000'000'000 > newest / 1'000'000'000 && newest != 0) flow.roll_over(event.hlc / 1'000'000'000, payments.in_doubt_since());
     flow.count_event(event.hlc);
     if (turned_away(event) != 0) return;  // no sign of life: its node was away
@@ -59,7 +60,10 @@ void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
     const bool new_term = event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::raft_term;
     if (new_term) nodes.observe(event.node).term_hlc = event.hlc;
     if (!event.xid.empty()) {
-        if (const Slot slot = payments.find(event.xid); slot != TransactionTable::none) lifecycle.end_if_abandoned(slot, event.hlc);
+        if (const Slot slot = payments.find(event.xid); slot != TransactionTable::none) {
+            payments.update_indexes(slot);
+            lifecycle.end_if_abandoned(slot, event.hlc);
+        }
     } else if (new_term || event.kind == events::EventKind::restart || event.kind == events::EventKind::elect || event.topic() == events::NoteTopic::reachable) {
         for (const Slot slot : payments.open_slots()) lifecycle.end_if_abandoned(slot, last.hlc);
     }

@@ -218,13 +218,14 @@ std::optional<AccountRow> AccountTable::find(NodeId node, std::string_view accou
     return row_at(slot);
 }
 
-std::vector<Posting> AccountTable::postings(NodeId node, std::string_view account) const {
+std::vector<Posting> AccountTable::postings(NodeId node, std::string_view account, std::size_t newest) const {
     std::vector<Posting> all;
     const std::uint64_t slot = slot_of(node, account);
     if (slot == CowIndex::none) return all;
     const auto& seen = m_activity[slot].postings;
-    all.reserve(seen.size());
-    for (std::size_t i = 0; i < seen.size(); ++i) all.push_back(seen[i]);
+    newest = std::min(newest, seen.size());
+    all.reserve(newest);
+    for (std::size_t i = seen.size() - newest; i < seen.size(); ++i) all.push_back(seen[i]);
     return all;
 }
 

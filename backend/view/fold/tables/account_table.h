@@ -39,7 +39,7 @@ class AccountTable {
     void forget(NodeId node, std::string_view account, const Xid& xid);
 
     std::optional<AccountRow> find(NodeId node, std::string_view account) const;
-    std::vector<Posting> postings(NodeId node, std::string_view account) const;
+    std::vector<Posting> postings(NodeId node, std::string_view account, std::size_t newest) const;
     std::optional<std::int64_t> balance_at(NodeId node, std::string_view account, std::int64_t hlc) const;
     // By node and number, behind the one named, until `visit` says false.
     void visit(NodeId node, std::string_view after, const std::function<bool(const AccountRow&)>& visit) const;

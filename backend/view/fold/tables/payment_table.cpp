@@ -34,6 +34,8 @@ std::vector<Slot> PaymentTable::open_slots() const {
 }
 
 void PaymentTable::reclassify(Transaction& tx, Slot slot, bool was_open) {
+    update_indexes(slot);
+    if (!tx.open() && !get(slot)->seen.begin) mark(slot);
     if (!tx.open() && is_among(m_handed_over, slot)) {
         keep_among(m_handed_over, slot, false);
         if (tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
@@ -81,8 +83,7 @@ void PaymentTable::drop(AccountTable& accounts, Slot slot) {
         for (const auto& leg : tx.payment->legs)
             if (leg.moves_money()) accounts.forget(leg.node, leg.name(), tx.xid);
     omit(tx.changed_hlc());
-    erase(slot);
-    ++m_dropped;
+    remove(slot);
 }
 
 void PaymentTable::drop_fragments(AccountTable& accounts, std::int64_t until_hlc) {
@@ -112,8 +113,7 @@ void PaymentTable::drop_unlogged(const NodeRow& coordinator) {
 
 void PaymentTable::drop_open(Slot slot) {
     std::erase(m_open, slot);
-    erase(slot);
-    ++m_dropped;
+    remove(slot);
 }
 
 void PaymentTable::set_handed_over(Slot slot, bool handed_over) { keep_among(m_handed_over, slot, handed_over); }

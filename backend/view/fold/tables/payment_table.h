@@ -2,6 +2,7 @@
 // The payments in the view, with the lists that decide how long each one is retained.
 #pragma once
 #include <algorithm>
+#include <string_view>
 #include <vector>
 
 #include "view/fold/tables/account_table.h"
@@ -14,7 +15,7 @@ using Slot = std::uint64_t;
 class PaymentTable : private TransactionTable {
   public:
     using TransactionTable::at, TransactionTable::edit, TransactionTable::find, TransactionTable::get, TransactionTable::index_of,
-        TransactionTable::none, TransactionTable::size;
+        TransactionTable::none, TransactionTable::set_newest, TransactionTable::size;
 
     Slot find_or_add(const Xid& xid, std::int64_t hlc);
     // Updates the lists after the payment's state has been derived.
@@ -29,7 +30,12 @@ class PaymentTable : private TransactionTable {
     void drop_open(Slot slot);  // The payment must hold no money and wait for no lock.
     void set_retained_max(std::size_t count) { m_retained_max = count; }
 
-    // Both lists are in ascending order.
+    void update_indexes(Slot slot);  // Call it whenever the payment's content may have changed.
+    // These searches are those of View, and all lists are in ascending order.
+    std::vector<Slot> with_key(std::string_view key) const;
+    std::vector<Slot> like(const events::Payment& payment) const;
+    std::vector<Slot> changed_since(std::int64_t hlc) const;
+
     std::vector<Slot> open_slots() const;
     const std::vector<Slot>& forced() const { return m_forced; }  // A heuristic branch has not been forgotten yet.
     std::int64_t in_doubt_since() const;                          // Of the oldest payment in doubt; 0 if there is none.
@@ -39,11 +45,13 @@ class PaymentTable : private TransactionTable {
 
   private:
     void drop(AccountTable& accounts, Slot slot);
+    void remove(Slot slot);
 
     static constexpr Slot gone = Slot{1} << 63;  // Marks closed entries of m_open, which are removed in batches.
 
     std::vector<Slot> m_open, m_forced, m_handed_over;
     std::size_t m_open_gone = 0;
+    CowIndex m_by_key;                // by a payment's own key, and by the key that it follows
     CowDeque<Slot, 1024> m_finished;  // Candidates for eviction, in the order in which they finished.
     std::size_t m_retained_max = 200000;
     std::uint64_t m_dropped = 0;

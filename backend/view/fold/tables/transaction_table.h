@@ -29,6 +29,7 @@ struct OpenInquiry {
 struct FoldedTransaction : Transaction {
     std::shared_ptr<const std::vector<Said>> said;  // in the order of time (fold_orders.cpp); null: nothing
     SeenRecords seen;
+    PaymentPtr indexed;                             // `payment` as the indexes know it
     bool only_submitted = false;                    // its submission is the only event so far
     // For blocking_facts.h. All are empty for an undisturbed payment with one coordinator.
     std::vector<OpenInquiry> inquiries;
@@ -50,7 +51,24 @@ class TransactionTable {
         const std::size_t place = place_of(slot);
         return place < m_chunks.size() && m_chunks[place].rows->at(slot % chunk_rows) != nullptr;
     }
-    FoldedTransaction& edit(std::uint64_t slot) { return own(own(m_chunks[place_of(slot)].rows)[slot % chunk_rows]); }
+    FoldedTransaction& edit(std::uint64_t slot) {
+        Chunk& chunk = m_chunks[place_of(slot)];
+        chunk.edited_hlc = m_newest_hlc;
+        return own(own(chunk.rows)[slot % chunk_rows]);
+    }
+
+    // Each chunk has a summary, so that a search can skip it, or need not read its payments.
+    void set_newest(std::int64_t hlc) { m_newest_hlc = hlc; }  // No edit gives a payment a later time.
+    void mark(std::uint64_t slot) { m_chunks[place_of(slot)].marked = true; }
+    void set_tag(std::uint64_t slot, std::uint32_t tag) { own(m_chunks[place_of(slot)].rows).tags[slot % chunk_rows] = tag; }
+    // At least the payments that were edited after `hlc` or were marked, in ascending order.
+    std::vector<std::uint64_t> edited_or_marked(std::int64_t hlc) const {
+        return slots_where([hlc](const Chunk& chunk) { return chunk.marked || chunk.edited_hlc > hlc; }, [](std::uint32_t) { return true; });
+    }
+    template <class Fits>
+    std::vector<std::uint64_t> tagged(const Fits& fits) const {
+        return slots_where([](const Chunk&) { return true; }, fits);
+    }
 
     std::uint64_t append(const Xid& xid) {
         if (m_next % chunk_rows == 0 || m_chunks.empty()) m_chunks.push_back({m_next / chunk_rows, 0, m_size, std::make_shared<Rows>()});
@@ -93,13 +111,30 @@ class TransactionTable {
 
   private:
     static constexpr std::size_t chunk_rows = 128;
-    using Rows = std::array<std::shared_ptr<FoldedTransaction>, chunk_rows>;
+    struct Rows : std::array<std::shared_ptr<FoldedTransaction>, chunk_rows> {
+        std::array<std::uint32_t, chunk_rows> tags{};
+    };
     struct Chunk {
         std::uint64_t number;      // slot / chunk_rows
         std::size_t alive;
         std::size_t first_index;   // rows in the chunks before
         std::shared_ptr<Rows> rows;
+        std::int64_t edited_hlc = 0;
+        bool marked = false;
     };
+    template <class ChunkFits, class TagFits>
+    std::vector<std::uint64_t> slots_where(const ChunkFits& chunk_fits, const TagFits& tag_fits) const {
+        std::vector<std::uint64_t> slots;
+        for (const Chunk& chunk : m_chunks) {
+            if (!chunk_fits(chunk)) continue;
+            const Rows& rows = *chunk.rows;
+            unsigned fitting = 0;
+            for (const std::uint32_t tag : rows.tags) fitting += tag_fits(tag) ? 1 : 0;  // The compiler vectorises this.
+            for (std::size_t i = 0; fitting > 0 && i < chunk_rows; ++i)
+                if (tag_fits(rows.tags[i]) && rows[i]) slots.push_back(chunk.number * chunk_rows + i);
+        }
+        return slots;
+    }
     std::size_t place_of(std::uint64_t slot) const {
         const std::uint64_t number = slot / chunk_rows;
         // Chunks are dense but for the few that have emptied: the guess from the end is nearly always right.
@@ -115,6 +150,7 @@ class TransactionTable {
     CowIndex m_index;
     std::uint64_t m_next = 0;
     std::size_t m_size = 0;
+    std::int64_t m_newest_hlc = 0;
 };
 
 }  // namespace indoubt::view
