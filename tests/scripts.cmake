@@ -16,6 +16,7 @@ indoubt_script(admission.hosts payments/admission/admission_test.py ${bin} hosts
 foreach(part trades margin)
   indoubt_script(securities.${part} payments/securities/${part}_test.py ${bin})
 endforeach()
+indoubt_script(payments.lookups payments/lookups_test.py ${bin} LABELS long)
 indoubt_script(files.tables payments/files/tables_test.py ${bin} LABELS long)
 indoubt_script(mapping.import payments/mapping/mapping_test.py ${bin})
 indoubt_script(doubts.table payments/doubts/doubts_test.py ${bin})
@@ -239,6 +240,7 @@ indoubt_script(model.forced_results.all ${results} SHORTER --sample 12 LABELS ni
 indoubt_script(model.day_report_test model/day_report_test.py ${bin})
 indoubt_script(model.day_report_raft_test model/day_report_test.py ${bin} --protocol raft-2pc LABELS nightly)
 indoubt_script(bench.history_bench_test bench/history/history_bench_test.py ${bin} LABELS bench)
+indoubt_script(bench.reading bench/history/reading_bench_test.py ${bin} LABELS bench)
 
 # Damaged files, restores and sick hosts.
 indoubt_script(cli.short_xids_in_lists cli/short_xids_in_lists_test.py ${bin})

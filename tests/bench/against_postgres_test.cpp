@@ -196,7 +196,7 @@ class AgainstPostgresTest : public QObject {
         const Daemon user(QStringList{"--version"});
 
         std::vector<double> ratios;
-        for (int round = 1; round <= 5; ++round) {
+        for (int round = 0; round < as_requested({.rounds = 5}).rounds; ++round) {
             QByteArray problem;
             const TransferLoad ours = indoubt_transfers(user, clients, 5, problem, external);
             QVERIFY2(problem.isEmpty(), problem);
@@ -216,7 +216,7 @@ class AgainstPostgresTest : public QObject {
             ratios.push_back(100 * ours.per_second / theirs.per_second);
         }
         std::ranges::sort(ratios);
-        fmt::print("Indoubt reaches {:.0f} % of the plain client's rate (median; {:.0f} to {:.0f} %)\n", ratios[2], ratios.front(), ratios.back());
+        fmt::print("Indoubt reaches {:.0f} % of the plain client's rate (median; {:.0f} to {:.0f} %)\n", ratios[ratios.size() / 2], ratios.front(), ratios.back());
     }
 };
 INDOUBT_TEST(AgainstPostgresTest);

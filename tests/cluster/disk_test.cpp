@@ -128,7 +128,7 @@ class DiskTest : public QObject {
         QVERIFY(live.until(unknown->xid, [](const view::Transaction& t) { return !t.open(); }, 12000));
         const std::int64_t posted = live.posted("DE37900000010000471108");
         QVERIFY(posted == 248000 || posted == 236000);
-        QCOMPARE(live.client().history("DE37900000010000471108", 0)->account.held_minor, 0);
+        QCOMPARE(live.client().history("DE37900000010000471108")->account.held_minor, 0);
     }
 
     void a_directory_that_is_a_file_read_only_or_damaged_is_refused_in_words() {

@@ -323,7 +323,7 @@ class LostTest : public QObject {
         QVERIFY(live.client().accept_loss(NodeId::of("B"), "the disk is gone, and there is no copy", "Ana").ok());
         QTRY_COMPARE_WITH_TIMEOUT(live.posted(tests::shop_account), 2 * 11940, patient_ms);
         // No payment has touched this one, so no other log knows of it.
-        const auto untouched = live.client().history("LU449990000000471300", 0);
+        const auto untouched = live.client().history("LU449990000000471300");
         QVERIFY(untouched.ok() && untouched->account.unopened);
         QCOMPARE(untouched->account.posted_minor, 0);
         QVERIFY(live.client()

@@ -3,6 +3,7 @@
 #include "service/hub/history.h"
 
 #include <random>
+#include <utility>
 
 #include "support/test_main.h"
 
@@ -13,6 +14,9 @@ namespace {
 
 class Notes {
   public:
+    // Every thousandth event belongs to one payment that is stuck.
+    static base::Xid xid_of(std::uint64_t seq) { return {base::NodeId::of("T"), 1, seq % 1000 == 0 ? 1 : 2 + seq / 7}; }
+
     // One batch with the given number of events, each with a text.
     std::vector<operators::BatchPtr> batch(std::uint64_t first, std::size_t count) {
         std::vector<events::Event> list(count);
@@ -25,6 +29,7 @@ class Notes {
             event.seq = ++m_seq;
             event.hlc = event.at_ns = static_cast<std::int64_t>(m_seq);
             event.kind = events::EventKind::note;
+            event.xid = xid_of(m_seq);
             event.payload = std::shared_ptr<const events::Note>(std::move(note));
             pointers.push_back(&event);
         }
@@ -61,6 +66,24 @@ class HistoryRoomTest : public QObject {
             }
         QVERIFY2(most < bytes_max * 3 / 2, qPrintable(QString::number(most)));
         QVERIFY(history.bytes() > bytes_max / 2);
+    }
+
+    void the_events_of_a_payment_are_those_that_a_scan_finds() {
+        Notes notes;
+        History history(1u << 20, bytes_max);
+        for (std::size_t round = 0; round < 200; ++round) {
+            const History before = history;
+            notes.add_to(history, round % 10 == 0 ? 3000 : 1 + round);
+            for (const History* searched : {&before, &std::as_const(history)})
+                for (const std::uint64_t seq : {std::uint64_t{1000}, searched->first(), searched->first() + 5001, searched->next() - 1}) {
+                    std::vector<std::uint64_t> expected, found;
+                    for (std::uint64_t one = searched->first() + 1; one <= searched->next(); ++one)
+                        if (Notes::xid_of(one) == Notes::xid_of(seq)) expected.push_back(one);
+                    for (const events::Event& event : searched->of(Notes::xid_of(seq))) found.push_back(event.seq);
+                    QCOMPARE(found, expected);
+                }
+        }
+        QVERIFY(history.first() > 20'000);
     }
 
     void a_lowered_limit_is_applied() {

@@ -21,6 +21,7 @@
 #include "service/log_host.h"
 #include "support/test_main.h"
 #include "verify/simulation/seed.h"
+#include "view/queries/same_payer.h"
 
 using namespace indoubt;
 
@@ -219,6 +220,65 @@ class PaymentHistoryTest : public QObject {
         }
         QVERIFY2(wrong.isEmpty(), qPrintable(QString("%1 differ:\n").arg(wrong.size()) + wrong.mid(0, 4).join('\n')));
         QVERIFY(aborted > 0 && committed > 0);
+    }
+
+    void the_file_finds_each_repetition_that_a_scan_finds() {
+        using namespace payment_history_test;
+        std::size_t others = 0;
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            const std::vector<Event> trace = simulated(seed);
+            tests::LogHost host(trace);
+            host.tell(trace);
+            host.now = trace.back().hlc + 1;
+            const QTemporaryDir directory;
+            const std::string path = directory.filePath("followed").toStdString();
+            RowFollower follower(host, path);
+            QVERIFY(follow(follower, 7));
+            const Rows rows = rows_of(path);
+            const auto connections = std::make_shared<read_model::Snapshot::Connections>();
+            for (const auto& [xid, row] : rows) {
+                if (!row->payment) continue;
+                const view::Rows like = read_model::Snapshot::open(path, {}, connections).value().like(*row->payment, 1000).value();
+                for (const auto& [other_xid, other] : rows) {
+                    QVERIFY(!view::repeats(*row, *other) || std::ranges::contains(like, other_xid, &view::Transaction::xid));
+                    others += std::ranges::contains(like, other_xid, &view::Transaction::xid) ? 0 : 1;
+                }
+            }
+        }
+        QVERIFY(others > 0);
+    }
+
+    void a_look_up_by_key_answers_only_if_nothing_can_be_missing() {
+        using namespace payment_history_test;
+        Ledger host;
+        const auto found = [&](std::uint64_t number) -> QString {
+            auto keys = host.history().read_keys();
+            const auto rows = keys ? keys->related("INV-" + std::to_string(number)) : base::unavailable({});
+            if (!rows) return "no answer";
+            return rows->size() == 1 ? QString::fromStdString("found " + rows->front()->claimed_by).trimmed() : "none";
+        };
+        const auto catch_up = [&] { return host.history().read(PaymentHistory::Needs::actions, {}, patience).value().caught_up(); };
+        host.pay(1, 2);
+        QCOMPARE(found(1), "no answer");  // It is not started.
+        host.history().start();
+        host.pay(3, 5);
+        QVERIFY(catch_up());
+        QCOMPARE(found(1) + ", " + found(5) + ", " + found(6), "found, found, none");
+
+        host.stall(true);
+        host.pay(6, 6);
+        QCOMPARE(found(1) + ", " + found(6), "found, found");  // from the file, and from the view
+        host.claim(1);
+        QCOMPARE(found(1), "no answer");  // The view has only a fragment, without a key.
+        host.stall(false);
+        QVERIFY(catch_up());
+        QTRY_COMPARE_WITH_TIMEOUT(found(1), "found ana", patience);
+
+        host.stall(true);
+        host.pay(7, 12);
+        QCOMPARE(found(7), "no answer");  // It has left the view before the file has it.
+        host.stall(false);
+        QTRY_COMPARE_WITH_TIMEOUT(found(7), "found", patience);
     }
 
     void a_deleted_damaged_or_stale_file_is_rebuilt() {

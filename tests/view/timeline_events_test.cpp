@@ -49,6 +49,19 @@ class TimelineEventsTest : public QObject {
         QVERIFY(model.events.back().kind == EventKind::order);
     }
 
+    void a_standby_that_stores_a_note_gets_no_lane() {
+        Script s;
+        const auto xid = s.xid(1);
+        s.commit(xid, s.payment("INV-1"));
+        const std::size_t lanes = model_of(s.log, xid).lanes.size();
+        auto remark = std::make_shared<events::OperatorNote>();
+        remark->facts.kind = events::NoteKind::remark;
+        events::Note note;
+        note.order = remark;
+        s.note(EventKind::order, base::NodeId::of("T2"), xid, note);
+        QCOMPARE(model_of(s.log, xid).lanes.size(), lanes);
+    }
+
     // From before a cluster restart only the records remain, and the events of their replay.
     void a_lock_is_held_since_its_record_and_not_since_a_restart_read_it() {
         Script s;

@@ -14,6 +14,7 @@ std::vector<view::GivenOrder> account_changes(Context& context, client::Operator
     client::OrderQuestion question;
     question.filter = "account:\"" + base::parts_of(row.account).number + "\"";
     question.limit = std::numeric_limits<std::size_t>::max();
+    question.without_submissions = true;
     auto found = client.orders(question);
     if (!found) {
         context.message("Cannot read the account's change history: " + found.error().message);

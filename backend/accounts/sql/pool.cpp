@@ -14,6 +14,7 @@
 #include "accounts/sql/host_list.h"
 #include "base/duration_text.h"
 #include "base/give_way.h"
+#include "base/turn.h"
 #include "base/utf8.h"
 
 namespace indoubt::sql {
@@ -28,6 +29,10 @@ namespace {
 constexpr auto idle_time_max = 30s;
 constexpr auto attached_time_max = 1s;  // After that, an administrator can end the branch.
 constexpr auto detach_time = 250ms;
+// Under load, the driver looks at its sockets only at intervals. Answers then reach the node together, and share its syncs and messages.
+// The intervals of all pools end at the same moments, so the votes reach the coordinator together too.
+constexpr std::size_t gathered_calls_min = 4;
+constexpr auto gather_time = 2500us;
 constexpr auto deadline_interval = 100ms;
 constexpr auto lock_interval = 200ms;  // InnoDB refreshes its list of transactions only if the list has not been read for 100 ms.
 
@@ -192,11 +197,13 @@ void Pool::drive(Worker& /*self*/, Lock& lock) {
     std::vector<pollfd> sockets;
     while (!m_stopping) {
         sending.swap(m_to_send);
-        const bool sleeps = m_driver_sleeps = sending.empty();
+        const bool gathers = awaited.size() + sending.size() >= gathered_calls_min;
+        const bool sleeps = m_driver_sleeps = sending.empty() && !gathers;
         lock.unlock();
         for (Worker* worker : std::exchange(sending, {}))
             (!is_closed(worker->socket) && worker->session->send_ahead(worker->job->call, m_settings.ids) ? awaited : given_up)
                 .push_back(worker);
+        if (gathers) std::this_thread::sleep_for(gather_time - Clock::now().time_since_epoch() % gather_time);
         sockets.clear();
         for (const Worker* worker : awaited) sockets.push_back({worker->socket, POLLIN, 0});
         sockets.push_back({m_driver_signal, POLLIN, 0});
@@ -211,7 +218,13 @@ void Pool::drive(Worker& /*self*/, Lock& lock) {
         lock.lock();
         m_driver_sleeps = false;
         for (Worker* worker : std::exchange(given_up, {})) end_driving(*worker, false, lock);
+        if (succeeded.empty()) continue;
+        base::Turn turn;  // The node wakes once for all these answers. That counts as a callback.
+        ++m_callbacks;
         for (Worker* worker : std::exchange(succeeded, {})) end_driving(*worker, true, lock);
+        unlocked(lock, [&] { return turn.end(), true; });
+        --m_callbacks;
+        if (m_stopping) m_progress.notify_one();
     }
     awaited.append_range(m_to_send);
     for (Worker* worker : awaited) end_driving(*worker, false, lock);

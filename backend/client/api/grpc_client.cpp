@@ -316,6 +316,7 @@ Result<OrderList> GrpcClient::orders(const OrderQuestion& asked) {
     v1::ListOrdersRequest request;
     request.set_limit(limit);
     request.set_from_hlc(asked.from_hlc);
+    request.set_without_submissions(asked.without_submissions);
     request.set_until_hlc(asked.until_hlc);
     auto done = filtered_pages(&Stub::ListOrders, request, asked.filter, [&](const auto& reply) -> Result<bool> {
         if (auto read = read_all(reply.orders(), list.orders); !read) return read.error();

@@ -24,11 +24,16 @@ Result<base::AccountName> meant_name(OperatorClient& client, const std::string& 
 }
 
 Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node) {
+    const auto info = client.info();
+    return info ? one_account(client, info->shape, text, node) : info.error();
+}
+
+Result<view::AccountRow> one_account(OperatorClient& client, const events::ClusterShape& shape, const std::string& text,
+                                     std::optional<NodeId> node) {
     const auto name = meant_name(client, text, node.value_or(NodeId()));
     if (!name) return name.error();
     const auto& [number, bank] = *name;
-    if (const auto info = client.info();
-        info && (node ? info->shape.has_external_accounts(*node) : view::external_bank(info->shape, bank) != nullptr))
+    if (node ? shape.has_external_accounts(*node) : view::external_bank(shape, bank) != nullptr)
         return base::failed_precondition(msg("this needs the built-in ledger, but %1 is an external account", text));
     auto found = client.accounts_of({number});
     if (!found) return found.error();

@@ -11,5 +11,7 @@ Result<base::AccountName> meant_name(OperatorClient& client, const std::string& 
 
 // The account that a person means by this number, alias or NUMBER@BANK. Errors: NOT_FOUND; INVALID_ARGUMENT if several fit.
 Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node);
+Result<view::AccountRow> one_account(OperatorClient& client, const events::ClusterShape& shape, const std::string& text,
+                                     std::optional<NodeId> node);  // It saves a call.
 
 }  // namespace indoubt::client

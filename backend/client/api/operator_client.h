@@ -134,7 +134,7 @@ class OperatorClient {
 
     virtual Result<AccountList> accounts(const std::string& filter, std::size_t limit, std::int64_t at_hlc = 0) = 0;  // at_hlc: fills at_minor
     virtual Result<AccountList> accounts_of(const std::vector<std::string>& numbers) = 0;  // of whatever bank; base/account_number.h
-    virtual Result<AccountHistory> history(const std::string& account, std::size_t newest) = 0;  // at most so many postings; 0: all
+    virtual Result<AccountHistory> history(const std::string& account, std::size_t newest = 0) = 0;  // at most so many postings; 0: all
     virtual StatementCalls statement_calls();
     // A page of it from its participant's log, back to the first booking: the last ones before this time.
     virtual Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) = 0;

@@ -123,6 +123,7 @@ struct OrderQuestion {
     std::string filter;                        // the filter language; terms about a payment ask for that of the order
     std::size_t limit = 1000;                  // the newest so many
     std::int64_t from_hlc = 0, until_hlc = 0;  // not before the first, and before the second
+    bool without_submissions = false;          // as in ListOrdersRequest
 };
 struct OrderList {
     std::vector<view::GivenOrder> orders;  // newest first

@@ -191,7 +191,7 @@ class Forecaster {
     // Today's debits give an upper bound. Only if the file could reach the limit are they looked up one by one, because a debit does not
     // count if it is exempt or was made before the limit was set.
     void find_spent(base::NodeId node, ForecastAccount& account) {
-        const auto history = m_client.history(account.name, 0);
+        const auto history = m_client.history(account.name);
         const auto is_today = [this](std::int64_t hlc) { return date_of_ns(hlc) >= m_today; };
         const bool found = history && history->account.node == node;
         if (!found || (!history->complete && (history->account.known_hlc == 0 || is_today(history->account.known_hlc))))

@@ -13,9 +13,9 @@
 namespace indoubt::securities {
 
 view::FindAccount account_finder(client::OperatorClient& client) {
-    return [&client, known = std::map<std::string, Result<view::AccountRow>>()](const events::Party& party) mutable {
+    return [&client, info = client.info(), known = std::map<std::string, Result<view::AccountRow>>()](const events::Party& party) mutable {
         const std::string name = events::account_name(party.account, party.bic);
-        if (!known.contains(name)) known.emplace(name, client::one_account(client, name, {}));
+        if (!known.contains(name)) known.emplace(name, info ? client::one_account(client, info->shape, name, {}) : info.error());
         return known.at(name);
     };
 }

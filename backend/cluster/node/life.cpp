@@ -181,7 +181,9 @@ base::Result<> Life::connect_accounts() {
     settings.address = std::ranges::find(core.shape->members, core.self, &events::ClusterShape::Member::node)->accounts;
     settings.ids = {core.shape->tag(), core.self};
     settings.lock_timeout_ms = core.lock_timeout_ms;
-    settings.answered = [this](ports::AccountsAnswer answer) { post(std::move(answer)); };  // post() ignores the mailbox's bound
+    settings.answered = [this](ports::AccountsAnswer answer) {  // It ignores the mailbox's bound.
+        if (m_mailbox.push_quietly(Input(runtime::DriverInput(std::move(answer))))) base::Turn::at_end(this, [this] { m_mailbox.wake(); });
+    };
     settings.waiting = [this](ports::AccountsWait wait) { post(std::move(wait)); };
     using Access = GuardedAccounts::Access;
     const Access access = *original ? Access::full : m_settings.attach_accounts ? Access::attaching : Access::none;

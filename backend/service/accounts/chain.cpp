@@ -268,10 +268,12 @@ Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::Accou
     });
     // Without reserved money, only an authorisation that is not booked yet can be open, and the hub has it.
     if (!any_reserved) {
-        view::Rows all;
-        for (std::size_t i = 0; i < seen.size(); ++i)
-            if (const view::Transaction& one = seen.at(i); one.payment && authorises(*one.payment)) all.push_back(seen.find(one.xid));
-        return open_among(host, attempts_among(std::move(all), authorises), from_ns, account.node);
+        view::Rows unfinished;
+        for (const auto& xids : {seen.open_transactions(), seen.forced_transactions()})
+            for (const Xid& xid : xids) unfinished.push_back(seen.find(xid));
+        std::ranges::sort(unfinished, {}, [&](const view::TransactionPtr& one) { return seen.index_of(one->xid); });
+        unfinished.erase(std::ranges::unique(unfinished).begin(), unfinished.end());
+        return open_among(host, attempts_among(std::move(unfinished), authorises), from_ns, account.node);
     }
     auto found = in_the_history(host, view::with_account(base::parts_of(account.account).number).with(reserving_filter()), authorises,
                                 {account.node});

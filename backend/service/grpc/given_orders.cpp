@@ -12,7 +12,7 @@ namespace indoubt::operators {
 grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply,
                          const std::function<bool()>& cancelled) {
     constexpr auto page_time_max = std::chrono::milliseconds(1500);  // then the page is sent, and the client continues
-    AuditQuery query{{.from_hlc = request.from_hlc()}, request.filter()};
+    AuditQuery query{{.from_hlc = request.from_hlc(), .submissions = !request.without_submissions()}, request.filter()};
     if (request.until_hlc() != 0) query.range.before.hlc = request.until_hlc();
     if (!request.page_token().empty()) {
         const auto delivered = PageToken(request.page_token()).position();

@@ -111,7 +111,7 @@ struct ExactMatches {
     std::vector<view::TransactionPtr> payments;  // newest first
     Result<> searched = base::Ok{};              // an error: matches may be missing
     bool timed_out = false;
-    bool in_memory = false;  // a match is in memory, so every newer one is too
+    bool in_memory = false;  // After an error: a match is in memory, so every newer one is too
 };
 
 // The payments whose whole key or reference is `text`. The letter case of a reference counts only where it tells payments apart.
@@ -120,20 +120,24 @@ ExactMatches exact_matches(Host& host, const std::string& text, const GivenUp& g
     auto& payments = found.payments;
     const auto fits = [&](const view::Transaction& one) { return one.payment && has_name(*one.payment, text, equal_but_for_case); };
     const auto same_case = [&](const view::TransactionPtr& one) { return has_name(*one->payment, text, std::equal_to<>()); };
-    const view::View seen = host.hub().snapshot();
-    for (std::size_t i = seen.size(); i-- > 0;)
-        if (const auto& one = seen.at(i); (payments.size() < exact_matches_max || one.open() || one.forced_open()) && fits(one))
-            payments.push_back(seen.find(one.xid));
-    found.in_memory = !payments.empty();
-    std::set<Xid> known;
-    for (const auto& one : payments) known.insert(one->xid);
     const GivenUp late = with_time_limit(host, given_up);
     found.searched = search_history(host, view::with_reference(text), late, [&](view::TransactionPtr one) {
-        if (payments.size() >= exact_matches_max) return false;
-        if (fits(*one) && !known.contains(one->xid)) payments.push_back(std::move(one));
-        return true;
+        if (fits(*one)) payments.push_back(std::move(one));
+        return payments.size() < exact_matches_max;
     });
     found.timed_out = !found.searched && late();
+    if (!found.searched || payments.size() >= exact_matches_max) {  // The view may have a match that was missed.
+        std::set<Xid> known;
+        for (const auto& one : payments) known.insert(one->xid);
+        const view::View seen = host.hub().snapshot();
+        for (std::size_t i = seen.size(); i-- > 0;) {
+            const auto& one = seen.at(i);
+            if (!fits(one)) continue;
+            found.in_memory = true;
+            if ((payments.size() < exact_matches_max || one.open() || one.forced_open()) && !known.contains(one.xid))
+                payments.push_back(seen.find(one.xid));
+        }
+    }
     const auto keep_if_any = [&](const auto& wanted) {
         if (std::ranges::any_of(payments, wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
     };

@@ -53,8 +53,10 @@ Result<std::set<ActionPlace>> imports_with_quoted_rows(HistoryReading& reading, 
 
 class AuditReader {
   public:
-    AuditReader(Host& host, HistoryReading& reading, const view::OrderFilter& filter)
-        : m_host(host), m_reading(reading), m_filter(filter), m_context{&reading.view(), host.now_ns(), base::business_offset, {}} {}
+    AuditReader(Host& host, HistoryReading& reading, const view::OrderFilter& filter, bool searches_imports)
+        : m_host(host), m_reading(reading), m_filter(filter), m_context{&reading.view(), host.now_ns(), base::business_offset, {}} {
+        if (!searches_imports) m_imports.emplace();
+    }
 
     // The action of this record with its result, if it matches.
     std::optional<view::GivenOrder> match(const events::Event& event) {
@@ -126,7 +128,7 @@ Result<std::optional<events::Position>> read_audit(Host& host, HistoryReading& r
     if (!filter) return filter.error();
     std::optional<events::Position> last, paused;
     if (!reading.file()) return paused;
-    AuditReader reader(host, reading, *filter);
+    AuditReader reader(host, reading, *filter, query.range.submissions);
     const auto read = read_model::scan_actions(*reading.file(), query.range, [&](const events::Event& event) {
         if (last && pause && pause()) {
             paused = last;

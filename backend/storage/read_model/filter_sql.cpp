@@ -361,8 +361,11 @@ class FilterCompiler {
 
     SqlCondition texts(const FilterNode& node) {
         std::set<std::string> queries;
+        const bool is_reference = node.field == FilterField::ref || node.field == FilterField::e2e || node.field == FilterField::uetr;
         for (const FilterValue& value : node.values)
-            if (node.field != FilterField::account)
+            if (is_reference && value.from_start && value.to_end)
+                queries.insert(GramQueries::whole_reference(value.needle.text()));
+            else if (node.field != FilterField::account)
                 queries.insert(m_grams.text(value.needle.text()));
             else  // A stored name may lack its bank. For a name without a key, the empty query admits every payment.
                 queries.insert(m_grams.account(value.name.bank.empty() ? value.account : view::account_key(value.name.number)));

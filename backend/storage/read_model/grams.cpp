@@ -17,11 +17,22 @@ namespace {
 constexpr std::size_t gram_bytes = 3;
 constexpr std::size_t query_grams_max = 12;
 
+std::string reference_token(std::string_view spelled) { return 'r' + std::to_string(key_hash(spelled)); }
+
+// A needle that is not in normal form can match bytes of a text that the index has replaced.
+bool is_normal_form(std::string_view spelled) { return base::valid_utf8(spelled) && base::spelled(spelled) == spelled; }
+
 class GramDocument {
   public:
     void token(const std::string& word) { m_tokens += word + ' '; }
     void text(std::string_view written) {
         if (!written.empty()) add(base::spelled(written));
+    }
+    void reference(std::string_view written) {
+        if (written.empty()) return;
+        std::string spelled = base::spelled(written);
+        token(reference_token(spelled));
+        add(std::move(spelled));
     }
     // Both forms that the account matchers read (view/fold/text_match.h). They are nearly always equal.
     void account(std::string_view number) {
@@ -74,8 +85,9 @@ std::string grams_of(const view::Transaction& payment) {
     if (!payment.payment) return document.take();
 
     const events::Payment& content = *payment.payment;
-    for (const events::ReferenceKind& kind : events::reference_kinds) document.text(content.refs.*kind.text);
-    document.text(content.idempotency_key);
+    for (const events::ReferenceKind& kind : events::reference_kinds)
+        kind.text == &events::References::file ? document.text(content.refs.file) : document.reference(content.refs.*kind.text);
+    document.reference(content.idempotency_key);
     document.text(content.follows);
     for (const events::MetadataEntry& entry : content.metadata) document.text(entry.text());
     document.text(content.traceparent);
@@ -99,10 +111,13 @@ std::string grams_of(const view::Transaction& payment) {
 
 std::string GramQueries::account(std::string_view key) { return text(view::lower(key)); }
 
+std::string GramQueries::whole_reference(std::string_view spelled) {
+    return !spelled.empty() && is_normal_form(spelled) ? reference_token(spelled) : std::string();
+}
+
 // Any subset of the trigrams is correct. Common ones are left out, because FTS5 would read their long lists for little gain.
 std::string GramQueries::text(std::string_view spelled) {
-    // A needle that is not in normal form can match bytes of a text that the index has replaced.
-    if (spelled.size() < gram_bytes || !base::valid_utf8(spelled) || base::spelled(spelled) != spelled) return {};
+    if (spelled.size() < gram_bytes || !is_normal_form(spelled)) return {};
     std::vector<std::string> chosen;
     std::string common;
     const std::size_t last = spelled.size() - gram_bytes;

@@ -2,8 +2,8 @@
 // The FTS5 index `grams`: one document per payment. It yields candidates, which the filter then matches exactly. Internal to this library.
 //
 // A document's tokens are the byte trigrams of its texts in normalised spelling, its amounts, both ends of the part of its XID that
-// is unique, hashes of its key and of the key that it follows, and its likeness tokens. FTS5's own trigram tokenizer counts characters, so
-// it could not find a Chinese name of one or two characters.
+// is unique, hashes of its key, of the key that it follows and of its whole references, and its likeness tokens. FTS5's own trigram
+// tokenizer counts characters, so it could not find a Chinese name of one or two characters.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -33,9 +33,10 @@ std::string xid_tail_token(std::string_view digits);
 class GramQueries {
   public:
     explicit GramQueries(storage::Connection& connection) : m_connection(connection) {}
-    // Both return an empty string if the index cannot narrow the search.
+    // They return an empty string if the index cannot narrow the search.
     std::string text(std::string_view spelled);
     std::string account(std::string_view key);
+    static std::string whole_reference(std::string_view spelled);  // a key, or a reference other than the file
 
   private:
     bool is_common(const std::string& token);

@@ -15,6 +15,7 @@ import subprocess
 import sys
 import time
 from dataclasses import dataclass
+from operator import itemgetter
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
@@ -52,8 +53,8 @@ class Site(Daemon):
     def await_rest(self):
         for _ in range(600):
             before = self.processor_s()
-            time.sleep(0.1)
-            if self.processor_s() - before < 0.003:
+            time.sleep(0.05)
+            if self.processor_s() - before < 0.002:
                 return
 
     def measure(self, work):
@@ -121,7 +122,7 @@ def fill(site, payments):
 def readings(site):
     """Yields the name of each case, whether its answer grows with the history, and a function that measures it."""
     numbers = itertools.count(time.time_ns())
-    xid = site.json("payment", "show", "early-0")["id"]
+    xid, started = itemgetter("id", "submitted_at")(site.json("payment", "show", "early-0"))
 
     def refund():
         number = next(numbers)
@@ -140,16 +141,17 @@ def readings(site):
         yield name, False, lambda: site.calls(method, request_of, expected)
     for line in ("status", "alerts", "payment show OLD-7", "payment list --limit 10 --filter ref=OLD-7", "payment list --filter state:failed",
                  "payment requests", "tx list --filter is:open", f"tx show {xid}", f"tx timeline {xid}", f"tx advise {xid}",
-                 f"report payment {xid}", "report confirmation early-0 --for payer", "report day", "report shift", "report list",
-                 "report incident", "audit --limit 10", "account list", "account show SHOP", "account history SHOP --limit 10",
+                 f"report payment {xid}", "report confirmation early-0 --for payer", "report list",
+                 "audit --limit 10", "account list", "account show SHOP", "account history SHOP --limit 10",
                  "account locks", "account close CUST00005 --dry-run --to SHOP", "books trial-balance", "books trial-balance --day yesterday",
                  "scheduled list", "review list", "loan list", "difference list", "settle positions", "recovery show", "doctor",
                  "submit --from CUST00003 --to SHOP --amount 1 --pay-again"):
         yield line.replace(xid, "XID"), "yesterday" in line, lambda: site.command(*line.split(), codes=(0, 1))
-    for line in ("payment list --limit 10", "tx list --limit 10"):  # They count all payments.
-        yield line, True, lambda: site.command(*line.split())
+    # The lists count all payments. A report reads those of each minute that it covers only in part, and all were made in a minute or two.
+    for line in "payment list --limit 10", "tx list --limit 10", "report day", "report shift", f"report incident --since {started}":
+        yield line.replace(started, "START"), True, lambda: site.command(*line.split())
     for line in ("payment list --csv", "account history SHOP", "account statement SHOP --output shop.xml", "reconcile shop.xml --account SHOP --dry-run",
-                 "books journal", "audit --csv", "risk try --default", "alert-rule try --when refused>20%", "alert-rule suggest", "log verify"):
+                 "books journal --output journal.csv", "audit --csv", "risk try --default", "alert-rule try --when refused>20%", "alert-rule suggest", "log verify"):
         yield line, True, lambda: site.command(*line.split())
 
 
@@ -180,7 +182,7 @@ def costs_among(programs, payments, only):
     costs = {}
     with Site(programs) as site:
         fill(site, payments)
-        today = site.json("scheduled", "list")["today"]
+        today = site.json("books", "trial-balance")["day"]
         for place, name in ("in memory", "NEW"), ("restarted", "NEWER"):
             for case, grows, measure in readings(site):
                 if re.search(only, case):

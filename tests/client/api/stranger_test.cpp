@@ -11,6 +11,7 @@
 #include <QTemporaryDir>
 #include <fstream>
 
+#include "cli/process.h"
 #include "client/api/operator_client.h"
 #include "net/security/token.h"
 #include "support/test_main.h"
@@ -21,10 +22,13 @@ namespace {
 
 class Listener {
   public:
-    Listener() : m_socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
+    explicit Listener(std::uint16_t port = 0) : m_socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
         sockaddr_in address{};
         address.sin_family = AF_INET;
         address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+        address.sin_port = htons(port);
+        const int enabled = 1;
+        ::setsockopt(m_socket, SOL_SOCKET, SO_REUSEADDR, &enabled, sizeof enabled);
         socklen_t size = sizeof address;
         m_good = ::bind(m_socket, reinterpret_cast<sockaddr*>(&address), size) == 0 && ::listen(m_socket, 4) == 0 &&
                  ::getsockname(m_socket, reinterpret_cast<sockaddr*>(&address), &size) == 0;
@@ -66,6 +70,23 @@ class StrangerTest : public QObject {
         QCOMPARE(info.error().code, base::ErrorCode::permission_denied);
         QVERIFY2(info.error().message.find("another user") != std::string::npos, info.error().message.c_str());
         QVERIFY(!stranger.called(300));
+    }
+
+    // The check is made once for each connection.
+    void a_stranger_that_replaces_the_daemon_is_noticed() {
+        if (::geteuid() != 0) QSKIP("only root can listen as somebody else");
+        tests::Daemon daemon({"--listen", "127.0.0.1:0"});
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        auto client = client::connect({{daemon.address().toStdString(), daemon.token_file().toStdString()}}).value();
+        QVERIFY(client->info().ok() && client->info().ok());
+        const auto port = daemon.address().section(':', -1).toUShort();
+        daemon.stop();
+        QCOMPARE(client->info().error().code, base::ErrorCode::unavailable);
+        QCOMPARE(::seteuid(65534), 0);
+        const Listener stranger(port);
+        QCOMPARE(::seteuid(0), 0);
+        QVERIFY(stranger.good());
+        QCOMPARE(client->info().error().code, base::ErrorCode::permission_denied);
     }
 
     // On a busy machine, a daemon can need seconds to accept a connection. Load can only lengthen the wait, so a lower bound is safe.

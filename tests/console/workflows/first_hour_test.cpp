@@ -204,7 +204,7 @@ class FirstHourTest : public QObject {
         const auto a = base::NodeId::of("A"), b = base::NodeId::of("B"), t = base::NodeId::of("T");
         QTRY_VERIFY(m_owner->info().ok());
         const std::int64_t before = balance("ACC-1001");
-        const auto held = [&] { return m_owner->history("ACC-1001", 0)->account.held_minor; };
+        const auto held = [&] { return m_owner->history("ACC-1001")->account.held_minor; };
         QVERIFY(m_owner->change_users({view::UserChange::Change::second, {}, {100, base::Currency::of("EUR")}, "Ana", {}, "limit"}).ok());
         QVERIFY(m_owner->node(b, client::NodeAction::stop, "Ana").ok());
         const auto stuck = m_owner->submit(transfer("STUCK", 5000), std::nullopt, client::Wait::none);

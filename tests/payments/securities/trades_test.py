@@ -140,6 +140,17 @@ def a_list_settles_once(bank):
         bank.expect_balances(SETTLED)
 
 
+def a_list_keeps_its_order_where_that_matters(bank):
+    """The securities go back and forth, so each trade needs the one before it. None may have to wait for a retry."""
+    prepare(bank)
+    sides = "PAYER,IN,PAYEE,OUT", "PAYEE,OUT,PAYER,IN"
+    rows = "".join(f"L-{number},2056-01-31,{SAP},150,2,{sides[number % 2]}\n" for number in range(41))
+    (bank.directory / "trades.csv").write_text("id,date,instrument,quantity,price,buyer,buyer_securities,seller,seller_securities\n" + rows)
+    equal([trade["state"] for trade in bank("trade", "import", "trades.csv", "--yes")["trades"]], ["settled"] * 41)
+    bank.expect_balances({"PAYER": 970000, "PAYEE": 30000, "IN": 150, "OUT": 0})
+    equal(bank("tx", "list", "--filter", "state:aborted")["transactions"], [])
+
+
 def the_preview_warns(bank):
     prepare(bank)
 
@@ -230,4 +241,4 @@ def an_exchange_shows_both_currencies(bank):
 if __name__ == "__main__":
     run(__doc__, [the_register, unclear_terms_move_nothing, a_short_trade_is_retried_on_its_date, quantities_are_not_money,
                   controls_apply_to_all_four_accounts, both_legs_are_shown, a_list_settles_once, the_preview_warns, a_bond_is_priced_in_percent,
-                  the_api_and_the_feed, an_exchange_shows_both_currencies])
+                  a_list_keeps_its_order_where_that_matters, the_api_and_the_feed, an_exchange_shows_both_currencies])

@@ -20,6 +20,7 @@ void AccountChanges::show(const view::AccountRow& row) {
     client::OrderQuestion question;
     question.filter = "account:\"" + base::parts_of(row.account).number + "\"";
     question.limit = std::numeric_limits<std::size_t>::max();
+    question.without_submissions = true;
     const auto ask = [question](client::OperatorClient& c) { return c.orders(question); };
     m_context.executor->run(this, {}, ask, [this, line, node = row.node](const base::Result<client::OrderList>& found) {
         if (!found.ok() || m_line != line || m_node != node) return;  // the postings are still shown

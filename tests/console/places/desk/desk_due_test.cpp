@@ -101,10 +101,12 @@ class DeskDueTest : public QObject {
         const auto* list = qobject_cast<desk::QueueModel*>(place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model());
         QTRY_COMPARE(list->belonging(), 1);
         QCOMPARE(list->xidAt(0), xid);
+        place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->setCurrentIndex(list->index(0, 0));
         note(0);  // she was called
         hear();
         place.activate();
         QTRY_COMPARE(list->belonging(), 0);
+        QTRY_COMPARE(place.findChild<QLabel*>(QStringLiteral("deskCount"))->text(), QStringLiteral("0 payments, and 1 that has left"));
         QVERIFY(!due->isVisible());
     }
 

@@ -180,12 +180,13 @@ class DeskManyCalmTest : public QObject {
     void a_result_accounts_for_every_payment() {
         feed::ManyOrders::Results results;
         using batch::End;
-        for (const End end : {End::done, End::in_part, End::refused, End::refused, End::changed, End::not_known, End::not_tried})
+        for (const End end :
+             {End::done, End::requested, End::in_part, End::refused, End::refused, End::changed, End::not_known, End::not_tried})
             results.push_back({{}, {end, {}}});
         results.push_back({{}, {End::changed, {}, true, events::Outcome::commit}});
-        QCOMPARE(desk::resultText(results, {}),
-                 QStringLiteral("1 of 8 done. 1 had already been paid. 1 partly done. 2 rejected. 1 skipped because the state changed. "
-                                "1 with an unknown result. 1 not attempted."));
+        QCOMPARE(desk::resultText(results, {}), QStringLiteral("1 of 9 done. 1 had already been paid. 1 partly done. 1 sent for approval. "
+                                                               "2 rejected. 1 skipped because the state changed. "
+                                                               "1 with an unknown result. 1 not attempted."));
     }
 
     void finished_payments_share_one_row_with_older_ones() {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares the account page with hand-computed bookings: fees, an exchange, card authorisations and closed cases, also after a restart.
+#include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
@@ -204,6 +205,8 @@ class MoneyAccountPageTest : public QObject {
             QTest::mouseClick(button, Qt::LeftButton);
             const QPointer dialog = m_place->findChild<widgets::DialogFrame*>("freezeAccountDialog");
             QVERIFY(dialog && !dialog->actButton()->isEnabled());
+            const auto gives_reason = [](const QLabel* label) { return label->text().contains("court order 17"); };
+            QTRY_COMPARE(std::ranges::any_of(dialog->findChildren<QLabel*>(), gives_reason), !freeze);
             dialog->findChild<QLineEdit*>("account.reason")->setText("court order 17");
             QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
             QTRY_VERIFY(!dialog);
