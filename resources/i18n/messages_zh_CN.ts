@@ -12804,6 +12804,14 @@
         <translation>%1 既是 %2 上的账户，又是账户 %3 的别名；请删除该别名，或注销另一个账户：%4</translation>
     </message>
     <message>
+        <source>the log of node %1 cannot be read now</source>
+        <translation>现在无法读取节点 %1 的日志</translation>
+    </message>
+    <message>
+        <source>the days must have the form YYYY-MM-DD, and the first must not be after the last</source>
+        <translation>日期格式必须为 YYYY-MM-DD，且起始日不得晚于结束日</translation>
+    </message>
+    <message>
         <source>%1 is not a valid follow-up of a payment of type %2</source>
         <translation>%1 不能作为 %2 类型支付的后续支付</translation>
     </message>
@@ -12930,10 +12938,6 @@
     <message>
         <source>node %1 has not yet opened its account %1/%2; try again</source>
         <translation>节点 %1 尚未开立账户 %1/%2；请重试</translation>
-    </message>
-    <message>
-        <source>the days must have the form YYYY-MM-DD, and the first must not be after the last</source>
-        <translation>日期格式必须为 YYYY-MM-DD，且起始日不得晚于结束日</translation>
     </message>
     <message>
         <source>the service is behind in processing events; try again</source>
@@ -14868,10 +14872,6 @@
         <translation>此网关无法更新用户及其他设置：%1</translation>
     </message>
     <message>
-        <source>the log of node %1 cannot be read now</source>
-        <translation>现在无法读取节点 %1 的日志</translation>
-    </message>
-    <message>
         <source>wait: %1 is not a known value</source>
         <translation>wait：%1 不是已知的值</translation>
     </message>
@@ -15124,6 +15124,10 @@
         <translation>部分运行日志已丢失，可能缺少停机、故障和拒绝记录</translation>
     </message>
     <message>
+        <source>the history has not caught up with the logs yet</source>
+        <translation>历史记录尚未追上日志</translation>
+    </message>
+    <message>
         <source>record %1 of node %2 is damaged and was skipped</source>
         <translation>节点 %2 的记录 %1 已损坏，已跳过</translation>
     </message>
@@ -15176,10 +15180,6 @@
         <translation>无法写入历史记录（%1）</translation>
     </message>
     <message>
-        <source>the history has not caught up with the logs yet</source>
-        <translation>历史记录尚未追上日志</translation>
-    </message>
-    <message>
         <source>the history does not match the logs</source>
         <translation>历史记录与日志不一致</translation>
     </message>
@@ -15220,12 +15220,12 @@
         <translation>无法读取节点 %2 的第 %1 条记录</translation>
     </message>
     <message>
-        <source>'%1' matches more than one payment; use one of their keys: %2</source>
-        <translation>“%1”匹配多笔支付；请使用其中一个幂等键：%2</translation>
-    </message>
-    <message>
         <source>no known attempt has paid "%1"</source>
         <translation>已知的尝试均未支付“%1”</translation>
+    </message>
+    <message>
+        <source>'%1' matches more than one payment; use one of their keys: %2</source>
+        <translation>“%1”匹配多笔支付；请使用其中一个幂等键：%2</translation>
     </message>
     <message>
         <source>%1: has %2 bytes; the limit is %3</source>

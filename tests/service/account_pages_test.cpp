@@ -56,7 +56,7 @@ class AccountPagesTest : public QObject {
         row.currency = base::Currency::of("EUR");
         row.posted_minor = 248000 + paid;
         std::vector<view::Posting> postings;
-        operators::complete_history(host, row, postings);
+        operators::complete_history(host, row, postings, view::View::npos);
         QCOMPARE(row.opening_minor, 248000);
         QCOMPARE(postings.size(), std::size_t{1});
         QCOMPARE(postings[0].amount_minor, paid);

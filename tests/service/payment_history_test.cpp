@@ -272,13 +272,13 @@ class PaymentHistoryTest : public QObject {
         QCOMPARE(found(1), "no answer");  // The view has only a fragment, without a key.
         host.stall(false);
         QVERIFY(catch_up());
-        QTRY_COMPARE_WITH_TIMEOUT(found(1), "found ana", patience);
+        QTRY_COMPARE(found(1), "found ana");
 
         host.stall(true);
         host.pay(7, 12);
         QCOMPARE(found(7), "no answer");  // It has left the view before the file has it.
         host.stall(false);
-        QTRY_COMPARE_WITH_TIMEOUT(found(7), "found", patience);
+        QTRY_COMPARE(found(7), "found");
     }
 
     void a_deleted_damaged_or_stale_file_is_rebuilt() {

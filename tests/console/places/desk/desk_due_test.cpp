@@ -16,6 +16,7 @@
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
+#include "ui/widgets/labels.h"
 
 namespace indoubt::tests {
 
@@ -106,7 +107,7 @@ class DeskDueTest : public QObject {
         hear();
         place.activate();
         QTRY_COMPARE(list->belonging(), 0);
-        QTRY_COMPARE(place.findChild<QLabel*>(QStringLiteral("deskCount"))->text(), QStringLiteral("0 payments, and 1 that has left"));
+        QTRY_COMPARE(place.findChild<widgets::ElidedLabel*>(QStringLiteral("deskCount"))->text(), QStringLiteral("0 payments, and 1 that has left"));
         QVERIFY(!due->isVisible());
     }
 
