@@ -4452,6 +4452,10 @@
         <translation>%1 已按其他数据结算过；如需收付差额，请确认这是一次更正（--correct）</translation>
     </message>
     <message>
+        <source>it was not sent, because earlier payments got no response; repeat the command</source>
+        <translation>由于之前的支付没有收到响应，此项未发送；请重新运行该命令</translation>
+    </message>
+    <message>
         <source>a payment that is not a trade has used the key %1, so this trade has not settled; give it another ID</source>
         <translation>一笔非证券交易的支付已使用键 %1，因此这笔交易尚未交收；请改用其他 ID</translation>
     </message>

@@ -66,6 +66,16 @@ def the_status_is_that_of_the_full_reply(bank):
     assert len(statuses) >= 10, statuses
 
 
+def a_reference_is_found_by_its_own_spelling(bank):
+    references = "INV-Ab", "inv-ab", "Café-É1", "Cafe-E1", "工资-7"
+    for number, reference in enumerate(references):
+        bank("submit", "--from", "PAYER", "--to", "PAYEE", "--amount", number + 1, "--key", f"k{number}", "--reference", reference)
+    for _ in "before a restart", "after it":
+        equal([bank("payment", "show", reference)["key"] for reference in references], [f"k{number}" for number in range(5)])
+        equal([row["key"] for row in bank("payment", "list", "--filter", "ref=CAFE-e1,inv")["payments"]], ["k3", "k2"])
+        bank.restart()
+
+
 def import_many(bank, name, count):
     chance = random.Random(name)
     rows = [f"PAYER,{chance.choice(['PAYEE', 'THIRD', 'NEAR'])},0.{chance.randrange(1, 10):02},EUR,{name}-{number}\n" for number in range(count)]
@@ -126,5 +136,6 @@ def the_newest_postings_end_the_whole_history(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [the_status_is_that_of_the_full_reply, the_books_equal_the_statements_of_all_accounts, the_newest_postings_end_the_whole_history],
+    run(__doc__, [a_reference_is_found_by_its_own_spelling, the_status_is_that_of_the_full_reply,
+                  the_books_equal_the_statements_of_all_accounts, the_newest_postings_end_the_whole_history],
         "--memory-payments", 12)

@@ -130,6 +130,10 @@ class SessionTest : public QObject {
             const bool ended_well = stream->Finish().ok();
             QVERIFY(round < 300 ? answers <= 20 : ended_well && answers == 20);  // the last caller stays, and is served as ever
         }
+        // A callback that is dropped still counts its request at the host.
+        service.server.reset();
+        node = {};
+        waiting.clear();
     }
 
     void a_session_that_goes_while_its_stream_breaks_tells_everyone_first() {

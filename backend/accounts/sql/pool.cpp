@@ -31,8 +31,10 @@ constexpr auto attached_time_max = 1s;  // After that, an administrator can end 
 constexpr auto detach_time = 250ms;
 // Under load, the driver looks at its sockets only at intervals. Answers then reach the node together, and share its syncs and messages.
 // The intervals of all pools end at the same moments, so the votes reach the coordinator together too.
-constexpr std::size_t gathered_calls_min = 4;
+// Load shows in simultaneous decisions. Many Prepares may only be waiting for one row, whose turns the intervals would slow down.
+constexpr std::ptrdiff_t gathered_decisions_min = 3;
 constexpr auto gather_time = 2500us;
+constexpr auto load_lasts = 50ms;
 constexpr auto deadline_interval = 100ms;
 constexpr auto lock_interval = 200ms;  // InnoDB refreshes its list of transactions only if the list has not been read for 100 ms.
 
@@ -195,9 +197,11 @@ void Pool::drive(Worker& /*self*/, Lock& lock) {
     base::give_way();  // The node hands out all its calls before the first one is sent.
     std::vector<Worker*> sending, awaited, succeeded, given_up;
     std::vector<pollfd> sockets;
-    while (!m_stopping) {
+    for (Clock::time_point loaded_until; !m_stopping;) {
         sending.swap(m_to_send);
-        const bool gathers = awaited.size() + sending.size() >= gathered_calls_min;
+        const auto now = Clock::now();
+        if (std::ranges::count(awaited, &m_decisions, &Worker::lane) >= gathered_decisions_min) loaded_until = now + load_lasts;
+        const bool gathers = now < loaded_until;
         const bool sleeps = m_driver_sleeps = sending.empty() && !gathers;
         lock.unlock();
         for (Worker* worker : std::exchange(sending, {}))

@@ -37,16 +37,13 @@ void Target::forget_closed_connections() {
     std::erase_if(m_checked, [](const Endpoint* endpoint) { return endpoint->channel->GetState(false) != GRPC_CHANNEL_READY; });
 }
 
-bool Target::is_checked(const Endpoint& endpoint) {
-    forget_closed_connections();
+// Then the next call uses the same connection. After a pause that is unknown, because an idle channel does not notice that its connection
+// has closed, and gRPC would send the call again on a new one.
+bool Target::has_just_answered(const Endpoint& endpoint) const {
+    constexpr std::chrono::milliseconds pause_max{100};
     const std::lock_guard lock(m_calls_mutex);
-    return m_checked.contains(&endpoint);
-}
-
-void Target::note_status(const Endpoint& endpoint, const grpc::Status& status) {
-    const grpc::StatusCode code = status.error_code();
-    const std::lock_guard lock(m_calls_mutex);
-    if (code == grpc::UNAVAILABLE || code == grpc::DEADLINE_EXCEEDED || code == grpc::CANCELLED) m_checked.erase(&endpoint);
+    const auto last = m_answered.find(&endpoint);
+    return last != m_answered.end() && std::chrono::steady_clock::now() - last->second < pause_max && endpoint.channel->GetState(false) == GRPC_CHANNEL_READY;
 }
 
 Result<Endpoint*> Target::choose(std::size_t skip, const std::function<bool()>& cancelled) {
@@ -55,7 +52,8 @@ Result<Endpoint*> Target::choose(std::size_t skip, const std::function<bool()>& 
 }
 
 Result<grpc::Status> Target::check_api_level(Endpoint& endpoint, const std::stop_token& stop, std::chrono::milliseconds deadline) {
-    if (is_checked(endpoint)) return grpc::Status::OK;
+    forget_closed_connections();
+    if (const std::lock_guard lock(m_calls_mutex); m_checked.contains(&endpoint)) return grpc::Status::OK;
     v1::ClusterInfo info;
     const auto status = send(endpoint, deadline, stop, [&](Endpoint& daemon, grpc::ClientContext& context) { return daemon.stub->GetInfo(&context, {}, &info); });
     if (!status) return status;
@@ -92,14 +90,17 @@ Result<std::string> Target::ask_encoded(std::string_view method, const std::stri
 Result<grpc::Status> Target::send(Endpoint& endpoint, std::chrono::milliseconds deadline, const std::stop_token& stop, const Attempt& attempt) {
     for (bool token_replaced = false;; token_replaced = true) {
         grpc::ClientContext context;
-        const auto signed_with = endpoint.credentials->sign(context, is_checked(endpoint));
+        const auto signed_with = endpoint.credentials->sign(context, has_just_answered(endpoint));
         if (!signed_with) return signed_with.error();
         context.set_deadline(std::chrono::system_clock::now() + deadline);
         const UnderWay under_way(*this, context);
         if (calls_ended()) return base::unavailable(msg("the program is shutting down"));
         const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
         auto status = attempt(endpoint, context);
-        note_status(endpoint, status ? *status : grpc::Status::CANCELLED);
+        if (const std::lock_guard lock(m_calls_mutex); status && status->ok())
+            m_answered[&endpoint] = std::chrono::steady_clock::now();
+        else
+            m_answered.erase(&endpoint);
         if (!status || status->ok()) return status;
         if (stop.stop_requested()) return base::unavailable(msg("the request was cancelled"));
         if (calls_ended()) return base::unavailable(msg("the program shut down before the response arrived"));

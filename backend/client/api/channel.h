@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -73,8 +74,6 @@ class Target {
         if (done && !complete) return base::unavailable(msg("the response from %1 was interrupted; try again", name()));
         return done;
     }
-    // Call it when a call or a stream has ended. A channel that has failed to connect keeps trying, and may reach another process.
-    void note_status(const Endpoint& endpoint, const grpc::Status& status);
     void end_calls();
     bool calls_ended() const;
 
@@ -85,7 +84,7 @@ class Target {
     // Runs `attempt` with a signed context, and once more if the token was replaced meanwhile.
     Result<grpc::Status> send(Endpoint& endpoint, std::chrono::milliseconds deadline, const std::stop_token& stop, const Attempt& attempt);
     void forget_closed_connections();
-    bool is_checked(const Endpoint& endpoint);
+    bool has_just_answered(const Endpoint& endpoint) const;
     class UnderWay {
       public:
         UnderWay(Target& target, grpc::ClientContext& context);
@@ -99,7 +98,8 @@ class Target {
     mutable std::mutex m_calls_mutex;
     std::set<grpc::ClientContext*> m_calls;  // m_calls_mutex: under way now
     bool m_ended = false;                    // m_calls_mutex
-    std::set<const Endpoint*> m_checked;     // m_calls_mutex: the API level and the listener were checked on their present connections
+    std::set<const Endpoint*> m_checked;     // m_calls_mutex: the API level was checked on their present connections
+    std::map<const Endpoint*, std::chrono::steady_clock::time_point> m_answered;  // m_calls_mutex: when the last call succeeded, if it did
 };
 
 base::Error error_of_check(const Result<grpc::Status>& check, const Endpoint& endpoint);  // of a check_api_level() that has not passed

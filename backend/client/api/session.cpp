@@ -161,7 +161,6 @@ class Session : public SingleStream {
 
     void done(PayCall& call, const grpc::Status& status) {
         if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED) m_endpoint.credentials->forget_token();
-        m_target->note_status(m_endpoint, status);
         if (m_ended) m_ended(status);
         const base::Error error = from_status(status, m_endpoint.address);
         std::unordered_map<std::uint64_t, Waiting> lost;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/securities/stored_payments.h"
 
+#include <algorithm>
 #include <condition_variable>
 #include <limits>
 #include <mutex>
+#include <ranges>
 #include <thread>
 
 #include "client/api/named_account.h"
@@ -46,6 +48,8 @@ std::vector<Result<client::SubmitReply>> submit_all(client::OperatorClient& clie
         });
     if (sent == payments.size()) (void)await_fewer_than(1);
     session.reset();  // No callback runs after this.
+    std::ranges::fill(replies | std::views::drop(sent),
+                      base::unavailable(msg("it was not sent, because earlier payments got no response; repeat the command")));
     return replies;
 }
 

@@ -63,6 +63,7 @@ class BankBooks {
             if (read->events.empty()) return send_balances();
             lsn = read->events.back().lsn + 1;
             if (auto added = add(read->events); !added) return added;
+            if (auto sent = send(); !sent) return sent;  // Even an empty part shows whether the caller is still there.
         }
     }
 

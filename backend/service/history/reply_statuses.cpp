@@ -21,17 +21,19 @@ bool is_answered_by(const view::PaymentGroup& payment, const Progress& answer) {
 ReplyStatus status_in(const view::Rows& rows, std::int64_t now_hlc, const std::string& key, const Progress& answer) {
     ReplyStatus found = status_by_itself(answer);
     if (answer.outcome == events::Outcome::abort && answer.xid.empty()) found.status = view::PaymentStatus::rejected;
-    bool key_may_pay = false;
+    bool key_may_pay = false, is_finishing = false;
     for (const view::PaymentGroup& payment : view::payments_with_key(rows, key)) {
         const view::PaymentStatus status = view::status_of(*payment.lead, now_hlc);
-        if (is_answered_by(payment, answer))
+        if (is_answered_by(payment, answer)) {
             found = {status, payment.lead->xid};
-        else
+            // Its age does not count, because a payment that has timed out is always old enough to be stuck.
+            is_finishing = view::status_of(*payment.lead, 0) == view::PaymentStatus::in_progress;
+        } else {
             key_may_pay = key_may_pay || !view::is_unpaid(status);
+        }
     }
     // A presumed outcome is not acknowledged, so the answer can be a moment ahead of the banks.
-    const bool is_ahead =
-        found.id == answer.xid && found.status == view::PaymentStatus::in_progress && answer.stage == Progress::Stage::applied;
+    const bool is_ahead = found.id == answer.xid && is_finishing && answer.stage == Progress::Stage::applied;
     if (is_ahead) found.status = answer.outcome == events::Outcome::commit ? answer.once_committed : view::PaymentStatus::failed;
     return key_may_pay && view::is_unpaid(found.status) ? ReplyStatus() : found;
 }

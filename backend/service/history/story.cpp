@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/utf8.h"
+#include "events/references.h"
 #include "service/history/past.h"
 #include "service/history/range_source.h"
 #include "service/history/request_notes.h"
@@ -276,6 +277,8 @@ Result<view::TransactionPtr> only_payment(view::Rows matches, const std::string&
         std::ranges::find_if(matches, [&](const auto& row) { return row->payment && row->payment->idempotency_key == text; });
     const auto by_xid = std::ranges::find(matches, text, [](const auto& row) { return row->xid.text(); });
     if (by_key != matches.end() || by_xid != matches.end()) return *(by_key != matches.end() ? by_key : by_xid);
+    const auto is_spelled_otherwise = [&](const auto& row) { return !row->payment || !events::is_named(row->payment->refs, text); };
+    if (!std::ranges::all_of(matches, is_spelled_otherwise)) std::erase_if(matches, is_spelled_otherwise);
     std::set<std::string> keys;
     for (const view::TransactionPtr& row : matches)
         if (row->payment && !row->payment->idempotency_key.empty()) keys.insert(row->payment->idempotency_key);

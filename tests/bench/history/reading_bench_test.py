@@ -65,14 +65,14 @@ class Site(Daemon):
         client_s, client_mb, count = work()
         return Cost((self.processor_s() - before + client_s) * 1000 / count, client_mb, self.memory_mb("VmHWM") - size)
 
-    def command(self, *words, count=1, codes=(0,)):
+    def command(self, *words, count=1):
         def work():
             with open(self.directory / "output", "w") as output:
                 client = subprocess.Popen([self.ctl_program, *map(str, words)], cwd=self.directory, env=self.environment,
                                           stdin=subprocess.DEVNULL, stdout=output, stderr=output)
             _, status, usage = os.wait4(client.pid, 0)
             client.returncode = os.waitstatus_to_exitcode(status)
-            assert client.returncode in codes, (words, client.returncode, (self.directory / "output").read_text()[-2000:])
+            assert client.returncode == 0, (words, client.returncode, (self.directory / "output").read_text()[-2000:])
             return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, count  # The peak is at least this script's size.
         return self.measure(work)
 
@@ -115,7 +115,11 @@ def fill(site, payments):
     numbers = itertools.count()
     site.calls("Submit", lambda: transfer(f"early-{next(numbers)}", 100_000), "PAYMENT_STATUS_PAID")
     site.calls("Submit", lambda: transfer("declined", 10**12), "PAYMENT_STATUS_FAILED")
-    site.command("import", site.write("history.csv", PAYMENT_COLUMNS, payment_rows("OLD", payments, random.Random(1))))
+    alike = (f"{customer(9)},SHOP,1.00,EUR,ALIKE-{number},Ticket {number}" for number in range(payments // 10))
+    site.command("import", site.write("history.csv", PAYMENT_COLUMNS, itertools.chain(alike, payment_rows("OLD", payments * 9 // 10, random.Random(1)))))
+    site.ctl("account", "freeze", customer(9), "--reason", "to decline its next payment")
+    site.calls("Submit", lambda: transfer("alike", payer=9), "PAYMENT_STATUS_FAILED")
+    site.ctl("account", "unfreeze", customer(9), "--reason", "done")
     equal(site.json("tx", "list", "--filter", "state:committed", "--limit", 1)["matched"], payments + CALLS)
 
 
@@ -137,6 +141,7 @@ def readings(site):
             ("GetPayment, unknown key", "GetPayment", lambda: {"idempotencyKey": "unknown", "statusOnly": True}, "not_found"),
             ("GetPayment, paid", "GetPayment", lambda: {"idempotencyKey": "early-0"}, "customer"),
             ("GetPayment, declined", "GetPayment", lambda: {"idempotencyKey": "declined"}, "STATUS_FAILED"),
+            ("GetPayment, one of many alike", "GetPayment", lambda: {"idempotencyKey": "alike"}, "STATUS_FAILED"),
             ("ListEvents, first page", "ListEvents", lambda: {"position": "start", "limit": 100}, "events")):
         yield name, False, lambda: site.calls(method, request_of, expected)
     for line in ("status", "alerts", "payment show OLD-7", "payment list --limit 10 --filter ref=OLD-7", "payment list --filter state:failed",
@@ -146,7 +151,7 @@ def readings(site):
                  "account locks", "account close CUST00005 --dry-run --to SHOP", "books trial-balance", "books trial-balance --day yesterday",
                  "scheduled list", "review list", "loan list", "difference list", "settle positions", "recovery show", "doctor",
                  "submit --from CUST00003 --to SHOP --amount 1 --pay-again"):
-        yield line.replace(xid, "XID"), "yesterday" in line, lambda: site.command(*line.split(), codes=(0, 1))
+        yield line.replace(xid, "XID"), "yesterday" in line, lambda: site.command(*line.split())
     # The lists count all payments. A report reads those of each minute that it covers only in part, and all were made in a minute or two.
     for line in "payment list --limit 10", "tx list --limit 10", "report day", "report shift", f"report incident --since {started}":
         yield line.replace(started, "START"), True, lambda: site.command(*line.split())

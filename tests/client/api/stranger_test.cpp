@@ -72,7 +72,7 @@ class StrangerTest : public QObject {
         QVERIFY(!stranger.called(300));
     }
 
-    // The check is made once for each connection.
+    // Calls that follow each other closely share one check. An idle client does not notice that its connection has closed.
     void a_stranger_that_replaces_the_daemon_is_noticed() {
         if (::geteuid() != 0) QSKIP("only root can listen as somebody else");
         tests::Daemon daemon({"--listen", "127.0.0.1:0"});
@@ -81,12 +81,13 @@ class StrangerTest : public QObject {
         QVERIFY(client->info().ok() && client->info().ok());
         const auto port = daemon.address().section(':', -1).toUShort();
         daemon.stop();
-        QCOMPARE(client->info().error().code, base::ErrorCode::unavailable);
+        QTest::qSleep(150);
         QCOMPARE(::seteuid(65534), 0);
         const Listener stranger(port);
         QCOMPARE(::seteuid(0), 0);
         QVERIFY(stranger.good());
         QCOMPARE(client->info().error().code, base::ErrorCode::permission_denied);
+        QVERIFY(!stranger.called(300));
     }
 
     // On a busy machine, a daemon can need seconds to accept a connection. Load can only lengthen the wait, so a lower bound is safe.

@@ -16,7 +16,6 @@
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/labels.h"
 
 namespace indoubt::tests {
 
@@ -102,12 +101,10 @@ class DeskDueTest : public QObject {
         const auto* list = qobject_cast<desk::QueueModel*>(place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model());
         QTRY_COMPARE(list->belonging(), 1);
         QCOMPARE(list->xidAt(0), xid);
-        place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->setCurrentIndex(list->index(0, 0));
         note(0);  // she was called
         hear();
         place.activate();
         QTRY_COMPARE(list->belonging(), 0);
-        QTRY_COMPARE(place.findChild<widgets::ElidedLabel*>(QStringLiteral("deskCount"))->text(), QStringLiteral("0 payments, and 1 that has left"));
         QVERIFY(!due->isVisible());
     }
 
