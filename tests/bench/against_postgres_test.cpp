@@ -92,7 +92,7 @@ void by_turns(Turns turns) {
 }
 
 // A plain transfer has two participants, so two PostgreSQL servers make it. INDOUBT_BASELINE may name the programs of another version,
-// which then takes turns too.
+// which then takes turns too. INDOUBT_CLIENT, such as gRPC, selects one of Indoubt's clients.
 void plain_transfers_by_turns(Turns turns) {
     turns = as_requested(turns);
     const PostgresServers servers(PostgresServers::programs(), 2);
@@ -119,6 +119,7 @@ void plain_transfers_by_turns(Turns turns) {
         return SubmitLoad{load, daemon["history_lag_s"].toDouble(), daemon["processor_us_per_payment"].toDouble()};
     };
     const auto for_each_version = [&](const std::string& who, const std::function<SubmitLoad()>& run) {
+        if (!who.contains(qgetenv("INDOUBT_CLIENT").toStdString())) return;
         for (const auto& [version, programs] : versions) {
             qputenv("INDOUBT_BIN", programs.toLocal8Bit());
             record(who + version, run());

@@ -10,6 +10,7 @@
 #include "payments/types/bank_books.h"
 #include "view/advice/closing.h"
 #include "view/fold/outcomes/result.h"
+#include "view/fold/view.h"
 #include "view/fold/xa.h"
 #include "view/queries/payment_status.h"
 
@@ -69,7 +70,9 @@ Text cancellation_text(const view::Transaction& row, view::CancelState state) {
 void add_next_attempt(const view::View& view, const view::Transaction& attempt, bool ends_schedule, view::WholeOutcome& rollback) {
     if (!attempt.open() || view::cancel_state_of(attempt) != view::CancelState::none) return;
     if (!why_not_cancellable(attempt, view::CancelExtent::occurrence).empty()) return;
-    const bool scheduled = is_still_scheduled(view, attempt);
+    // The first attempt can begin while its request is being stored. If the coordinator then crashes, the request may be on its disk.
+    const bool may_be_stored = events::is_stored_first(*attempt.payment) && !view.scheduled(attempt.payment->idempotency_key);
+    const bool scheduled = may_be_stored || is_still_scheduled(view, attempt);
     rollback.next_attempt = scheduled ? view::NextAttempt::scheduled : view::NextAttempt::on_request;
     rollback.next_attempt_text = scheduled && !ends_schedule ? msg("Unless it is cancelled, the schedule pays it again by itself.")
                                  : events::comes_from_file(*attempt.payment)

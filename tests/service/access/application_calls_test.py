@@ -31,9 +31,9 @@ PARTS_OF_A_PAYMENT = {
 }
 # For each message, the fields that an application may set, and those that it may not.
 REQUESTS = PARTS_OF_A_PAYMENT | {
-    "SubmitRequest": ("payment wait", "protocol allow_duplicate"),
+    "SubmitRequest": ("payment wait", "protocol allow_duplicate allow_cancelled"),
     "Party": ("name account bic", ""),
-    "GetPaymentRequest": ("idempotency_key", "xid text id"),
+    "GetPaymentRequest": ("idempotency_key status_only", "xid text id"),
     "ListAccountsRequest": ("", "filter limit page_token at_hlc numbers"),
     "ListEventsRequest": ("position types limit wait_ms", ""),
 }
@@ -50,7 +50,7 @@ REPLIES = PARTS_OF_A_PAYMENT | {
                     in_doubt_hlc last_hlc events messages forced_writes repeats traced last_event branches order orphaned decided_at pre_committed
                     decision_on_disk claimed_by accepted pre_committed_lsn request look_again_ns told_hlc order_hlc manager_log last_event_ids
                     unconfirmed_at label labelled_hlc intent stored votes_traced written_off"""),
-    "PaymentFacts": ("status captured_minor refunded_minor", "superseded attempts submitted_hlc"),
+    "PaymentFacts": ("status captured_minor refunded_minor", "superseded attempts submitted_hlc cancellation cancel_state"),
     "ListAccountsReply": ("accounts matched coverage", "next_page_token"),
     "AccountRow": ("node account name bank holder currency posted_minor held_minor limit_minor floor_minor ceiling_minor day_limit_minor kind state unopened",
                    "opening_minor changed_hlc known_hlc known_minor opened at_minor alone aliases instrument"),

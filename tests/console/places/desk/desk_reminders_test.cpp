@@ -19,6 +19,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/chip.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
 
 using namespace indoubt;
@@ -279,6 +280,8 @@ class DeskRemindersTest : public QObject {
         QCOMPARE(parts.selection.xid(), payments.front());
         QTest::mouseClick(informed, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!parts.feed.view().find(payments.front())->to_tell() && model->belonging() == 3, 15'000);
+        QTRY_COMPARE(place.findChild<widgets::ElidedLabel*>(QStringLiteral("deskCount"))->text(),
+                     QString("3 payments, and 1 that has left"));
 
         place.findChild<desk::QueuesPane*>()->showTogether({payments[1], payments[2]});
         auto* release = place.findChild<QPushButton*>(QStringLiteral("manyRelease"));
