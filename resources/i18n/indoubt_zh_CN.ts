@@ -4874,8 +4874,8 @@
         <translation>后续操作</translation>
     </message>
     <message>
-        <source>Only if %1 cannot return. A wrong guess must be corrected later.</source>
-        <translation>仅在 %1 无法恢复时使用。判断错误须事后更正。</translation>
+        <source>Only if %1 cannot return. This is a guess.</source>
+        <translation>仅在 %1 无法恢复时使用。这只是猜测。</translation>
     </message>
     <message>
         <source>Closing brings every bank to the same result.</source>

@@ -207,7 +207,7 @@ void AdvicePane::addCustomer(QVBoxLayout* column) {
     m_copyCustomer->setAccessibleName(tr("Copy the customer message"));
     column->addWidget(m_customerHead);
     auto* box = new QWidget(m_case);
-    auto* lines = sectionLines(box, 10, 10, 8);
+    auto* lines = sectionLines(box, 6, 8, 6);
     m_customer = new widgets::WholeText(TextRole::Body, Ink::Text, box);
     m_customer->setObjectName(QStringLiteral("customerWords"));
     lines->addWidget(m_customer);
@@ -373,7 +373,7 @@ void AdvicePane::showForcing(const view::Transaction& transaction, commit::Verdi
     offer(m_force, whyNot, tr("Commit or roll back one branch without the coordinator's decision"));
     const bool closes = m_closing->count() > 0;
     m_outcomeHead->setTitle(forces ? tr("Force the outcome") : closes || transaction.forced_open() ? tr("Close the case") : tr("Follow up"));
-    const QString words = forces ? (whyNot.isEmpty() ? tr("Only if %1 cannot return. A wrong guess must be corrected later.").arg(qs(transaction.xid.coordinator.name())) : feed::ended(whyNot))
+    const QString words = forces ? (whyNot.isEmpty() ? tr("Only if %1 cannot return. This is a guess.").arg(qs(transaction.xid.coordinator.name())) : feed::ended(whyNot))
                           : closes                   ? tr("Closing brings every bank to the same result.")
                           : transaction.forced_open() ? tr("It cannot be closed yet. See the next step.")
                           : view::is_paid(transaction) ? tr("Each follow-up is a new payment.") : tr("There is nothing to force or refund.");
